@@ -76,6 +76,8 @@ export interface RunData {
   stack: string;
   /** Sentences that describe what the page omits. */
   notes: string[];
+  /** Whether a schedule listed the steps, so that no figure over time means anything. */
+  hasSchedule?: boolean;
   figures: FiguresData;
   summary?: SummaryData;
   /** Null without measured operations, and for a campaign's failure that they do not explain. */

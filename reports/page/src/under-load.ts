@@ -1,7 +1,8 @@
 import type { RunData } from './data.ts';
 
 /** Returns whether charts describe a run better than its events do. */
-export function isUnderLoad({ load, opening }: RunData): boolean {
+export function isUnderLoad({ load, opening, hasSchedule }: RunData): boolean {
+  if (hasSchedule) return false;
   return opening === 'load' || (load !== undefined && load.maps.length + load.traffic.length > 0);
 }
 
@@ -18,6 +19,7 @@ export function isImpaired({ figures, load, serviceLevels }: RunData): boolean {
 
 /** Returns whether the client-side charts would show more than uniform success. */
 export function hasOverview(data: RunData): boolean {
+  if (data.hasSchedule) return false;
   const { success, outcomes = [] } = data.load ?? {};
   const limits = (success?.limits.length ?? 0) + (data.load?.latencyLimits?.length ?? 0);
   return (

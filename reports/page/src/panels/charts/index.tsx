@@ -31,6 +31,7 @@ const MAX_OVERVIEW_LANES = 3;
 
 /** Returns all charts of a run, from top to bottom; empty if there is nothing to chart. */
 export function chartsOf(run: Run): Chart[] {
+  if (run.data.hasSchedule) return [];
   const { success, business, clients, curves, maps, lanes } = chartsByTopic(run);
   const levels = run.data.levels
     .filter(({ changes }) => changes.some(([, value]) => value !== 0))

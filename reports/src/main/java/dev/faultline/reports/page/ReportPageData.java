@@ -35,6 +35,7 @@ public record ReportPageData(int format, String program, String title) {
       String reason,
       String stack,
       List<String> notes,
+      boolean hasSchedule,
       Figures figures,
       TerminalSummary summary,
       Optional<ServiceLevelData> serviceLevels,

@@ -76,6 +76,7 @@ final class RunPageDataBuilder {
   }
 
   private ReportPageData.Run data(int share, ParallelTasks tasks) {
+    boolean showsFigures = hasServiceLevels && !account.hasSchedule();
     PageEventSelector selection = new PageEventSelector(recording, story, result.faults(), share);
     EventTables tables = new EventTables(recording, nodes, names);
     Task<Packed> steps = tasks.start(tables.steps(selection)::packed);
@@ -103,16 +104,17 @@ final class RunPageDataBuilder {
         story.reason(),
         story.stack(),
         notes(selection),
+        account.hasSchedule(),
         figures(),
         hasServiceLevels ? run.summary().get() : TerminalSummary.NONE,
-        hasServiceLevels ? ServiceLevelData.ifAny(result) : Optional.empty(),
+        showsFigures ? ServiceLevelData.ifAny(result) : Optional.empty(),
         nodes.nodes(),
-        faults(hasServiceLevels ? FaultImpactData.of(result) : Map.of()),
+        faults(showsFigures ? FaultImpactData.of(result) : Map.of()),
         leaders().stream().map(this::leader).toList(),
         result.levels().stream().map(RunPageDataBuilder::level).toList(),
-        WindowedMetricsData.of(result, run.limits(), hasServiceLevels),
+        WindowedMetricsData.of(result, run.limits(), showsFigures),
         familyData(share),
-        MeasurementsData.ifAny(result.measurements()),
+        account.hasSchedule() ? Optional.empty() : MeasurementsData.ifAny(result.measurements()),
         NodeLogsData.deflated(recording.logs(), nodes, NodeLogExcerpt.end(story), share),
         result.checks().stream().map(this::check).toList(),
         coverage(),
@@ -162,6 +164,9 @@ final class RunPageDataBuilder {
             + ". Later events are not shown.";
     List<String> notes = new ArrayList<>(outlastsRecording() ? List.of(further) : List.of());
     notes.addAll(selection.notes());
+    if (account.hasSchedule()) {
+      notes.add("The run follows a schedule. Its times only show the order of the steps.");
+    }
     if (!result.hasHistory()) {
       notes.add("Operations were only counted; with history: full the page has each of them.");
     }

@@ -94,6 +94,11 @@ public record Account(
     return servers;
   }
 
+  /** Returns whether the run followed a schedule, so that its durations mean nothing. */
+  public boolean hasSchedule() {
+    return result.schedule().isPresent();
+  }
+
   /** Returns whether the system's hosts run containers. */
   public boolean hasPods() {
     return result.readings().callGraph().isPresent();

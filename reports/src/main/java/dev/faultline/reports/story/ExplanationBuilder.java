@@ -52,6 +52,9 @@ public class ExplanationBuilder {
   }
 
   private static Story general(Account account) {
+    if (ScheduleEndExplainer.appliesTo(account)) {
+      return new ScheduleEndExplainer(account).story();
+    }
     Optional<Violation> violation = account.violation();
     if (violation.isEmpty()) {
       String incomplete =
@@ -109,6 +112,9 @@ public class ExplanationBuilder {
   private static String headlineWithoutViolation(Account account) {
     if (account.result().verdict() == Verdict.UNDECIDED) {
       return "Undecided: " + whyUndecided(account.result());
+    }
+    if (account.hasSchedule()) {
+      return "No rule was broken in the steps of the schedule";
     }
     Optional<String> lost =
         account.result().readings().figures().flatMap(ExplanationBuilder::lostWrites);

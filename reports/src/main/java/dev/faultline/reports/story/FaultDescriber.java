@@ -40,7 +40,10 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
               + verb(" crashes and loses its disk", " crash and lose their disks")
               + site()
               + restart();
-      case PAUSE -> names + verb(" pauses", " pause") + length + site();
+      case PAUSE ->
+          account.hasSchedule()
+              ? names + " pauses for an hour on its clock"
+              : names + verb(" pauses", " pause") + length + site();
       case STALL -> "A thread of " + names + " stalls" + length + site();
       case TRAITOR -> names + verb(" becomes a traitor", " become traitors") + lies();
       case UPGRADE -> names + verb(" is upgraded", " are upgraded") + site();
@@ -48,7 +51,7 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
           "Admin command: " + fault.label();
       case NETWORK -> "A fault: " + fault.label() + impairments() + end();
       case CLOG, DROP, DELAY, DUPLICATE, CORRUPT, RESET, SLOW, DISK, CLOCK, ERRORS, OTHER ->
-          "A fault: " + fault.label() + end();
+          account.hasSchedule() ? fault.label() : "A fault: " + fault.label() + end();
     };
   }
 
@@ -175,6 +178,9 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
     OptionalLong start = RestartTimeFinder.after(account.recording(), fault);
     if (start.isEmpty() || start.getAsLong() >= until) {
       return "";
+    }
+    if (account.hasSchedule()) {
+      return ", and starts again";
     }
     long downtime = start.getAsLong() - fault.from();
     return verb(", and starts again ", ", and start again ")

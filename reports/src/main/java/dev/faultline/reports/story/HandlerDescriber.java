@@ -268,6 +268,9 @@ record HandlerDescriber(
     return graph()
         .loss(sending)
         .map(ContentFormatter::loss)
-        .orElseGet(() -> graph().isOverdue(sending) ? " (not yet delivered)" : "");
+        .orElseGet(() ->
+            context.account().hasSchedule() || graph().isOverdue(sending)
+                ? " (not yet delivered)"
+                : "");
   }
 }

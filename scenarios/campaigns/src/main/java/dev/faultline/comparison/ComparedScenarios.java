@@ -5,6 +5,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Place;
@@ -77,6 +78,7 @@ public final class ComparedScenarios {
   }
 
   private static void put(String name, Scenario scenario, SequencedMap<String, Scenario> all) {
+    ScheduleSupport.refuseToMeasure(scenario, "compare");
     if (all.put(name, scenario) != null) {
       throw new ScenarioException("'" + name + "' is given twice, so there is nothing to compare");
     }

@@ -73,6 +73,9 @@ public record CompletedRun(
 
   /** Finds what went wrong in the run although no check of the scenario covers it. */
   public UncheckedProblems uncheckedProblems() {
+    if (scenario.schedule().isPresent()) {
+      return UncheckedProblems.NONE;
+    }
     List<Validation> gates = scenario.thresholds();
     return new UncheckedProblems(
         UncheckedProblemFinder.find(result, gates, names),

@@ -9,6 +9,7 @@ import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScheduleOverrides;
 import dev.faultline.scenario.SettingWarnings;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.budget.ArrivalTimesPrecheck;
@@ -39,6 +40,15 @@ public final class ScenarioWarnings {
    */
   public static List<String> of(Scenario scenario, Protocols protocols) {
     PreparedRun run = scenario.prepare(protocols);
+    if (scenario.schedule().isPresent()) {
+      // The other warnings are about faults, times and load.
+      return Stream.of(
+              ScheduleOverrides.warning(scenario, protocols).stream(),
+              consistencyWarnings(scenario, run, protocols).stream(),
+              emptyRulesWarning(scenario, run, protocols).stream())
+          .flatMap(all -> all)
+          .toList();
+    }
     String protocol = scenario.system().protocol();
     Function<List<NodeId>, Budgets> budgets =
         members -> budgets(scenario.system(), members, protocols);
@@ -63,13 +73,10 @@ public final class ScenarioWarnings {
         scenario.isStored()
             ? List.of()
             : RestartTimingPrecheck.warnings(run.settings(), budgets.apply(run.settings().nodes()));
-    List<String> consistency =
-        ConsistencyGuaranteeWarnings.of(scenario, run.deployment(), protocols)
-            .map(ConsistencyGuaranteeWarnings::warnings)
-            .orElse(List.of());
+
     return Stream.of(
             settings.stream(),
-            consistency.stream(),
+            consistencyWarnings(scenario, run, protocols).stream(),
             UnreportedMetricWarnings.of(scenario, run.deployment(), protocols).stream(),
             emptyRulesWarning(scenario, run, protocols).stream(),
             historyWarning(scenario, run).stream(),
@@ -83,6 +90,13 @@ public final class ScenarioWarnings {
             faults.stream())
         .flatMap(all -> all)
         .toList();
+  }
+
+  private static List<String> consistencyWarnings(
+      Scenario scenario, PreparedRun run, Protocols protocols) {
+    return ConsistencyGuaranteeWarnings.of(scenario, run.deployment(), protocols)
+        .map(ConsistencyGuaranteeWarnings::warnings)
+        .orElse(List.of());
   }
 
   /** Warns of a protocol's name in {@code checks} that seems to select checks of the service. */
@@ -113,6 +127,7 @@ public final class ScenarioWarnings {
             scenario,
             key ->
                 scenario.isStored()
+                    && scenario.schedule().isEmpty()
                     && overrides.stream()
                         .anyMatch(each -> each.startsWith(key) || each.startsWith("workload=")))
         .toList();

@@ -36,7 +36,9 @@ final class WorkloadTimeoutWarning {
 
   static Optional<String> of(
       Scenario scenario, Deployment<?> system, Protocols protocols, RunResult result) {
-    if (scenario.workload().isEmpty() || scenario.found().isPresent()) {
+    if (scenario.workload().isEmpty()
+        || scenario.found().isPresent()
+        || scenario.schedule().isPresent()) {
       return Optional.empty();
     }
     WorkloadSettings workload = scenario.workload().get();

@@ -9,6 +9,7 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScheduleOverrides;
 import dev.faultline.schedule.Schedule;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.RunSettings;
@@ -157,27 +158,29 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
   }
 
   /** Returns the scenario that takes these steps, and checks only what they violate. */
-  Scenario counterexample(Schedule schedule, Optional<Check> violated) {
-    return scenario.edited(draft -> {
-      String suffix = "-counterexample";
-      String name = scenario.name();
-      draft.name =
-          name.endsWith(suffix)
-              ? name
-              : name.substring(
-                      0, Math.min(name.length(), ScenarioLoader.MAX_NAME_LENGTH - suffix.length()))
-                  + suffix;
-      draft.about = "";
-      draft.duration = schedule.duration();
-      draft.operations =
-          scenario.operations().stream()
-              .map(each -> new PlannedOperation(Duration.ZERO, each.client(), each.operation()))
-              .toList();
-      draft.extensions = RecordExtensions.NONE.with(schedule);
-      draft.recovery = Healing.NONE;
-      draft.expect = new Expectation.Pass();
-      draft.checks =
-          List.of(violated.orElseGet(() -> new Check.Rules(scenario.system().protocol())));
-    });
+  Scenario counterexample(Schedule schedule, Optional<Check> violated, Protocols protocols) {
+    return ScheduleOverrides.reset(scenario, protocols)
+        .edited(draft -> {
+          String suffix = "-counterexample";
+          String name = scenario.name();
+          draft.name =
+              name.endsWith(suffix)
+                  ? name
+                  : name.substring(
+                          0,
+                          Math.min(name.length(), ScenarioLoader.MAX_NAME_LENGTH - suffix.length()))
+                      + suffix;
+          draft.about = "";
+          draft.duration = schedule.duration();
+          draft.operations =
+              scenario.operations().stream()
+                  .map(each -> new PlannedOperation(Duration.ZERO, each.client(), each.operation()))
+                  .toList();
+          draft.extensions = RecordExtensions.NONE.with(schedule);
+          draft.recovery = Healing.NONE;
+          draft.expect = new Expectation.Pass();
+          draft.checks =
+              List.of(violated.orElseGet(() -> new Check.Rules(scenario.system().protocol())));
+        });
   }
 }

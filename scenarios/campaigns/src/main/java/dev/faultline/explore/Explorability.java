@@ -4,13 +4,11 @@ import dev.faultline.explore.model.NotExplorableException;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.OnDemandNodes;
 import dev.faultline.simulation.RequiredSimulatorFeatures;
-import dev.faultline.simulation.RunResourceProvider;
-import dev.faultline.simulation.SetUpPhase;
 import dev.faultline.simulation.TimingAssumption;
 import dev.faultline.values.Durations;
 import java.util.Optional;
@@ -33,22 +31,16 @@ final class Explorability {
   /**
    * @param beyondBudget whether to search although the system's timing assumptions do not hold
    */
-  static void require(String protocol, PreparedRun run, boolean beyondBudget) {
+  static void require(Scenario scenario, PreparedRun run, boolean beyondBudget) {
+    String protocol = scenario.system().protocol();
     Deployment<?> system = run.deployment();
     NetworkSettings network = run.settings().network();
-    refuseIf(
-        network.tcp().isPresent(),
-        "explore has no model of TCP connections; use 'network: { fifo: true }' if order is all that "
-            + protocol
-            + " needs");
+    ScheduleSupport.obstacle("explore", scenario, system).ifPresent(why -> refuseIf(true, why));
     refuseIf(
         network.classes().stream()
             .anyMatch(links -> links.settings().fifo() != network.link().fifo()),
         "explore needs all links to be fifo, or none");
-    refuseIf(
-        Stream.of(OnDemandNodes.class, RunResourceProvider.class, SetUpPhase.class)
-            .anyMatch(type -> system.capability(type).isPresent()),
-        "explore supports only servers and clients, and " + protocol + " has other nodes");
+
     refuseIf(
         RequiredSimulatorFeatures.of(system).handlerFacts(),
         "the invariants of "

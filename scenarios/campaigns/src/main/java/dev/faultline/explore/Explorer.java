@@ -48,7 +48,7 @@ public final class Explorer {
     this.protocols = protocols;
     this.bounded = BoundedScenario.of(scenario, protocols);
     this.run = bounded.scenario().prepare(protocols);
-    Explorability.require(scenario.system().protocol(), run, beyondBudget);
+    Explorability.require(scenario, run, beyondBudget);
     this.checks = SelectedChecks.of(bounded.scenario(), run);
   }
 
@@ -102,7 +102,8 @@ public final class Explorer {
 
   /** Runs the file that a user will get, so that nothing depends on the search. */
   private Optional<Counterexample> confirm(SearchResult.Trace trace) {
-    Scenario drafted = bounded.counterexample(trace.schedule(), checks.entryFor(trace.check()));
+    Scenario drafted =
+        bounded.counterexample(trace.schedule(), checks.entryFor(trace.check()), protocols);
     String yaml = new ScenarioWriter(protocols).printBriefly(drafted);
     Scenario scenario = new ScenarioLoader(protocols).parse(yaml, drafted.name(), List.of());
     RunResult result = new Execution(scenario, protocols, false).run(Progress.NONE).result();

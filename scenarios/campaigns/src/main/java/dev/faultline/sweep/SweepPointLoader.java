@@ -1,10 +1,12 @@
 package dev.faultline.sweep;
 
+import dev.faultline.scenario.ExploreSection;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Place;
@@ -70,6 +72,7 @@ public class SweepPointLoader {
       List<String> varied = grid.overrides(values);
       List<String> overrides = Stream.concat(settings.stream(), varied.stream()).toList();
       Scenario scenario = scenario(file, overrides, varied);
+      ScheduleSupport.refuseToMeasure(scenario, "sweep");
       points.add(
           new Point(
               values, points.size() % grid.pointsPerLine(), overrides, scenario, digest(scenario)));
@@ -81,6 +84,11 @@ public class SweepPointLoader {
   private static void requireEffect(Grid grid, List<Point> points) {
     boolean isListed = points.stream().noneMatch(point -> point.scenario().drawsOperations());
     for (Axis axis : grid.axes()) {
+      if (axis.path().equals(ExploreSection.KEY)
+          || axis.path().startsWith(ExploreSection.KEY + ".")) {
+        throw new ScenarioException(
+            "--vary " + axis.path() + ": only the command explore reads this section");
+      }
       if (isListed && axis.affectsGenerator()) {
         throw new ScenarioException(
             "--vary "
@@ -94,6 +102,7 @@ public class SweepPointLoader {
     try {
       return loader
           .load(file, overrides)
+          .withoutExploreSection()
           .keeping(Retention.SUMMARY)
           .edited(draft -> draft.workload = draft.workload.map(this::shared));
     } catch (ScenarioException e) {

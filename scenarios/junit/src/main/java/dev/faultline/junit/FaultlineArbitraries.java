@@ -4,6 +4,7 @@ import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.Deployment;
@@ -55,7 +56,8 @@ public final class FaultlineArbitraries {
 
   private FaultlineArbitraries(ScenarioUnderTest subject) {
     this.subject = subject;
-    this.base = subject.base().apply(List.of());
+    this.base = subject.base().apply(List.of()).withoutExploreSection();
+    ScheduleSupport.refuseToVary(base, "FaultlineArbitraries");
   }
 
   /** Generates scenarios for a protocol with its defaults, three servers and at most 5 s. */

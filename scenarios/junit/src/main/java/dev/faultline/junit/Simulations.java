@@ -81,7 +81,7 @@ public final class Simulations {
     return this;
   }
 
-  /** Sets the number of seeds; the default is 100. */
+  /** Sets the number of seeds; the default is 100. A scenario with a schedule runs once. */
   public Simulations seeds(int count) {
     seeds = requirePositive("seeds", count);
     return this;
@@ -137,7 +137,10 @@ public final class Simulations {
   }
 
   Stream<TestResult> findings() {
-    Scenario scenario = subject.base().apply(overrides);
+    Scenario scenario = subject.base().apply(overrides).withoutExploreSection();
+    if (scenario.schedule().isPresent() && !isDrawn(scenario)) {
+      return takeSchedule(scenario);
+    }
     // A minimal scenario is known to reach its bug under its own seed only.
     boolean minimal = scenario.found().isPresent() && !isDrawn(scenario);
     long first = minimal && firstSeed == FIRST_SEED ? scenario.seed() : firstSeed;
@@ -155,6 +158,20 @@ public final class Simulations {
             subject.protocols(),
             failureText(timeout));
     return StreamSupport.stream(findings, false);
+  }
+
+  /** A schedule is one run: under another seed its steps may be impossible. */
+  private Stream<TestResult> takeSchedule(Scenario scenario) {
+    return StreamSupport.stream(
+        new TestResults(
+            new Seeds(scenario.seed(), 1),
+            stopAfter,
+            NO_TIMEOUT,
+            seed -> scenario,
+            /* regression= */ true,
+            subject.protocols(),
+            failureText(NO_TIMEOUT)),
+        false);
   }
 
   private boolean isDrawn(Scenario scenario) {

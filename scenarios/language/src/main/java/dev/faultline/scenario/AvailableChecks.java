@@ -5,6 +5,8 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.LinearizabilityValidation;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Violation;
+import dev.faultline.schedule.Schedule;
+import dev.faultline.schedule.ScheduleRunner;
 import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
@@ -12,6 +14,7 @@ import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.LayeredDeployment;
+import dev.faultline.values.RecordExtensions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -108,14 +111,20 @@ public record AvailableChecks(
   }
 
   /** Returns the names under which violations of these checks are reported. */
-  List<String> violationNames(List<Check> checks, Deployment<?> deployment) {
+  List<String> violationNames(
+      List<Check> checks, Deployment<?> deployment, RecordExtensions sections) {
+    boolean detectsDeadlock =
+        sections.get(Schedule.class).isPresent() || sections.get(ExploreSection.class).isPresent();
     List<String> ofNodes =
         deployment
             .capability(ExternalProcessConfig.class)
             .map(ExternalProcessConfig::failureNames)
             .orElse(List.of());
     return Stream.of(
-            checks.stream().flatMap(this::violationNames), ENGINE_CHECKS.stream(), ofNodes.stream())
+            checks.stream().flatMap(this::violationNames),
+            ENGINE_CHECKS.stream(),
+            Stream.of(ScheduleRunner.DEADLOCK).filter(any -> detectsDeadlock),
+            ofNodes.stream())
         .flatMap(names -> names)
         .distinct()
         .toList();

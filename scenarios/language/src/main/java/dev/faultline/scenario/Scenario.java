@@ -6,6 +6,7 @@ import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.Placement;
 import dev.faultline.random.Chance;
 import dev.faultline.scenario.form.Roster;
+import dev.faultline.schedule.Schedule;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
@@ -186,6 +187,20 @@ public record Scenario(
     return RecordExtensions.in(operations);
   }
 
+  /** Returns the section {@code schedule}. */
+  @API(status = API.Status.INTERNAL)
+  public Optional<Schedule> schedule() {
+    return extensions().get(Schedule.class);
+  }
+
+  /** Returns a copy without the section {@code explore}, which only that command reads. */
+  @API(status = API.Status.INTERNAL)
+  public Scenario withoutExploreSection() {
+    return extensions().get(ExploreSection.class).isEmpty()
+        ? this
+        : edited(draft -> draft.extensions = draft.extensions.without(ExploreSection.class));
+  }
+
   @Override
   public final boolean equals(@Nullable Object other) {
     return other instanceof Scenario that
@@ -222,6 +237,7 @@ public record Scenario(
   /** Returns whether operations come from the workload generator rather than from a list. */
   public boolean drawsOperations() {
     return operations.isEmpty()
+        && schedule().isEmpty()
         && recorded.map(mark -> mark.generated().orElse(false)).orElse(true);
   }
 
@@ -262,6 +278,7 @@ public record Scenario(
       draft.operations = listed ? result.operations() : operations;
       draft.faults = result.actions().stream().<Fault>map(Fault.Once::new).toList();
       draft.fuzz = Optional.empty();
+      draft.extensions = draft.extensions.without(ExploreSection.class);
       draft.recorded = Optional.of(new Recording(version, result.fingerprint(), generated));
     });
   }

@@ -6,6 +6,7 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Sequence;
+import dev.faultline.schedule.Schedule;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
@@ -100,13 +101,24 @@ final class ScenarioDefaultsStripper {
   Mapping of(Mapping full, Mapping defaults, boolean generatedIds) {
     List<Entry> entries = new ArrayList<>();
     for (Entry entry : full.entries()) {
-      if (!entry.key().equals("workload") || !isWorkloadImplied()) {
+      if (!isImplied(entry.key())) {
         Optional<Tree> usual = defaults.find(entry.key()).map(Entry::value);
         boolean unnamed = generatedIds && entry.key().equals("faults");
         shortened(unnamed ? withoutIds(entry) : entry, usual).ifPresent(entries::add);
       }
     }
     return Tree.mapping(entries);
+  }
+
+  /** Returns whether the loader derives the value of a top-level key from other sections. */
+  private boolean isImplied(String key) {
+    return switch (key) {
+      case "workload" -> isWorkloadImplied();
+      case "duration" ->
+          scenario.schedule().map(Schedule::duration).equals(Optional.of(scenario.duration()));
+      case "recovery" -> scenario.schedule().isPresent();
+      default -> false;
+    };
   }
 
   private static Entry withoutIds(Entry faults) {

@@ -3,6 +3,7 @@ package dev.faultline.scenario;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
 import dev.faultline.scenario.tree.TextFileDecoder;
+import dev.faultline.schedule.Schedule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -15,12 +16,17 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Reads the text of a scenario file: at most 1 MiB, or 32 MiB if it is a recording. */
+/**
+ * Reads the text of a scenario file: at most 1 MiB, or 32 MiB if it is a recording or has a
+ * schedule.
+ */
 final class ScenarioFileReader {
   static final int MAX_BYTES = 1 << 20;
   private static final int MAX_RECORDING_BYTES = 32 << 20;
   private static final int HEAD = 1 << 14;
   private static final Pattern RECORDED = Pattern.compile("(?m)^recorded:");
+
+  private static final Pattern SCHEDULE = Pattern.compile("(?m)^" + Schedule.KEY + ":");
 
   private ScenarioFileReader() {}
 
@@ -46,12 +52,15 @@ final class ScenarioFileReader {
 
   private static byte[] rest(Place place, byte[] begin, InputStream stream) throws IOException {
     String head = new String(begin, 0, HEAD, StandardCharsets.UTF_8);
-    if (!RECORDED.matcher(head).find()) {
+    boolean isRecording = RECORDED.matcher(head).find();
+    if (!isRecording && !SCHEDULE.matcher(new String(begin, StandardCharsets.UTF_8)).find()) {
       throw tooLong(place, "a scenario must be at most 1 MiB");
     }
     byte[] rest = stream.readNBytes(MAX_RECORDING_BYTES - begin.length + 1);
     if (begin.length + rest.length > MAX_RECORDING_BYTES) {
-      throw tooLong(place, "a recording must be at most 32 MiB");
+      throw tooLong(
+          place,
+          (isRecording ? "a recording" : "a scenario with a schedule") + " must be at most 32 MiB");
     }
     return ByteBuffer.allocate(begin.length + rest.length).put(begin).put(rest).array();
   }

@@ -15,6 +15,7 @@ import dev.faultline.scenario.form.GeographyCodecs;
 import dev.faultline.scenario.form.LazyCodec;
 import dev.faultline.scenario.form.RecordCodec;
 import dev.faultline.scenario.form.Roster;
+import dev.faultline.schedule.Schedule;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.DefaultLatencies;
@@ -199,6 +200,7 @@ record ScenarioGrammar(
    * @param sections the scenario's extensions, which the caller reads and writes
    */
   RecordCodec<Scenario> scenario(Codec<String> violationNames, RecordExtensions sections) {
+    Optional<Schedule> schedule = sections.get(Schedule.class);
     FaultCodec fault =
         new FaultCodec(capabilities, time, vocabulary.withTriggersOf(sections), language, codecs);
     return codecs
@@ -213,7 +215,7 @@ record ScenarioGrammar(
         .orElse("seed", 1L)
         .with("randomness", chance())
         .with("duration", Codecs.LENGTH)
-        .orElse("duration", DEFAULT_DURATION)
+        .orElse("duration", schedule.map(Schedule::duration).orElse(DEFAULT_DURATION))
         .with("system", system)
         .with("network", network())
         .orElse("network", defaultNetwork)
@@ -230,7 +232,7 @@ record ScenarioGrammar(
         .with("expect", ExpectedVerdictCodec.of(violationNames))
         .orElse("expect", new Expectation.Pass())
         .with("recovery", new RecoveryModeCodec())
-        .orElse("recovery", Healing.ALL)
+        .orElse("recovery", schedule.isPresent() ? Healing.NONE : Healing.ALL)
         .with("bounds", bounds())
         .orElse("bounds", Bounds.DEFAULT)
         .with("fuzz", fuzz)

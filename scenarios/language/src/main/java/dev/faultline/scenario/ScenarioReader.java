@@ -13,6 +13,7 @@ import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Scalar;
+import dev.faultline.schedule.Schedule;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.CombinedTiersConfig;
 import dev.faultline.simulation.Deployment;
@@ -133,7 +134,10 @@ record ScenarioReader(Protocols protocols, Path folder) {
             semantics,
             end(keys),
             roster -> domains(keys, roster, codecs));
-    Healing recovery = keys.read("recovery", new RecoveryModeCodec()).orElse(Healing.ALL);
+    boolean hasSchedule = keys.get(Schedule.KEY).isPresent();
+    Healing recovery =
+        keys.read("recovery", new RecoveryModeCodec())
+            .orElse(hasSchedule ? Healing.NONE : Healing.ALL);
     List<Check> checks =
         keys.read("checks", grammar.checks()).orElseGet(() -> grammar.available().usual(recovery));
     Deployment<?> deployment = protocols.deploy(system);
@@ -141,7 +145,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
     RecordCodec<Scenario> scenario =
         grammar
             .scenario(
-                EnumCodec.of(grammar.available().violationNames(checks, deployment)), sections)
+                EnumCodec.of(grammar.available().violationNames(checks, deployment, sections)),
+                sections)
             .orElse("name", name)
             .alreadyRead("semantics", semantics)
             .alreadyRead("system", system)
@@ -150,6 +155,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
     Scenario read =
         withRequiredTcp(
             scenario.read(root).edited(draft -> draft.extensions = sections), root, deployment);
+    read.schedule()
+        .ifPresent(schedule -> new ScheduleValidator(read, schedule, root).validate(deployment));
     // A rule that a generated scenario can break also belongs in
     // ScenarioValidator.acceptsCombination.
     QuorumOnlyRecoveryValidator.refusal(read, protocols)
@@ -364,9 +371,12 @@ record ScenarioReader(Protocols protocols, Path folder) {
         .orElse(1);
   }
 
-  /** Returns the time before which faults and operations must begin; a recording has no limit. */
+  /**
+   * Returns the time before which faults and operations must begin; a recording has no limit, and
+   * under a schedule their times only order the operations.
+   */
   private static Optional<Duration> end(Keys keys) {
-    return keys.get("recorded").isPresent()
+    return keys.get("recorded").isPresent() || keys.get(Schedule.KEY).isPresent()
         ? Optional.empty()
         : Optional.of(
             keys.read("duration", Codecs.LENGTH).orElse(ScenarioGrammar.DEFAULT_DURATION));

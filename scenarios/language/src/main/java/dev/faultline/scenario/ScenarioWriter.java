@@ -111,7 +111,8 @@ public final class ScenarioWriter {
         EnumCodec.of(
             grammar
                 .available()
-                .violationNames(scenario.checks(), protocols.deploy(scenario.system())));
+                .violationNames(
+                    scenario.checks(), protocols.deploy(scenario.system()), scenario.extensions()));
     Tree.Mapping components =
         (Tree.Mapping) grammar.scenario(violationNames, scenario.extensions()).write(scenario);
     List<Tree.Entry> sections =

@@ -87,7 +87,11 @@ final class ScheduleCodec {
 
   static Codec<Schedule> of(Codecs codecs) {
     return Codecs.listOrNone(
-            codecs.record(StepKeys.class).as(ScheduleCodec::read, ScheduleCodec::write),
+            codecs
+                .record(StepKeys.class)
+                .with("invoke", codecs.client())
+                .with("abandon", codecs.client())
+                .as(ScheduleCodec::read, ScheduleCodec::write),
             "a list of steps")
         .as(Schedule::new, Schedule::steps);
   }

@@ -171,6 +171,11 @@ public final class SimulatedDisk implements Disk, Receiver {
     host.runCallback(sync.waiter().durable(), true, sync.waiter().cause());
   }
 
+  /** Returns how many writes to a cell or journal are not yet durable. */
+  public long unsyncedWrites(String store) {
+    return unsyncedWrites.stream().filter(write -> write.store().name().equals(store)).count();
+  }
+
   /** Replaces the random outcome of the next crash. */
   public void decideNextCrash(CrashOutcome outcome) {
     nextCrash = outcome;

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ public final class FaultInjector {
   private final List<FaultRecord> active = new ArrayList<>();
   private final List<AwaitingLeader> waitingForLeader = new ArrayList<>();
   private final List<FaultRecord> records = new ArrayList<>();
+  private final List<FaultSpan> scheduled = new ArrayList<>();
   private final IneffectiveFaultTracker unusedFaults = new IneffectiveFaultTracker();
   private final LeaderTracker leaders = new LeaderTracker();
   private final FaultTimes times = new FaultTimes();
@@ -253,6 +255,24 @@ public final class FaultInjector {
     }
   }
 
+  /**
+   * Runs a step of a schedule as the event of a fault, and lists it among the {@link #spans}. It is
+   * not part of the {@link #recording}, because a replay has the schedule.
+   *
+   * @return ends the span at the time of its call; until then it lasts to the end of the run
+   */
+  public Runnable applyScheduled(String id, String kind, NodeId node, String label, Runnable step) {
+    long now = engine.now();
+    begin(EventKind.FAULT, node, kind, 0);
+    step.run();
+    recorder.end();
+    int index = scheduled.size();
+    LongFunction<FaultSpan> until =
+        to -> new FaultSpan(id, kind, label, List.of(node), now, to, "");
+    scheduled.add(until.apply(end));
+    return () -> scheduled.set(index, until.apply(engine.now()));
+  }
+
   /** Injects a fault now. For tests and debuggers; scheduled faults begin by themselves. */
   public void apply(FaultAction action) {
     begin(action, 0, null);
@@ -336,7 +356,7 @@ public final class FaultInjector {
   private void inject(FaultAction action, Effect effect, List<NodeId> nodes, Runnable over) {
     long now = engine.now();
     long until = Math.min(end, now + durationNanos(action));
-    long event = begin(EventKind.FAULT, nodes.isEmpty() ? null : nodes.get(0), effect, 0);
+    long event = begin(EventKind.FAULT, nodes.isEmpty() ? null : nodes.get(0), effect.kind(), 0);
     recorder.reportOwn(FAULTS, new FaultStarted());
     Optional<CodeProfile.Visit> site = CallFaultScheduler.callOf(action);
     FaultLabelDetails extent =
@@ -386,8 +406,8 @@ public final class FaultInjector {
     }
   }
 
-  private long begin(EventKind kind, @Nullable NodeId node, Effect effect, long cause) {
-    TypeName type = TypeName.of(effect.kind());
+  private long begin(EventKind kind, @Nullable NodeId node, String fault, long cause) {
+    TypeName type = TypeName.of(fault);
     long peer = node == null ? 0 : node.key();
     long event = recorder.begin(engine.now(), kind, FAULTS.key(), peer, type);
     if (recorder.wantsDescriptions()) {
@@ -422,7 +442,7 @@ public final class FaultInjector {
     }
     fault.to = Math.min(engine.now(), end);
     times.ended(fault.to);
-    long event = begin(EventKind.FAULT_END, null, fault.recorded.effect(), fault.beginEvent);
+    long event = begin(EventKind.FAULT_END, null, fault.recorded.effect().kind(), fault.beginEvent);
     recorder.end();
     fault.undo.run(event);
     return true;
@@ -591,7 +611,7 @@ public final class FaultInjector {
 
   /** Returns the faults as they happened, in order. */
   public List<FaultSpan> spans() {
-    return records.stream().map(FaultRecord::toSpan).toList();
+    return Stream.concat(scheduled.stream(), records.stream().map(FaultRecord::toSpan)).toList();
   }
 
   /** Returns the scenario's faults that had no effect, in scenario order. */

@@ -2,9 +2,13 @@ package dev.faultline.schedule;
 
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The section {@code schedule} of a scenario. */
 @About(
@@ -12,11 +16,20 @@ import java.util.List;
 public record Schedule(List<ScheduleStep> steps) {
   public static final String KEY = "schedule";
 
+  public static final int MAX_STEPS = 100_000;
+
   /** The time between two steps that state none. It only spreads them out in traces. */
   private static final Duration INTERVAL = Duration.ofMillis(1);
 
   public Schedule {
     steps = List.copyOf(steps);
+    if (steps.size() > MAX_STEPS) {
+      throw new IllegalArgumentException(
+          "expected at most "
+              + NumberFormats.count(MAX_STEPS, "step")
+              + ", got "
+              + NumberFormats.count(steps.size()));
+    }
   }
 
   /** Returns the virtual time of each step. */
@@ -35,14 +48,17 @@ public record Schedule(List<ScheduleStep> steps) {
     return (steps.isEmpty() ? Duration.ZERO : times().getLast()).plus(INTERVAL);
   }
 
-  /** Returns whether a node starts before the first step, as it does unless a step starts it. */
-  public boolean startsAtOnce(NodeId node) {
-    return steps.stream()
-        .map(ScheduleStep::action)
-        .filter(action -> action.node().equals(node))
-        .filter(action -> action instanceof Action.Start || action instanceof Action.Crash)
-        .findFirst()
-        .filter(Action.Start.class::isInstance)
-        .isEmpty();
+  /** Returns the nodes whose first start is a step. All others start before the first step. */
+  public Set<NodeId> startedBySteps() {
+    Set<NodeId> crashed = new HashSet<>();
+    Set<NodeId> started = new TreeSet<>();
+    for (ScheduleStep step : steps) {
+      if (step.action() instanceof Action.Crash crash) {
+        crashed.add(crash.node());
+      } else if (step.action() instanceof Action.Start(NodeId node) && !crashed.contains(node)) {
+        started.add(node);
+      }
+    }
+    return started;
   }
 }

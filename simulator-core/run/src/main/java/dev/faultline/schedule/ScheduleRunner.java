@@ -6,12 +6,15 @@ import dev.faultline.check.ViolationMessage;
 import dev.faultline.disk.CrashOutcome;
 import dev.faultline.engine.Engine;
 import dev.faultline.fault.Cluster;
+import dev.faultline.fault.FaultInjector;
 import dev.faultline.network.HeldMessages;
 import dev.faultline.node.Context;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
+import dev.faultline.node.UnsupportedContextException;
 import dev.faultline.node.World;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.Workload;
 import java.time.Duration;
@@ -20,8 +23,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -31,24 +37,39 @@ public final class ScheduleRunner {
   /** The violation of a run that ends with an open operation, and in which nothing can happen. */
   public static final String DEADLOCK = "deadlock";
 
+  /** The most messages or timers that the reason for an impossible step lists. */
+  private static final int MAX_LISTED = 5;
+
   private final Schedule schedule;
   private final List<Duration> times;
   private final long seed;
   private final World world;
   private final Cluster cluster;
   private final InvariantRunner invariants;
+  private final FaultInjector faults;
   private final HeldMessages messages;
   private final SortedMap<NodeId, ScheduledClock> clocks = new TreeMap<>();
 
   /** The operations that each client has yet to invoke. */
   private final SortedMap<NodeId, Queue<Record>> operations = new TreeMap<>();
 
+  /** What ends the fault of each node that has crashed, when it starts again. */
+  private final SortedMap<NodeId, Runnable> crashes = new TreeMap<>();
+
+  private int taken;
+  private Optional<String> impossible = Optional.empty();
   private @Nullable Workload workload;
   private HandlerInputs inputs = HandlerInputs.NONE;
   private @Nullable RandomGenerator random;
 
   public ScheduleRunner(
-      Schedule schedule, long seed, World world, Cluster cluster, InvariantRunner invariants) {
+      Schedule schedule,
+      long seed,
+      World world,
+      Cluster cluster,
+      FaultInjector faults,
+      InvariantRunner invariants) {
+    this.faults = faults;
     this.schedule = schedule;
     this.times = schedule.times();
     this.seed = seed;
@@ -88,29 +109,51 @@ public final class ScheduleRunner {
         listed.stream().sorted(Comparator.comparing(PlannedOperation::at)).toList()) {
       operations.computeIfAbsent(each.client(), first -> new ArrayDeque<>()).add(each.operation());
     }
+    Set<NodeId> late = schedule.startedBySteps();
     for (Machine<?> machine : cluster.all()) {
       machine.disk().holdSyncs();
-      if (schedule.startsAtOnce(machine.id())) {
+      if (!late.contains(machine.id())) {
         take(new ScheduleStep(new Action.Start(machine.id())));
       }
     }
-    scheduleStep(0);
+    scheduleNextStep();
   }
 
-  private void scheduleStep(int index) {
+  /** Returns the messages in flight, in the order of sending. */
+  public List<HeldMessages.Held> inFlight() {
+    return messages.all();
+  }
+
+  public ScheduleProgress progress() {
+    return new ScheduleProgress(
+        times.size(), taken, impossible, inFlight().stream().map(ScheduleRunner::summary).toList());
+  }
+
+  private static ScheduleProgress.Message summary(HeldMessages.Held message) {
+    return new ScheduleProgress.Message(message.type(), message.from().id(), message.to().id());
+  }
+
+  /** Ends the run as undecided, because a node needs what no step can drive. */
+  public void abort(NodeId node, UnsupportedContextException unsupported) {
+    world.recorder().exceed("the schedule cannot drive " + node + ": " + unsupported.getMessage());
+  }
+
+  private void scheduleNextStep() {
     Engine engine = world.engine();
-    if (index == times.size()) {
+    if (taken == times.size()) {
       engine.schedule(engine.now(), event -> checkEnd());
       return;
     }
     engine.schedule(
-        Math.max(engine.now(), times.get(index).toNanos()),
+        Math.max(engine.now(), times.get(taken).toNanos()),
         event -> {
           try {
-            take(schedule.steps().get(index));
-            scheduleStep(index + 1);
+            take(schedule.steps().get(taken));
+            taken++;
+            scheduleNextStep();
           } catch (ImpossibleStepException e) {
-            world.recorder().exceed(e.describe(index));
+            impossible = Optional.of(e.describe(taken));
+            world.recorder().exceed(impossible.get());
           }
         });
   }
@@ -128,11 +171,11 @@ public final class ScheduleRunner {
     }
     clock(machine).ifPresent(clock -> clock.set(inputs));
     switch (action) {
-      case Action.Start start -> machine.start(0);
+      case Action.Start start -> start(machine);
       case Action.Invoke invoke -> invoke(machine.id());
       case Action.Abandon abandon -> abandon(machine.id());
       case Action.Sync sync -> sync(machine);
-      case Action.Pause pause -> clock(machine).orElseThrow().pause();
+      case Action.Pause pause -> pause(machine);
       case Action.Fire fire -> fire(machine, fire);
       case Action.Crash crash -> crash(machine, crash.outcome());
       case Action.Transmit transmit -> transmit(transmit.fate(), transmit.message());
@@ -142,6 +185,21 @@ public final class ScheduleRunner {
 
   private Optional<ScheduledClock> clock(Machine<?> machine) {
     return Optional.ofNullable(clocks.get(machine.id())).filter(any -> machine.isUp());
+  }
+
+  private void start(Machine<?> machine) {
+    Optional.ofNullable(crashes.remove(machine.id())).ifPresent(Runnable::run);
+    machine.start(0);
+  }
+
+  /** Makes a step that runs no handler an event, and returns what ends its fault. */
+  private Runnable beginFault(String kind, NodeId node, String label, Runnable step) {
+    return faults.applyScheduled("step-" + (taken + 1), kind, node, label, step);
+  }
+
+  private void pause(Machine<?> machine) {
+    String label = "pause " + machine.id() + " for an hour on its clock";
+    beginFault("pause", machine.id(), label, clock(machine).orElseThrow()::pause).run();
   }
 
   private void invoke(NodeId client) {
@@ -158,7 +216,9 @@ public final class ScheduleRunner {
     if (workload == null || !workload.hasOpenOperation(client)) {
       throw new ImpossibleStepException(client + " has no open operation");
     }
-    workload.abandon(client);
+    Workload clients = workload;
+    beginFault("abandon", client, client + " abandons its operation", () -> clients.abandon(client))
+        .run();
   }
 
   private static void sync(Machine<?> machine) {
@@ -172,24 +232,78 @@ public final class ScheduleRunner {
     ScheduledClock.ScheduledTimer timer =
         clock(machine)
             .flatMap(clock -> clock.find(fire))
-            .orElseThrow(() ->
-                new ImpossibleStepException(
-                    "the timer '" + fire.timer() + "' of " + machine.id() + " is not running"));
+            .orElseThrow(() -> notRunning(machine, fire));
     machine.runTimer(timer.name(), timer.cause(), timer.expire());
   }
 
-  private static void crash(Machine<?> machine, CrashOutcome outcome) {
+  private ImpossibleStepException notRunning(Machine<?> machine, Action.Fire fire) {
+    List<String> running =
+        clock(machine).orElseThrow().running().stream()
+            .map(timer -> "'" + timer.name() + "'")
+            .toList();
+    return new ImpossibleStepException(
+        "the timer '"
+            + fire.timer()
+            + "'"
+            + (fire.nth() == 1 ? "" : " number " + fire.nth())
+            + " of "
+            + machine.id()
+            + " is not running"
+            + instead("running", running));
+  }
+
+  /** Lists what a step could have named. */
+  private static String instead(String state, List<String> others) {
+    if (others.isEmpty()) {
+      return "";
+    }
+    int more = others.size() - MAX_LISTED;
+    return "; "
+        + state
+        + ": "
+        + String.join(", ", others.stream().limit(MAX_LISTED).toList())
+        + (more > 0 ? " and " + more + " more" : "");
+  }
+
+  private void crash(Machine<?> machine, CrashOutcome outcome) {
+    SortedSet<String> stores = new TreeSet<>(outcome.keep().keySet());
+    stores.addAll(outcome.tear());
+    for (String store : stores) {
+      long needed = outcome.kept(store) + (outcome.tear().contains(store) ? 1L : 0L);
+      long unsynced = machine.disk().unsyncedWrites(store);
+      if (unsynced < needed) {
+        throw new ImpossibleStepException(
+            machine.id()
+                + " has "
+                + NumberFormats.count(unsynced, "unsynced write")
+                + " to '"
+                + store
+                + "', and the step needs "
+                + needed
+                + instead("unsynced", machine.disk().unsynced()));
+      }
+    }
     machine.disk().decideNextCrash(outcome);
-    machine.crash();
+    NodeId node = machine.id();
+    crashes.put(node, beginFault("crash", node, "crash " + node, machine::crash));
   }
 
   private void transmit(Action.Fate fate, MessageSelector selector) {
-    HeldMessages.Held message =
-        messages.all().stream()
-            .filter(each -> selector.matches(each.from().id(), each.to().id(), each.content()))
-            .skip(selector.nth() - 1L)
-            .findFirst()
-            .orElseThrow(() -> new ImpossibleStepException("no " + selector + " is in flight"));
+    List<HeldMessages.Held> matching = messages.of(selector.from(), selector.to(), selector.type());
+    if (matching.size() < selector.nth()) {
+      List<String> others =
+          inFlight().stream()
+              .filter(each -> each.to().id().equals(selector.to()))
+              .map(each -> each.type() + " from " + each.from().id())
+              .toList();
+      throw new ImpossibleStepException(
+          "no " + selector + " is in flight" + instead("in flight to " + selector.to(), others));
+    }
+    HeldMessages.Held message = matching.get(selector.nth() - 1);
+    if (fate != Action.Fate.DROP && messages.isOvertaken(message)) {
+      throw new ImpossibleStepException(
+          selector + " cannot arrive after a later message, because the link is fifo");
+    }
     switch (fate) {
       case DELIVER -> {
         messages.remove(message);

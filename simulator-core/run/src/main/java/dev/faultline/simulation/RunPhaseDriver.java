@@ -9,10 +9,12 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.service.ConvergenceValidation;
+import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Takes a run through its phases: faults, recovery and final checks. */
 final class RunPhaseDriver {
@@ -36,6 +38,7 @@ final class RunPhaseDriver {
     Workload workload = simulation.workload();
     if (!simulation.isStopped()
         && simulation.settings().recovery() != Healing.NONE
+        && simulation.schedule().isEmpty()
         && workload != null) {
       workload.endFaultPhase(simulation.metrics().isSaturated(simulation.cluster()));
       RecoveryPhase recovery = new RecoveryPhase(simulation);
@@ -100,16 +103,27 @@ final class RunPhaseDriver {
     }
 
     long planned = settings.duration().toNanos();
-    return RunResult.builder(settings.seed(), verdict(), ending)
-        .findings(invariantRunner.violations(), checks, undecided)
-        .duration(planned)
-        .events(simulation.recorder().events(), simulation.recorder().fingerprint())
-        .recording(
-            simulation.faults().recording(), workload == null ? List.of() : workload.recording())
-        .idleFaults(now < planned ? List.of() : simulation.faults().idle())
-        .leaders(simulation.faults().leaders(spans, now))
-        .build()
-        .withDiagnosis(diagnosis);
+    RunResult result =
+        RunResult.builder(settings.seed(), verdict(), ending)
+            .findings(invariantRunner.violations(), checks, undecided)
+            .duration(planned)
+            .events(simulation.recorder().events(), simulation.recorder().fingerprint())
+            .recording(simulation.faults().recording(), operationsToReplay(workload))
+            .idleFaults(now < planned ? List.of() : simulation.faults().idle())
+            .leaders(simulation.faults().leaders(spans, now))
+            .build()
+            .withDiagnosis(diagnosis);
+    return simulation.schedule().map(runner -> result.with(runner.progress())).orElse(result);
+  }
+
+  /** Under a schedule, an operation that was never invoked still keeps its client from resting. */
+  private List<PlannedOperation> operationsToReplay(@Nullable Workload workload) {
+    if (workload == null) {
+      return List.of();
+    }
+    return simulation.schedule().isPresent()
+        ? simulation.settings().operations()
+        : workload.recording();
   }
 
   private void validate(Validation validation, Ending ending) {
@@ -130,7 +144,9 @@ final class RunPhaseDriver {
   private void checkOperations(Workload workload, Traffic traffic) {
     workload.ledger().reconcile(traffic.classes());
     // Only the fault phase counts: successes during recovery would hide a phase without any.
-    if (simulation.options().validations().stream().noneMatch(Validation::seesPurpose)
+    // A schedule may well end before any operation does.
+    if (simulation.schedule().isEmpty()
+        && simulation.options().validations().stream().noneMatch(Validation::seesPurpose)
         && !traffic.anySucceeded()) {
       undecided.add(RunResult.NOTHING_SUCCEEDED);
     }

@@ -22,6 +22,7 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.Traffic;
+import dev.faultline.schedule.ScheduleProgress;
 import dev.faultline.values.RecordExtensions;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
@@ -288,8 +289,19 @@ public record RunResult(
     if (text.equals(diagnosis())) {
       return this;
     }
-    List<String> carrier =
-        RecordExtensions.in(undecided).with(new StallDiagnosis(text)).storedIn(undecided);
+    return with(new StallDiagnosis(text));
+  }
+
+  /**
+   * Returns how far the run followed its schedule, if it had one. Its times then measure nothing.
+   */
+  @API(status = API.Status.INTERNAL)
+  public Optional<ScheduleProgress> schedule() {
+    return RecordExtensions.in(undecided).get(ScheduleProgress.class);
+  }
+
+  RunResult with(Record extension) {
+    List<String> carrier = RecordExtensions.in(undecided).with(extension).storedIn(undecided);
     return new RunResult(
         seed,
         verdict,

@@ -8,9 +8,11 @@ import dev.faultline.engine.QueueFull;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultInjector;
+import dev.faultline.network.HeldMessages;
 import dev.faultline.network.Network;
 import dev.faultline.node.Machine;
 import dev.faultline.node.World;
+import dev.faultline.schedule.ScheduleRunner;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Recorder;
 import dev.faultline.values.Durations;
@@ -275,8 +277,14 @@ public final class Simulation {
     wiring.cluster.get(node).start(0);
   }
 
-  /** Returns the in-flight messages in order of arrival. */
+  /**
+   * Returns the in-flight messages in order of arrival. Under a schedule they are in the order of
+   * sending, and their time of arrival is {@link Long#MAX_VALUE}.
+   */
   public List<Flight> inFlight() {
+    if (wiring.schedule.isPresent()) {
+      return wiring.schedule.get().inFlight().stream().map(Simulation::flight).toList();
+    }
     List<Flight> flights = new ArrayList<>();
     engine.forEachPending((event, time, sequence) -> {
       if (wiring.network.isArrival(event)) {
@@ -293,6 +301,17 @@ public final class Simulation {
     return event != null && wiring.network.isArrival(event)
         ? Optional.of(flight(event, engine.nextTime(), 0))
         : Optional.empty();
+  }
+
+  private static Flight flight(HeldMessages.Held held) {
+    return new Flight(
+        held.from().id(),
+        held.to().id(),
+        held.content(),
+        Long.MAX_VALUE,
+        held.number(),
+        held.number(),
+        held.cause());
   }
 
   private static Flight flight(Event event, long time, long sequence) {
@@ -322,6 +341,10 @@ public final class Simulation {
   }
 
   private Event find(Flight flight) {
+    if (wiring.schedule.isPresent()) {
+      throw new IllegalArgumentException(
+          "only a step of the schedule can deliver or drop a message");
+    }
     List<Event> found = new ArrayList<>();
     engine.forEachPending((event, time, sequence) -> {
       if (wiring.network.isArrival(event) && sequence == flight.number()) {
@@ -413,6 +436,10 @@ public final class Simulation {
 
   Machine<?> addFinalCheck(FinalChecker<?> checker) {
     return wiring.addFinalCheck(checker);
+  }
+
+  Optional<ScheduleRunner> schedule() {
+    return wiring.schedule;
   }
 
   FaultFreeRuns faultFree() {

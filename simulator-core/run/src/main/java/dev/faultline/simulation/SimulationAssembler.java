@@ -24,6 +24,7 @@ import dev.faultline.node.Node;
 import dev.faultline.node.NodeFailureException;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.node.SimulatorFailureException;
+import dev.faultline.node.UnsupportedContextException;
 import dev.faultline.node.World;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Distribution;
@@ -74,6 +75,7 @@ final class SimulationAssembler {
   final RunMetrics metrics;
   final World world;
   final @Nullable Workload workload;
+  final Optional<ScheduleRunner> schedule;
   private final Deployment<?> deployment;
   private final RunSettings settings;
   private final FactObserver[] observers;
@@ -81,7 +83,6 @@ final class SimulationAssembler {
   private final Runnable onSetUpStep;
   private final MetricCollectorGroup collectors;
   private final Optional<ExternalResourceOwner> resource;
-  private final Optional<ScheduleRunner> schedule;
 
   /** Whether clients use session pools to keep several operations open. */
   private final boolean pooled;
@@ -154,18 +155,20 @@ final class SimulationAssembler {
             new Hooks(),
             contract.thread());
     world.useSemantics(settings.semantics());
-    this.schedule =
-        settings
-            .extensions()
-            .get(Schedule.class)
-            .map(steps ->
-                new ScheduleRunner(steps, settings.seed(), world, cluster, invariantRunner));
+
     this.resource =
         deployment.capability(RunResourceProvider.class).map(each -> each.open(settings, options));
     resource.ifPresent(world::share);
     this.faults =
         new FaultInjector(
             cluster, engine, network, recorder, choices, settings.duration().toNanos());
+    this.schedule =
+        settings
+            .extensions()
+            .get(Schedule.class)
+            .map(steps ->
+                new ScheduleRunner(
+                    steps, settings.seed(), world, cluster, faults, invariantRunner));
     this.metrics = new RunMetrics(deployment, settings, options, faults, placement::locality);
     this.observers =
         Stream.concat(observersOf(options), DefinedTrigger.observers(settings, faults))
@@ -351,6 +354,10 @@ final class SimulationAssembler {
     public void threw(NodeId node, String handler, Throwable thrown) {
       if (thrown instanceof SimulatorFailureException ours) {
         throw ours;
+      }
+      if (thrown instanceof UnsupportedContextException unsupported && schedule.isPresent()) {
+        schedule.get().abort(node, unsupported);
+        return;
       }
       if (thrown instanceof NodeFailureException failure) {
         if (recorder.tape() instanceof NodeLogListener logs) {

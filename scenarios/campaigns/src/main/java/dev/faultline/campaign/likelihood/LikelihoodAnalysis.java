@@ -6,6 +6,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.reports.page.Likelihood;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.time.Duration;
@@ -88,6 +89,7 @@ public record LikelihoodAnalysis(Protocols protocols, CancellableTasks tasks, Bu
    * @throws dev.faultline.campaign.HangException when a run never ends
    */
   public Optional<Result> of(Scenario scenario, Optional<Duration> horizon, Progress progress) {
+    ScheduleSupport.refuseToVary(scenario, "likelihood");
     return tasks
         .one(listener -> FailingRun.of(scenario, protocols, horizon, listener))
         .flatMap(run -> run)

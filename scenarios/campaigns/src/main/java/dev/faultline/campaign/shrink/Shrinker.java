@@ -11,6 +11,7 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.scenario.budget.MutatedScenarioBudgetCheck;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Misfit;
@@ -99,7 +100,9 @@ public final class Shrinker {
    *
    * @return empty if the scenario violates no check
    */
-  public Optional<Minimal> shrink(Scenario scenario, Progress progress) {
+  public Optional<Minimal> shrink(Scenario written, Progress progress) {
+    ScheduleSupport.refuseToVary(written, "shrink");
+    Scenario scenario = written.withoutExploreSection();
     boolean underLoad = HeavyLoadFailureShrinker.appliesTo(scenario, protocols);
     ScenarioWithResult sample =
         run(underLoad ? HeavyLoadFailureShrinker.counting(scenario) : withHistory(scenario));

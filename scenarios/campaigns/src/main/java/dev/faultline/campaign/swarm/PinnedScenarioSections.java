@@ -6,6 +6,7 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.values.BuiltInCode;
 import java.util.List;
@@ -31,7 +32,9 @@ public record PinnedScenarioSections(
   }
 
   /** Also keeps the sections that the scenario's family keeps. */
-  static PinnedScenarioSections of(Scenario base, Protocols protocols) {
+  static PinnedScenarioSections of(Scenario written, Protocols protocols) {
+    ScheduleSupport.refuseToVary(written, "a campaign");
+    Scenario base = written.withoutExploreSection();
     Optional<ScenarioGeneratorPlugin> generator = ScenarioGeneratorPlugin.of(base, protocols);
     PinnedScenarioSections listed = new PinnedScenarioSections(base, of(base).listed(), generator);
     return generator.map(family -> family.pin(listed)).orElse(listed);

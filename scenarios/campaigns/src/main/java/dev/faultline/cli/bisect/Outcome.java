@@ -71,6 +71,10 @@ public sealed interface Outcome {
   }
 
   private static String reasons(JsonNode result) {
+    JsonNode impossible = result.path("schedule").path("impossible");
+    if (impossible.isString()) {
+      return " (" + impossible.asString() + ")";
+    }
     String checks =
         result.path("checks").values().stream()
             .filter(check -> check.path("verdict").asString("").equals("undecided"))

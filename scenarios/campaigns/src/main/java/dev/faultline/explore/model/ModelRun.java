@@ -47,8 +47,9 @@ public final class ModelRun {
   }
 
   private void follow(Schedule schedule) {
+    Set<NodeId> late = schedule.startedBySteps();
     for (NodeId node : system.nodes()) {
-      if (schedule.startsAtOnce(node) && run(NodeStep.of(new Action.Start(node))).hasThrown()) {
+      if (!late.contains(node) && run(NodeStep.of(new Action.Start(node))).hasThrown()) {
         throw new NotExplorableException(node + " throws an exception when it starts");
       }
     }

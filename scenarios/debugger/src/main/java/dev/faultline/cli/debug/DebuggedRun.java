@@ -77,6 +77,7 @@ final class DebuggedRun implements AutoCloseable {
   }
 
   void crash(NodeId node) {
+    requireNoSchedule();
     if (!isUp(node)) {
       throw new CommandException(node + " is already down");
     }
@@ -89,6 +90,7 @@ final class DebuggedRun implements AutoCloseable {
   }
 
   void restart(NodeId node) {
+    requireNoSchedule();
     if (isUp(node)) {
       throw new CommandException(node + " is up; 'crash " + node + "' stops it");
     }
@@ -103,17 +105,25 @@ final class DebuggedRun implements AutoCloseable {
         "a fault of the scenario keeps " + node + " down");
   }
 
+  private void requireNoSchedule() {
+    if (original.schedule().isPresent()) {
+      throw new CommandException("the schedule decides what happens; edit its steps in the file");
+    }
+  }
+
   private boolean isUp(NodeId node) {
     return here().query(run -> run.isUp(node));
   }
 
   void drop(Flight flight) {
+    requireNoSchedule();
     cursor.requireMore();
     redirect(batch(flight).dropping(flight.sent()), flight, here().time());
   }
 
   /** Delivers a message now, ahead of all events scheduled for later. */
   void deliver(Flight flight) {
+    requireNoSchedule();
     if (flight.arrives() <= here().time()) {
       // No fault is needed, nor could one bring it earlier.
       cursor.resume(StopCondition.atTime(here().time()));

@@ -40,8 +40,11 @@ record InterventionCommands(
       printer.println("no message is in flight");
     }
     for (Flight flight : flights) {
-      String arrives = NumberFormats.moment(flight.arrives());
-      printer.println(flight.sent() + "  " + EventPrinter.text(flight) + ", arrives at " + arrives);
+      String arrives =
+          debugged.scenario().schedule().isPresent()
+              ? ""
+              : ", arrives at " + NumberFormats.moment(flight.arrives());
+      printer.println(flight.sent() + "  " + EventPrinter.text(flight) + arrives);
     }
   }
 

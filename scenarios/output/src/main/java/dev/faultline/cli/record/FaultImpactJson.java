@@ -1,5 +1,6 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
@@ -34,11 +35,7 @@ final class FaultImpactJson {
   }
 
   private static void fault(JsonGenerator json, FaultImpact impact, ServiceLevels levels) {
-    json.writeStringProperty("id", impact.fault().id());
-    json.writeStringProperty("kind", impact.fault().kind());
-    json.writeStringProperty("fault", impact.fault().label());
-    json.writeNumberProperty("fromMillis", JsonValues.millis(impact.fault().from()));
-    json.writeNumberProperty("toMillis", JsonValues.millis(impact.fault().to()));
+    span(json, impact.fault());
     json.writeNumberProperty("untilMillis", JsonValues.millis(impact.until()));
     json.writeBooleanProperty("overlaps", impact.overlaps());
     json.writeNumberProperty("served", impact.served());
@@ -61,6 +58,15 @@ final class FaultImpactJson {
                   most -> json.writeNumberProperty("recoverAtMostMillis", JsonValues.millis(most)));
         });
     counts(json, impact.executedTwice(), impact.writesLost());
+  }
+
+  /** Writes what a fault was, and when. */
+  static void span(JsonGenerator json, FaultSpan fault) {
+    json.writeStringProperty("id", fault.id());
+    json.writeStringProperty("kind", fault.kind());
+    json.writeStringProperty("fault", fault.label());
+    json.writeNumberProperty("fromMillis", JsonValues.millis(fault.from()));
+    json.writeNumberProperty("toMillis", JsonValues.millis(fault.to()));
   }
 
   private static void time(JsonGenerator json, String name, TimeTo time) {

@@ -23,6 +23,7 @@ import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.schedule.ScheduleProgress;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -76,6 +77,31 @@ public final class ResultJson {
     json.writeNumberProperty("messages", result.messages());
     operations(result.traffic().outcomes());
     ledger(result.traffic());
+    result.schedule().ifPresentOrElse(this::schedule, this::figures);
+    JsonHelpers.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
+    JsonHelpers.objects(json, "violations", result.violations(), this::violation);
+    if (!result.diagnosis().isEmpty()) {
+      json.writeStringProperty("diagnosis", result.diagnosis());
+    }
+    JsonHelpers.objects(json, "checks", result.checks(), this::check);
+    json.writeStringProperty("replay", replay);
+  }
+
+  /** The times of steps are arbitrary, so the figures that depend on them are null. */
+  private void schedule(ScheduleProgress schedule) {
+    json.writeObjectPropertyStart("schedule");
+    json.writeNumberProperty("steps", schedule.steps());
+    json.writeNumberProperty("taken", schedule.taken());
+    json.writeStringProperty("impossible", schedule.impossible().orElse(null));
+    json.writeNumberProperty("inFlight", schedule.inFlight().size());
+    json.writeEndObject();
+    json.writeNullProperty("latencyMillis");
+    json.writeNullProperty("availability");
+    JsonHelpers.objects(
+        json, "faults", result.faults(), fault -> FaultImpactJson.span(json, fault));
+  }
+
+  private void figures() {
     clients(result.clientLoad());
     latency(result.latency());
     availability(result.availability());
@@ -89,13 +115,6 @@ public final class ResultJson {
         .forEach(family -> family.writeMembers(json, result));
     MeasurementsJson.write(json, result.measurements());
     FaultImpactJson.write(json, result);
-    JsonHelpers.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
-    JsonHelpers.objects(json, "violations", result.violations(), this::violation);
-    if (!result.diagnosis().isEmpty()) {
-      json.writeStringProperty("diagnosis", result.diagnosis());
-    }
-    JsonHelpers.objects(json, "checks", result.checks(), this::check);
-    json.writeStringProperty("replay", replay);
   }
 
   private void operations(Tally.Outcomes counts) {
@@ -115,7 +134,7 @@ public final class ResultJson {
       json.writeNumberProperty(type.key(), counts.of(type));
     }
     json.writeEndObject();
-    if (counts.hasBusinessOutcomes()) {
+    if (counts.hasBusinessOutcomes() && result.schedule().isEmpty()) {
       businessOutcomes(traffic);
     }
     if (!traffic.answers().isEmpty()) {

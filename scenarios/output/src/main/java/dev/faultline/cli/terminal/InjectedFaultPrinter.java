@@ -57,7 +57,8 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
    * such as a rollout was still in progress at the end of the fault phase.
    */
   private String when(FaultSpan fault) {
-    if (!fault.skipped().isEmpty()) {
+    if (!fault.skipped().isEmpty()
+        || (result.schedule().isPresent() && fault.to() == fault.from())) {
       return "at " + NumberFormats.since(fault.from());
     }
     return fault.to() > result.end() || (fault.isOrder() && fault.to() >= result.duration())

@@ -18,6 +18,7 @@ import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.reports.page.TerminalSummary;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.schedule.ScheduleProgress;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
@@ -33,6 +34,8 @@ import java.util.stream.Collectors;
 
 /** Formats the terminal summary of a run, the most important parts first. */
 public final class RunSummaryFormatter {
+  private static final int SHOWN_MESSAGES = 5;
+
   private final Ink ink;
   private final CompletedRun run;
   private final RunResult result;
@@ -95,8 +98,31 @@ public final class RunSummaryFormatter {
     }
   }
 
+  /** Writes no figure that depends on time, because the times of steps are arbitrary. */
+  private void writeDetails(ScheduleProgress schedule) {
+    undecided();
+    ClassCounts counts = result.traffic().classes();
+    if (counts.total() > 0) {
+      rows.items(
+          "operations",
+          OperationCountPrinter.classes(
+              counts, result.traffic().serviceLevels().failures(0, Long.MAX_VALUE)));
+    }
+    checks();
+    rows.row(
+        "in flight",
+        AbbreviatedLists.lines(
+            schedule.inFlight(), SHOWN_MESSAGES, message -> run.names().in(message.toString())));
+    new InjectedFaultPrinter(rows, result, run.names()).write();
+    rows.row("fingerprint", FingerprintFormat.text(result.fingerprint()));
+  }
+
   private void writeDetails() {
     rows.gap();
+    if (result.schedule().isPresent()) {
+      writeDetails(result.schedule().get());
+      return;
+    }
     UncheckedProblemPrinter.write(rows, problems);
     familyRows(Position.AFTER_PROBLEMS);
     undecided();

@@ -4,6 +4,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.schedule.ScheduleProgress;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
@@ -57,6 +58,13 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
 
   private String statistics(String wallTime) {
     RunResult result = run.result();
+    String events = " · " + NumberFormats.count(result.events(), "event");
+    if (result.schedule().isPresent()) {
+      ScheduleProgress schedule = result.schedule().get();
+      String taken =
+          schedule.taken() < schedule.steps() ? NumberFormats.count(schedule.taken()) + " of " : "";
+      return taken + NumberFormats.count(schedule.steps(), "step") + " in " + wallTime + events;
+    }
     long planned = result.duration();
     String length =
         result.end() < planned
@@ -71,7 +79,6 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
         + wallTime
         + RecoveryPhaseDurationFormatter.ifLong(
             planned, result.end() - planned, NumberFormats::duration)
-        + " · "
-        + NumberFormats.count(result.events(), "event");
+        + events;
   }
 }

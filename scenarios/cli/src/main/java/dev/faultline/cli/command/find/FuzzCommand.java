@@ -44,6 +44,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.sweep.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -288,7 +289,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     Map<String, String> argumentOfName = new TreeMap<>();
     for (String argument : options.scenarios) {
       Path file = environment.findScenario(argument);
-      Scenario scenario = loader.load(file, options.overrides);
+      Scenario scenario = loader.load(file, options.overrides).withoutExploreSection();
+      ScheduleSupport.refuseToVary(scenario, "fuzz");
       if (scenario.recorded().isPresent()) {
         throw new ScenarioException(
             argument

@@ -25,6 +25,7 @@ import dev.faultline.scenario.Recording;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,6 +80,9 @@ public final class ReplayCommand implements Callable<Integer> {
     if (whatIf.givesSecrets()
         && new ScenarioLoader(protocols).load(file, whatIf.settings).equals(scenario)) {
       whatIf.settings = List.of(); // they only supply what the recording lacks
+    }
+    if (whatIf.changesSettings()) {
+      ScheduleSupport.refuseToMeasure(scenario, "a what-if replay");
     }
     if (scenario.found().isPresent()) {
       return replayMinimal(scenario.found().get(), file, scenario, protocols);

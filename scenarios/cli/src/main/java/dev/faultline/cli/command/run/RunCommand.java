@@ -15,6 +15,7 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.execution.Execution;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.simulation.PluginLoader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -179,6 +180,7 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
   private int runOnRealSystem(
       ScenarioOptions options, SelectedScenario selected, Path installation) {
     Scenario scenario = selected.scenario();
+    ScheduleSupport.refuseToMeasure(scenario, "--real");
     List<RealSystemPlugin> plugins = PluginLoader.providers(RealSystemPlugin.class);
     RealSystemPlugin plugin =
         plugins.stream()

@@ -30,9 +30,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
 
-  /** Starts drawing the charts, unless the run has exhausted the memory. */
+  /** Starts drawing the charts, unless the run has exhausted the memory or measured nothing. */
   public static Optional<ChartFiles> startCharts(CompletedRun run, ParallelTasks tasks) {
-    if (OutOfMemoryReserve.isNeededAfter(run.result())) {
+    if (OutOfMemoryReserve.isNeededAfter(run.result()) || run.result().schedule().isPresent()) {
       return Optional.empty();
     }
     Scenario scenario = run.scenario();

@@ -20,6 +20,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScheduleSupport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ record WhatIfReplay(
   int show(String argument, Path file, FirstRun unchanged) {
     CompletedRun recorded = unchanged.run();
     Scenario changed = new ScenarioLoader(protocols).load(file, whatIf.settings);
+    ScheduleSupport.refuseToMeasure(changed, "a what-if replay");
     if (changed.equals(recorded.scenario())) {
       throw new ScenarioException(
           "--set "
