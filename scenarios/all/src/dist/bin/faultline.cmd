@@ -15,7 +15,7 @@ if %FAULTLINE_MAJOR% LSS 21 goto old
 rem A single run needs fast startup; thousands of runs need every core and both compilers.
 set "FAULTLINE_COMPILER=-XX:TieredStopAtLevel=1 -Djdk.reflect.useNativeAccessorOnly=true"
 set "FAULTLINE_COLLECTOR=-XX:+UseSerialGC"
-for %%C in (fuzz merge score shrink sweep) do if /i "%~1"=="%%C" set "FAULTLINE_COMPILER="
+for %%C in (explore fuzz merge score shrink sweep) do if /i "%~1"=="%%C" set "FAULTLINE_COMPILER="
 if /i "%~1"=="check" set "FAULTLINE_COMPILER="
 if not defined FAULTLINE_COMPILER set "FAULTLINE_COLLECTOR=-XX:+UseParallelGC"
 rem Prefer the user's garbage collector; a JVM accepts only one.

@@ -286,6 +286,13 @@ faultline_tune_campaign() {
   fi
 }
 
+faultline_enlarge_heap() {
+  case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
+    *-XX:MaxRAMPercentage=*) ;; # the command line would override the user's choice
+    *) faultline_options="$faultline_options -XX:MaxRAMPercentage=60" ;;
+  esac
+}
+
 # Sets faultline_options for the command line $@, and for the training of the class cache. -Xlog:disable: a
 # mismatched cache is silently ignored.
 faultline_set_options() {
@@ -306,6 +313,12 @@ faultline_set_options() {
         faultline_tune_campaign "$@"
       fi
       ;;
+    explore)
+      # A search keeps all states in a few large arrays, and may use most of the heap.
+      faultline_collector=-XX:+UseParallelGC
+      faultline_forget_profiles
+      faultline_enlarge_heap
+      ;;
     check)
       faultline_forget_profiles
       if faultline_is_long_check "$@"; then
@@ -315,10 +328,7 @@ faultline_set_options() {
         faultline_options="$faultline_options -XX:TieredStopAtLevel=1"
       fi
       # The whole history stays in memory.
-      case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
-        *-XX:MaxRAMPercentage=*) ;; # the command line would override the user's choice
-        *) faultline_options="$faultline_options -XX:MaxRAMPercentage=60" ;;
-      esac
+      faultline_enlarge_heap
       ;;
     *)
       # A single run uses one thread and needs fast startup. It usually ends before the C2 compiler

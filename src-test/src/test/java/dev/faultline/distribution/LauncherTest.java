@@ -147,6 +147,7 @@ class LauncherTest {
           .contains("-XX:-AOTReplayTraining")
           .contains("-XX:+UseParallelGC");
     }
+    assertThat(optionsOf(here, "explore")).contains("-XX:MaxRAMPercentage=60");
     assertThat(optionsOf(here, "check")).contains("TieredStopAtLevel=1");
     assertThat(optionsOf(here, "check --max-steps=9")).doesNotContain("TieredStopAtLevel");
     assertThat(optionsOf(here, "run")).contains("TieredStopAtLevel=1").contains("UseSerialGC");

@@ -6,6 +6,7 @@ import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A hang: code of the system under test that never returned.
@@ -13,7 +14,8 @@ import java.util.stream.Collectors;
  * @param scenario what was being run
  * @param code what kind of code it is
  * @param cause why it did not return
- * @param event the number of the last event that had started; 0 before the first event
+ * @param event the number of the last event that had started; 0 before the first event, and
+ *     negative in an exhaustive search
  * @param time virtual time of the run
  * @param stack the stack trace when the hang was detected, one frame per line
  */
@@ -25,6 +27,13 @@ public record Hang(
   private static final String NODES = "dev.faultline.node.";
   private static final String SIMULATION = "dev.faultline.simulation.";
   private static final String SET_UP = "dev.faultline.simulation.Guarded";
+
+  private static final String SEARCH = "dev.faultline.explore.search.";
+  private static final String SEARCH_NODES = "dev.faultline.explore.model.";
+  private static final String SEARCH_CHECKS = "dev.faultline.explore.monitor.";
+
+  /** The event of a hang in an exhaustive search, whose events have no numbers. */
+  private static final long IN_SEARCH = -1;
 
   /** The kind of code that hangs. */
   public enum Code {
@@ -65,10 +74,12 @@ public record Hang(
           case OTHER -> "the code";
         };
     String when =
-        event == 0
-            ? "at the start"
-            : "after event " + event + " at " + Durations.format(time.toNanos());
-    String who = kind + " of seed " + scenario.seed();
+        event == IN_SEARCH
+            ? "during the search"
+            : event == 0
+                ? "at the start"
+                : "after event " + event + " at " + Durations.format(time.toNanos());
+    String who = event == IN_SEARCH ? kind : kind + " of seed " + scenario.seed();
     return switch (cause) {
       case WORKS -> who + " never returned, " + when + ": it worked for longer than " + limit;
       case WAITS ->
@@ -95,7 +106,8 @@ public record Hang(
             .dropWhile(frame -> cause == Cause.EXITS && !SystemExitDetector.isExit(frame))
             .map(frame -> "at " + frame)
             .collect(Collectors.joining("\n"));
-    return new Hang(scenario, code, cause, event, time, frames);
+    boolean isInSearch = stack.stream().anyMatch(frame -> frame.getClassName().startsWith(SEARCH));
+    return new Hang(scenario, code, cause, isInSearch ? IN_SEARCH : event, time, frames);
   }
 
   /** Under {@code --watch}, a thread may be caught in the check that was added to its loop. */
@@ -105,13 +117,14 @@ public record Hang(
   }
 
   private static Code codeCalledBy(StackTraceElement frame) {
-    if (frame.getClassName().startsWith(NODES)) {
+    if (Stream.of(NODES, SEARCH_NODES).anyMatch(frame.getClassName()::startsWith)) {
       return Code.HANDLER;
     }
     return frame.getClassName().startsWith(SET_UP) ? Code.OTHER : Code.CHECK;
   }
 
   static boolean isEngine(StackTraceElement frame) {
-    return frame.getClassName().startsWith(NODES) || frame.getClassName().startsWith(SIMULATION);
+    return Stream.of(NODES, SIMULATION, SEARCH_NODES, SEARCH_CHECKS)
+        .anyMatch(frame.getClassName()::startsWith);
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.campaign;
 
 import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Simulation;
 import java.time.Duration;
 import java.util.Optional;
@@ -64,14 +65,23 @@ public final class WatchdogFuture<T> {
   private T perform(Function<SimulationStartListener, T> work) {
     Thread thread = Thread.currentThread();
     try {
-      return work.apply((scenario, simulation) -> {
-        latest = new Watchdog.ActiveRun(thread, scenario, simulation);
-        simulation.ifPresent(run -> run.cancelWhen(cancelled::get));
-        if (cancelled.get()) {
-          simulation.ifPresent(Simulation::abandon);
-          throw new CancellationException();
-        }
-      });
+      return work.apply(
+          new SimulationStartListener() {
+            @Override
+            public void onProgress(Scenario scenario, Optional<Simulation> simulation) {
+              latest = new Watchdog.ActiveRun(thread, scenario, simulation);
+              simulation.ifPresent(run -> run.cancelWhen(cancelled::get));
+              if (cancelled.get()) {
+                simulation.ifPresent(Simulation::abandon);
+                throw new CancellationException();
+              }
+            }
+
+            @Override
+            public void onIdle() {
+              latest = null;
+            }
+          });
     } finally {
       // A caller that keeps the task for its result must not retain the whole simulation.
       latest = null;

@@ -15,6 +15,9 @@ public interface SimulationStartListener {
    */
   void onProgress(Scenario scenario, Optional<Simulation> simulation);
 
+  /** Is called when the thread runs no code of the system until the next {@link #onProgress}. */
+  default void onIdle() {}
+
   /** Returns a listener that calls this one and then the other. */
   default SimulationStartListener and(SimulationStartListener other) {
     return (scenario, simulation) -> {

@@ -25,10 +25,9 @@ final class Assumptions {
     List<String> unfired =
         steps.runningTimers().stream()
             .filter(timer -> !steps.firedTimers().contains(timer))
-            .map(timer -> "'" + timer + "'")
             .toList();
     if (!unfired.isEmpty()) {
-      all.add("these timers never fire: " + String.join(", ", unfired));
+      all.add("these timers never fire: " + Doubts.quoted(unfired));
     }
     if (!steps.clockReaders().isEmpty()) {
       all.add(
@@ -67,7 +66,7 @@ final class Assumptions {
     return all;
   }
 
-  private static String names(List<NodeId> nodes) {
+  static String names(List<NodeId> nodes) {
     return nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.explore;
 
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.explore.model.NotExplorableException;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.scenario.Check;
@@ -15,6 +16,7 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.Capacity;
+import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordExtensions;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -34,7 +36,8 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
   /** How long a run may take to draw the operations. */
   private static final Duration MAX_DRAWING_TIME = Duration.ofMinutes(1);
 
-  static BoundedScenario of(Scenario written, Protocols protocols) {
+  static BoundedScenario of(
+      Scenario written, Protocols protocols, SimulationStartListener watchdog) {
     ExploreSection section =
         written
             .extensions()
@@ -42,7 +45,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
             .orElseThrow(() ->
                 new NotExplorableException(
                     "expected bounds, such as '--operations 2 --crashes 1' or the section 'explore: { operations: 2, crashes: 1 }'"));
-    List<PlannedOperation> operations = operations(written, section, protocols);
+    List<PlannedOperation> operations = operations(written, section, protocols, watchdog);
     Scenario reduced =
         written.edited(draft -> {
           draft.operations = operations;
@@ -76,7 +79,10 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
   }
 
   private static List<PlannedOperation> operations(
-      Scenario written, ExploreSection section, Protocols protocols) {
+      Scenario written,
+      ExploreSection section,
+      Protocols protocols,
+      SimulationStartListener watchdog) {
     if (written.operations().isEmpty()
         && written.workload().isPresent()
         && section.operations().isEmpty()) {
@@ -86,7 +92,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
     int count = section.operations().orElse(written.operations().size());
     List<PlannedOperation> available =
         written.operations().isEmpty() && written.workload().isPresent() && count > 0
-            ? draw(written, count, protocols)
+            ? draw(written, count, protocols, watchdog)
             : written.operations();
     if (count > available.size()) {
       throw new NotExplorableException(
@@ -102,7 +108,8 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
   }
 
   /** Draws operations on one key, because those on different keys do not conflict. */
-  private static List<PlannedOperation> draw(Scenario written, int count, Protocols protocols) {
+  private static List<PlannedOperation> draw(
+      Scenario written, int count, Protocols protocols, SimulationStartListener watchdog) {
     WorkloadSettings load = written.workload().orElseThrow();
     WorkloadSettings oneKey =
         new WorkloadSettings(
@@ -128,6 +135,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
             })
             .prepareWithoutChecks(protocols);
     Simulation simulation = new Simulation(run.deployment(), run.settings(), run.options());
+    watchdog.onProgress(written, Optional.of(simulation));
     simulation.runFaultPhaseWhile(() -> simulation.scheduledOperations() < count);
     return simulation.finish().operations();
   }
@@ -139,6 +147,30 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
         .orElse(1);
   }
 
+  /**
+   * @throws NotExplorableException if the section names a node that it cannot mean
+   */
+  void requireNodes(RunSettings settings) {
+    requireAmong("mayCrash", section.mayCrash(), settings.servers());
+    requireAmong("slowDisks", section.slowDisks(), nodes(settings));
+    if (section.crashes().orElse(0) > 0 && section.mayCrash().filter(List::isEmpty).isPresent()) {
+      throw new NotExplorableException("explore.mayCrash: expected a server, or 0 crashes");
+    }
+  }
+
+  private static void requireAmong(String key, Optional<List<NodeId>> named, List<NodeId> known) {
+    for (NodeId node : named.orElse(List.of())) {
+      if (!known.contains(node)) {
+        throw new NotExplorableException(
+            "explore." + key + ": expected one of " + Assumptions.names(known) + ", got " + node);
+      }
+    }
+  }
+
+  private static List<NodeId> nodes(RunSettings settings) {
+    return Stream.concat(settings.servers().stream(), settings.clients().stream()).toList();
+  }
+
   SearchBounds bounds(RunSettings settings, boolean skipsIdleSteps) {
     return new SearchBounds(
         section.timeouts().orElse(0),
@@ -147,18 +179,15 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
         section.mayCrash().orElseGet(settings::servers),
         section.duplicates().orElse(0),
         section.pauses().orElse(0),
-        section
-            .slowDisks()
-            .orElseGet(() ->
-                Stream.concat(settings.servers().stream(), settings.clients().stream()).toList()),
+        section.slowDisks().orElseGet(() -> nodes(settings)),
         !section.fixedChoices().orElse(false),
         section.deadlock().orElse(true),
         settings.network().link().fifo(),
         skipsIdleSteps);
   }
 
-  /** Returns the scenario that takes these steps, and checks only what they violate. */
-  Scenario counterexample(Schedule schedule, Optional<Check> violated, Protocols protocols) {
+  /** Returns the scenario that takes these steps, with these checks or else all invariants. */
+  Scenario counterexample(Schedule schedule, List<Check> checks, Protocols protocols) {
     return ScheduleOverrides.reset(scenario, protocols)
         .edited(draft -> {
           String suffix = "-counterexample";
@@ -180,7 +209,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
           draft.recovery = Healing.NONE;
           draft.expect = new Expectation.Pass();
           draft.checks =
-              List.of(violated.orElseGet(() -> new Check.Rules(scenario.system().protocol())));
+              checks.isEmpty() ? List.of(new Check.Rules(scenario.system().protocol())) : checks;
         });
   }
 }

@@ -19,6 +19,8 @@ import java.util.Optional;
  * @param evaluated the checks that held wherever they applied, and applied somewhere
  * @param neverEvaluated the checks that applied in no state
  * @param skipped the checks that a search cannot evaluate
+ * @param unselected the checks of the scenario that the user left out
+ * @param excess the assumption of the system about time that the search does not respect
  * @param assumptions what a pass depends on, apart from the bounds
  */
 public record Exploration(
@@ -30,13 +32,20 @@ public record Exploration(
     List<String> evaluated,
     List<String> neverEvaluated,
     List<String> skipped,
+    List<String> unselected,
     List<String> reachedGoals,
     List<String> missedGoals,
+    Optional<String> excess,
     List<String> assumptions) {
   public Verdict verdict() {
     return counterexample.isPresent()
         ? Verdict.VIOLATION
         : doubts.isEmpty() ? Verdict.PASS : Verdict.UNDECIDED;
+  }
+
+  /** Describes each operation of the scenario, without its client. */
+  public List<String> operations() {
+    return scenario.operations().stream().map(StepDescriber::operation).toList();
   }
 
   /** Returns whether it ended as the scenario expects. An interrupted search never does. */

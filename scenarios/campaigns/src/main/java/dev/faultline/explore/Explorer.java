@@ -1,8 +1,11 @@
 package dev.faultline.explore;
 
 import dev.faultline.check.Sometimes;
+import dev.faultline.check.Violation;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
+import dev.faultline.execution.RunRecording;
+import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.explore.hash.UnhashableStateException;
 import dev.faultline.explore.model.ModelSystem;
 import dev.faultline.explore.model.NotExplorableException;
@@ -19,12 +22,12 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.schedule.Schedule;
+import dev.faultline.schedule.ScheduleStep;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NumberFormats;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -36,6 +39,7 @@ public final class Explorer {
   private final BoundedScenario bounded;
   private final PreparedRun run;
   private final SelectedChecks checks;
+  private final SimulationStartListener watchdog;
 
   /**
    * Prepares a search. If the scenario has a schedule, it begins where that ends.
@@ -44,12 +48,30 @@ public final class Explorer {
    * @throws NotExplorableException if the scenario has no bounds, or cannot be searched
    */
   public Explorer(Scenario scenario, Protocols protocols, boolean beyondBudget) {
+    this(scenario, protocols, beyondBudget, List.of(), SimulationStartListener.NONE);
+  }
+
+  /**
+   * @param only the names of the checks to evaluate; empty for all of the scenario's
+   * @param watchdog is told whenever the calling thread runs code of the system
+   */
+  public Explorer(
+      Scenario scenario,
+      Protocols protocols,
+      boolean beyondBudget,
+      List<String> only,
+      SimulationStartListener watchdog) {
     Explorability.require(scenario);
+    watchdog.onProgress(scenario, Optional.empty());
     this.protocols = protocols;
-    this.bounded = BoundedScenario.of(scenario, protocols);
+    this.watchdog = watchdog;
+    this.bounded = BoundedScenario.of(scenario, protocols, watchdog);
     this.run = bounded.scenario().prepare(protocols);
     Explorability.require(scenario, run, beyondBudget);
-    this.checks = SelectedChecks.of(bounded.scenario(), run);
+    bounded.requireNodes(run.settings());
+    SelectedChecks all = SelectedChecks.of(bounded.scenario(), run);
+    this.checks = only.isEmpty() ? all : all.only(only);
+    watchdog.onIdle();
   }
 
   /**
@@ -64,9 +86,22 @@ public final class Explorer {
   Exploration explore(SearchLimits limits, SearchListener listener, boolean skipsIdleSteps) {
     SearchBounds bounds = bounded.bounds(run.settings(), skipsIdleSteps);
     SearchResult search = search(bounds, limits, listener);
-    if (search.end() == SearchResult.End.EXHAUSTED && search.transitions() == 0) {
+    boolean hasSchedule = run.settings().extensions().get(Schedule.class).isPresent();
+    boolean hasOperations = !bounded.scenario().operations().isEmpty();
+    Doubts doubts = new Doubts(search, bounds, checks.names(), hasOperations && !hasSchedule);
+    // Some systems need no bound above 0, because their nodes send messages when they start.
+    boolean isIdle =
+        search.transitions() == 0
+            || (bounds.isZero()
+                && !hasOperations
+                && !hasSchedule
+                && !search.steps().hasDelivered());
+    if (search.end() == SearchResult.End.EXHAUSTED && isIdle) {
       throw new NotExplorableException(
-          "nothing can happen within these bounds; expected operations, timeouts or crashes above 0");
+          doubts.unknownTimers().stream()
+              .findFirst()
+              .orElse(
+                  "nothing can happen within these bounds; expected operations, timeouts or crashes above 0"));
     }
     Optional<Counterexample> counterexample = search.violation().flatMap(this::confirm);
     SearchCoverage coverage = search.checks();
@@ -81,80 +116,72 @@ public final class Explorer {
         bounds,
         search,
         counterexample,
-        counterexample.isPresent() ? List.of() : doubts(search, bounds),
+        counterexample.isPresent() ? List.of() : doubts.all(),
         evaluated.getOrDefault(true, List.of()),
         evaluated.getOrDefault(false, List.of()),
         checks.skipped(),
+        checks.unselected(),
         reached.getOrDefault(true, List.of()),
         reached.getOrDefault(false, List.of()),
+        Explorability.timingAssumption(run.deployment()),
         Assumptions.of(bounds, run.settings(), search.steps()));
   }
 
   private SearchResult search(SearchBounds bounds, SearchLimits limits, SearchListener listener) {
     try {
-      ModelSystem system = new ModelSystem(run.deployment(), run.settings(), checks.watched());
+      ModelSystem system =
+          new ModelSystem(run.deployment(), run.settings(), checks.watched(), this::watched);
       return BreadthFirstSearch.run(
-          new StateSpace(system, bounds, checks.monitors(run.deployment())), limits, listener);
+          new StateSpace(system, bounds, checks.monitors(run.deployment(), this::watched)),
+          limits,
+          listener);
     } catch (UnhashableStateException e) {
       throw new NotExplorableException(e.getMessage());
     }
   }
 
-  /** Runs the file that a user will get, so that nothing depends on the search. */
+  /** Between such calls the search runs its own code, which may take long. */
+  private <T> T watched(Supplier<T> call) {
+    watchdog.onProgress(bounded.scenario(), Optional.empty());
+    try {
+      return call.get();
+    } finally {
+      watchdog.onIdle();
+    }
+  }
+
   private Optional<Counterexample> confirm(SearchResult.Trace trace) {
-    Scenario drafted =
-        bounded.counterexample(trace.schedule(), checks.entryFor(trace.check()), protocols);
+    return confirm(trace.check(), trace.schedule())
+        .map(found -> withoutLaterSteps(found).orElse(found));
+  }
+
+  /** The search takes some steps together, and the violation need not be in the last of them. */
+  private Optional<Counterexample> withoutLaterSteps(Counterexample found) {
+    Violation violation = found.violation();
+    List<ScheduleStep> steps = found.schedule().steps();
+    int needed =
+        (int)
+            found.schedule().times().stream()
+                .filter(at -> at.toNanos() <= violation.time())
+                .count();
+    return violation.event() == Violation.AT_THE_END || needed == steps.size()
+        ? Optional.empty()
+        : confirm(violation.check(), new Schedule(steps.subList(0, needed)));
+  }
+
+  /** Runs the file that a user will get, so that nothing depends on the search. */
+  private Optional<Counterexample> confirm(String check, Schedule schedule) {
+    Scenario drafted = bounded.counterexample(schedule, checks.entriesFor(check), protocols);
     String yaml = new ScenarioWriter(protocols).printBriefly(drafted);
     Scenario scenario = new ScenarioLoader(protocols).parse(yaml, drafted.name(), List.of());
-    RunResult result = new Execution(scenario, protocols, false).run(Progress.NONE).result();
+    RunRecording recorded =
+        new Execution(scenario, protocols, false).withListener(watchdog).record(Progress.NONE);
+    watchdog.onIdle();
+    RunResult result = recorded.run().result();
     return result.violations().stream()
-        .filter(violation -> violation.check().equals(trace.check()))
+        .filter(violation -> violation.check().equals(check))
         .findFirst()
-        .map(violation -> new Counterexample(scenario, yaml, result, violation));
-  }
-
-  private List<String> doubts(SearchResult search, SearchBounds bounds) {
-    List<String> doubts = new ArrayList<>();
-    String checked =
-        "; all paths of up to " + NumberFormats.count(search.depth(), "step") + " were checked";
-    switch (search.end()) {
-      case EXHAUSTED -> doubts.addAll(gaps(search, bounds));
-      case VIOLATION ->
-          doubts.add(
-              "the engine does not confirm a violation of "
-                  + search.violation().orElseThrow().check()
-                  + " that the search found; a check may depend on the times or numbers of events, which a search does not keep");
-      case DEPTH_LIMIT -> doubts.add("the search reached its limit on depth" + checked);
-      case STATE_LIMIT -> doubts.add("the search reached its limit on states" + checked);
-      case MEMORY_LIMIT -> doubts.add("the search reached its limit on memory" + checked);
-      case TIME_LIMIT -> doubts.add("the search reached its limit on time" + checked);
-      case INTERRUPTED -> doubts.add("the search was interrupted" + checked);
-    }
-    search.checks().undecided().forEach((check, why) -> doubts.add(check + ": " + why));
-    return doubts;
-  }
-
-  /** Returns why a complete search still shows too little. */
-  private List<String> gaps(SearchResult search, SearchBounds bounds) {
-    List<String> gaps = new ArrayList<>();
-    if (checks.names().stream().noneMatch(search.checks()::wasEvaluated)) {
-      gaps.add("no check had anything to evaluate in any state; raise the bounds");
-    } else if (!bounded.scenario().operations().isEmpty()
-        && !search.steps().hasSucceeded()
-        && run.settings().extensions().get(Schedule.class).isEmpty()) {
-      gaps.add("no operation succeeded in any state; let more timers fire");
-    }
-    List<String> known = search.steps().runningTimers();
-    bounds.timers().keySet().stream()
-        .filter(name -> !known.contains(name))
-        .forEach(name ->
-            gaps.add(
-                "explore.timers: no timer '"
-                    + name
-                    + "' was ever running; there are "
-                    + known.stream()
-                        .map(each -> "'" + each + "'")
-                        .collect(Collectors.joining(", "))));
-    return gaps;
+        .map(violation ->
+            new Counterexample(scenario, yaml, result, violation, StepDescriber.of(recorded)));
   }
 }

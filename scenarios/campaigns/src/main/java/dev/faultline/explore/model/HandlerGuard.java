@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 /** Refuses a protocol whose handlers use a thread, a real clock or other nondeterminism. */
 final class HandlerGuard implements ThreadConfinementGuard.Listener {
   private final ThreadConfinementGuard guard;
+  private final CallWatcher watcher;
   private @Nullable NodeId acting;
   private @Nullable String refusal;
 
-  HandlerGuard(ThreadConfinementGuard guard) {
+  HandlerGuard(ThreadConfinementGuard guard, CallWatcher watcher) {
+    this.watcher = watcher;
     this.guard = guard;
     guard.setListener(this);
   }
@@ -22,7 +24,7 @@ final class HandlerGuard implements ThreadConfinementGuard.Listener {
   /** Runs a handler, and returns whether it ended without an exception. */
   boolean run(NodeId node, Runnable handler) {
     acting = node;
-    boolean hasReturned = guard.during(() -> attempt(handler));
+    boolean hasReturned = watcher.during(() -> guard.during(() -> attempt(handler)));
     acting = null;
     if (refusal != null) {
       throw new NotExplorableException(refusal);

@@ -29,16 +29,21 @@ public final class ModelSystem {
   private final HandlerGuard guard;
   private final long operationTimeoutNanos;
 
+  public ModelSystem(Deployment<?> deployment, RunSettings settings, List<Class<?>> watched) {
+    this(deployment, settings, watched, CallWatcher.NONE);
+  }
+
   /**
    * @param watched the classes of messages and facts whose emission an invariant wants to see
    */
-  public ModelSystem(Deployment<?> deployment, RunSettings settings, List<Class<?>> watched) {
+  public ModelSystem(
+      Deployment<?> deployment, RunSettings settings, List<Class<?>> watched, CallWatcher calls) {
     this.deployment = deployment;
     this.settings = settings;
     this.watched = List.copyOf(watched);
     this.nodes = Stream.concat(settings.servers().stream(), settings.clients().stream()).toList();
     this.topology = Network.topology(settings.network(), settings.placement());
-    this.guard = new HandlerGuard(GuardedDeployment.threadOf(deployment));
+    this.guard = new HandlerGuard(GuardedDeployment.threadOf(deployment), calls);
     this.operationTimeoutNanos = settings.workload().map(this::timeoutNanos).orElse(0L);
   }
 

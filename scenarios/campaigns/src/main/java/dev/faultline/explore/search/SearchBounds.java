@@ -23,4 +23,10 @@ public record SearchBounds(
     boolean enumeratesChoices,
     boolean checksDeadlock,
     boolean isFifo,
-    boolean skipsIdleSteps) {}
+    boolean skipsIdleSteps) {
+  /** Returns whether it allows no timeout and no fault. */
+  public boolean isZero() {
+    return timeouts + crashes + duplicates + pauses == 0
+        && timers.values().stream().allMatch(firings -> firings == 0);
+  }
+}

@@ -18,6 +18,7 @@ public final class StepCoverage {
   private final SortedSet<NodeId> withFixedDraws = new TreeSet<>();
   private boolean hasChoices;
   private boolean hasSucceeded;
+  private boolean hasDelivered;
 
   void noteState(ModelNode node) {
     node.scheduledClock().running().forEach(timer -> runningTimers.add(timer.name()));
@@ -29,6 +30,7 @@ public final class StepCoverage {
   void noteTransition(TransitionRunner.Result result) {
     for (NodeStep step : result.steps()) {
       hasChoices |= !step.inputs().choices().isEmpty();
+      hasDelivered |= step.action() instanceof Action.Transmit;
       if (step.action() instanceof Action.Fire fire) {
         firedTimers.add(fire.timer());
       }
@@ -64,6 +66,11 @@ public final class StepCoverage {
   /** Returns whether all results of some random draw were tried. */
   public boolean hasChoices() {
     return hasChoices;
+  }
+
+  /** Returns whether a message arrived. */
+  public boolean hasDelivered() {
+    return hasDelivered;
   }
 
   /** Returns whether an operation succeeded. */

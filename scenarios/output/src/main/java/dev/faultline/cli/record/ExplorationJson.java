@@ -1,12 +1,12 @@
 package dev.faultline.cli.record;
 
-import dev.faultline.cli.terminal.ScheduleStepFormatter;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.explore.Exploration;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.values.NodeId;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
@@ -45,19 +45,14 @@ public final class ExplorationJson {
     json.writeNumberProperty("depth", search.depth());
     json.writeNumberProperty("wallMillis", nanos / 1_000_000);
     json.writeNumberProperty("collisionProbability", exploration.collisionProbability());
-    JsonHelpers.objects(
-        json,
-        "operations",
-        exploration.scenario().operations(),
-        each -> {
-          json.writeStringProperty("client", each.client().name());
-          json.writeStringProperty("operation", ScheduleStepFormatter.operation(each));
-        });
+    operations();
     bounds(exploration.bounds());
     JsonHelpers.strings(json, "assumptions", exploration.assumptions());
+    exploration.excess().ifPresent(excess -> json.writeStringProperty("beyondBudget", excess));
     JsonHelpers.strings(json, "undecided", exploration.doubts());
-    checks();
-    exploration.counterexample().ifPresent(found -> counterexample(found, stored));
+    exploration
+        .counterexample()
+        .ifPresentOrElse(found -> counterexample(found, stored), this::checks);
   }
 
   private static String word(SearchResult.End end) {
@@ -70,6 +65,18 @@ public final class ExplorationJson {
       case TIME_LIMIT -> "timeLimit";
       case INTERRUPTED -> "interrupted";
     };
+  }
+
+  private void operations() {
+    Iterator<String> words = exploration.operations().iterator();
+    JsonHelpers.objects(
+        json,
+        "operations",
+        exploration.scenario().operations(),
+        each -> {
+          json.writeStringProperty("client", each.client().name());
+          json.writeStringProperty("operation", words.next());
+        });
   }
 
   private void bounds(SearchBounds bounds) {
@@ -98,6 +105,7 @@ public final class ExplorationJson {
     JsonHelpers.strings(json, "held", exploration.evaluated());
     JsonHelpers.strings(json, "neverEvaluated", exploration.neverEvaluated());
     JsonHelpers.strings(json, "unsupported", exploration.skipped());
+    JsonHelpers.strings(json, "unselected", exploration.unselected());
     json.writeEndObject();
     json.writeObjectPropertyStart("goals");
     JsonHelpers.strings(json, "reached", exploration.reachedGoals());
@@ -109,7 +117,8 @@ public final class ExplorationJson {
     json.writeObjectPropertyStart("counterexample");
     json.writeStringProperty("check", found.violation().check());
     json.writeStringProperty("message", found.violation().message());
-    JsonHelpers.strings(json, "steps", ScheduleStepFormatter.of(found.scenario()));
+    JsonHelpers.strings(
+        json, "steps", found.steps().stream().map(Counterexample.Step::words).toList());
     json.writeStringProperty("yaml", found.yaml());
     stored.ifPresent(file -> {
       json.writeStringProperty("file", file.file().toString());

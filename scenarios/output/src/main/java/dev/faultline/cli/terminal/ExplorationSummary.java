@@ -6,16 +6,25 @@ import dev.faultline.explore.Exploration;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.schedule.Schedule;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Formats the terminal summary of {@code explore}. */
 public final class ExplorationSummary {
   private static final int INDENT = 4;
+  private static final int MAX_INVARIANTS = 4;
+
+  /** A longer counterexample omits steps of the schedule after which the search began. */
+  private static final int MAX_STEPS = 40;
 
   private final Exploration exploration;
   private final Ink ink;
@@ -64,48 +73,108 @@ public final class ExplorationSummary {
   }
 
   private void violation(Counterexample found) {
-    new ViolationPrinter(rows, List.of(found.violation())).write();
+    List<Counterexample.Step> steps = found.steps();
+    new ViolationPrinter(rows, List.of(found.violation()), event -> place(steps, event)).write();
     rows.gap();
-    List<String> steps = ScheduleStepFormatter.of(found.scenario());
     int digits = Integer.toString(steps.size()).length();
-    for (int i = 0; i < steps.size(); i++) {
+    int first = Math.clamp(givenSteps(), 0, Math.max(0, steps.size() - MAX_STEPS));
+    if (first > 0) {
+      rows.line(INDENT, ink.faint("after " + NumberFormats.count(first, "earlier step") + ":"));
+    }
+    for (int i = first; i < steps.size(); i++) {
       String number = Integer.toString(i + 1);
       int margin = INDENT + digits + 2;
-      List<String> lines = Rows.wrap(steps.get(i), Rows.WIDTH - margin);
+      List<String> lines = Rows.wrap(steps.get(i).words(), Rows.WIDTH - margin - 2);
       rows.line(INDENT + digits - number.length(), ink.faint(number) + "  " + lines.getFirst());
       lines.stream().skip(1).forEach(line -> rows.line(margin + 2, line));
     }
-    rows.gap();
-    bounds();
+    if (!steps.isEmpty()) {
+      rows.gap();
+    }
     expectation();
+    bounds();
+  }
+
+  private static Optional<String> place(List<Counterexample.Step> steps, long event) {
+    return IntStream.range(0, steps.size())
+        .filter(i -> steps.get(i).event().equals(Optional.of(event)))
+        .mapToObj(i -> "step " + (i + 1))
+        .findFirst();
+  }
+
+  /** Returns the length of the schedule after which the search began. */
+  private int givenSteps() {
+    return exploration
+        .scenario()
+        .extensions()
+        .get(Schedule.class)
+        .map(schedule -> schedule.steps().size())
+        .orElse(0);
   }
 
   private void coverage() {
     rows.gap();
     rows.sentences("undecided", exploration.doubts());
+    rows.sentences("next", advice());
     expectation();
+    Iterator<String> words = exploration.operations().iterator();
     items(
         "operations",
         exploration.scenario().operations().stream()
-            .map(each -> each.client() + " " + ScheduleStepFormatter.operation(each))
+            .map(each -> each.client() + " " + words.next())
             .toList());
     bounds();
     rows.sentences("assumes", exploration.assumptions());
     rows.row("not used", "the scenario's faults, rates and latencies");
     boolean isComplete = exploration.search().end() == SearchResult.End.EXHAUSTED;
-    items(isComplete ? "held" : "held so far", exploration.evaluated());
-    items("never applied", exploration.neverEvaluated());
-    items("needs run", exploration.skipped());
-    items("reached", exploration.reachedGoals());
+    items(isComplete ? "held" : "held so far", abbreviated(exploration.evaluated()));
+    items("not evaluated", exploration.neverEvaluated(), "no state had anything to check");
+    items("not checked", exploration.skipped(), "only run and fuzz can");
+    items("not selected", abbreviated(exploration.unselected()));
+    items("reachable", exploration.reachedGoals());
     items(isComplete ? "unreachable" : "not reached", exploration.missedGoals());
     if (isComplete) {
       rows.row(
-          "hashing",
+          "collision",
           String.format(
               Locale.ROOT,
-              "a collision hid a state with a probability of at most %.0e",
+              "the probability that two states shared a hash is at most %.0e",
               exploration.collisionProbability()));
     }
+  }
+
+  private List<String> advice() {
+    Optional<String> raise =
+        switch (exploration.search().end()) {
+          case DEPTH_LIMIT -> Optional.of("raise --max-depth");
+          case STATE_LIMIT -> Optional.of("raise --max-states");
+          case TIME_LIMIT -> Optional.of("raise --time");
+          case MEMORY_LIMIT ->
+              Optional.of("raise --max-memory, or the heap with FAULTLINE_JAVA_OPTS=-Xmx…");
+          case INTERRUPTED -> Optional.of("let it run longer");
+          case EXHAUSTED, VIOLATION -> Optional.empty();
+        };
+    List<String> savings = new ArrayList<>(List.of("lower bounds"));
+    if (!exploration.bounds().slowDisks().isEmpty()) {
+      savings.add("--slow-disks none");
+    }
+    if (exploration.evaluated().size() + exploration.neverEvaluated().size() > 1) {
+      savings.add("one --check at a time");
+    }
+    return raise
+        .map(first -> List.of(first, "or search fewer states: " + String.join(", ", savings)))
+        .orElse(List.of());
+  }
+
+  /** Counts the invariants of the protocol if they are many. */
+  private List<String> abbreviated(List<String> checks) {
+    String protocol = exploration.scenario().system().protocol();
+    List<String> others = checks.stream().filter(name -> !name.startsWith(protocol + "/")).toList();
+    int invariants = checks.size() - others.size();
+    return invariants <= MAX_INVARIANTS
+        ? checks
+        : Stream.concat(Stream.of(invariants + " invariants of " + protocol), others.stream())
+            .toList();
   }
 
   private void expectation() {
@@ -127,19 +196,49 @@ public final class ExplorationSummary {
     boolean mayAllCrash = bounds.mayCrash().containsAll(exploration.scenario().system().nodes());
     all.add(
         NumberFormats.count(bounds.crashes(), "crash", "crashes")
-            + (mayAllCrash || bounds.crashes() == 0 ? "" : " of " + names(bounds.mayCrash())));
+            + (mayAllCrash || bounds.crashes() == 0
+                ? ""
+                : " of " + names(bounds.mayCrash(), " or ")));
     all.add(NumberFormats.count(bounds.duplicates(), "duplicate"));
     all.add(NumberFormats.count(bounds.pauses(), "pause"));
+    all.add("slow disks: " + slowDisks());
+    if (!bounds.checksDeadlock()) {
+      all.add("deadlocks allowed");
+    }
     rows.items("bounds", all);
+    if (givenSteps() > 0) {
+      rows.row(
+          "begins", "after the " + NumberFormats.count(givenSteps(), "step") + " of the schedule");
+    }
+    exploration
+        .excess()
+        .ifPresent(assumption ->
+            rows.row(
+                "budget",
+                "exceeded: safety depends on " + assumption + ", which the search ignores"));
   }
 
-  private static String names(List<NodeId> nodes) {
-    return nodes.stream().map(NodeId::name).collect(Collectors.joining(" or "));
+  private String slowDisks() {
+    List<NodeId> slow = exploration.bounds().slowDisks();
+    if (slow.isEmpty()) {
+      return "none";
+    }
+    return slow.containsAll(exploration.scenario().system().nodes()) ? "all" : names(slow, ", ");
+  }
+
+  private static String names(List<NodeId> nodes, String separator) {
+    return nodes.stream().map(NodeId::name).collect(Collectors.joining(separator));
   }
 
   private void items(String label, List<String> items) {
     if (!items.isEmpty()) {
       rows.items(label, items);
+    }
+  }
+
+  private void items(String label, List<String> items, String reason) {
+    if (!items.isEmpty()) {
+      rows.row(label, String.join(", ", abbreviated(items)) + " (" + reason + ")");
     }
   }
 }

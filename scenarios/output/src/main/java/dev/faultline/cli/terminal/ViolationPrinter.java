@@ -8,6 +8,7 @@ import dev.faultline.reports.anomaly.HistoryReportView;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /** Prints violations with the facts that are their evidence. */
 public class ViolationPrinter {
@@ -20,9 +21,18 @@ public class ViolationPrinter {
 
   private final Rows rows;
   private final List<Violation> violations;
+  private final LongFunction<Optional<String>> places;
 
   /** Takes the rows to add to, and the violations in order of discovery. */
   public ViolationPrinter(Rows rows, List<Violation> violations) {
+    this(rows, violations, event -> Optional.empty());
+  }
+
+  /**
+   * @param places names an event in place of its time and number, if it can
+   */
+  ViolationPrinter(Rows rows, List<Violation> violations, LongFunction<Optional<String>> places) {
+    this.places = places;
     this.rows = rows;
     this.violations = List.copyOf(violations);
   }
@@ -64,16 +74,20 @@ public class ViolationPrinter {
     Rows.wrap(text, Rows.WIDTH - INDENT).forEach(line -> rows.line(INDENT, line));
   }
 
-  private static String where(Violation violation) {
+  private String where(Violation violation) {
     return violation.event() == Violation.AT_THE_END
         ? "at the end of the run"
-        : "at " + NumberFormats.moment(violation.time()) + ", event " + violation.event();
+        : "at "
+            + places
+                .apply(violation.event())
+                .orElseGet(
+                    () -> NumberFormats.moment(violation.time()) + ", event " + violation.event());
   }
 
   private void evidence(List<Sighting> sightings) {
     int time = widest(sightings.stream().map(each -> NumberFormats.moment(each.time())).toList());
     int node = widest(sightings.stream().map(each -> each.node().name()).toList());
-    int event = widest(sightings.stream().map(ViolationPrinter::event).toList());
+    int event = widest(sightings.stream().map(this::event).toList());
     for (Sighting each : sightings) {
       String moment = NumberFormats.moment(each.time());
       String place =
@@ -96,8 +110,8 @@ public class ViolationPrinter {
     }
   }
 
-  private static String event(Sighting sighting) {
-    return "event " + sighting.event();
+  private String event(Sighting sighting) {
+    return places.apply(sighting.event()).orElse("event " + sighting.event());
   }
 
   private static int widest(List<String> texts) {

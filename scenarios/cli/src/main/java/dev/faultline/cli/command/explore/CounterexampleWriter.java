@@ -5,6 +5,7 @@ import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.terminal.Rows;
@@ -14,8 +15,10 @@ import dev.faultline.execution.Progress;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
+import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -54,7 +57,16 @@ record CounterexampleWriter(
       Optional<ChartFiles> charts = RunOutputFiles.startCharts(run, tasks);
       RunFolder.Contents contents =
           RunRecorder.record(run, execution, false, environment.version(), replay, Progress.NONE);
-      code = new RunOutputFiles(environment, rows, false).write(contents, charts, out);
+      // Its list is not shown: the steps that it counts are the lines of a trace.
+      Rows unlisted = new Rows(environment.ink());
+      code = new RunOutputFiles(environment, unlisted, false).write(contents, charts, out);
+    }
+    Path page =
+        new RunFolder(out, run.scenario().name(), run.result().seed())
+            .path()
+            .resolve(ReportPage.FILE);
+    if (code == ExitCode.AS_EXPECTED && Files.exists(page)) {
+      rows.whole("report", page.toString());
     }
     rows.whole("replay", replay);
     rows.whole("explain", command("explain", found));

@@ -52,6 +52,13 @@ public final class ExploreCommand implements Callable<Integer> {
   @Mixin private BoundsOptions bounds;
 
   @Option(
+      names = "--check",
+      paramLabel = "NAME",
+      split = ",",
+      description = "evaluates only these of the scenario's checks, which takes fewer states")
+  private List<String> checks = List.of();
+
+  @Option(
       names = "--beyond-budget",
       description = "also searches a protocol whose safety depends on clocks or message delays")
   private boolean beyondBudget;
@@ -98,7 +105,9 @@ public final class ExploreCommand implements Callable<Integer> {
             environment::isCancelled)) {
       return WatchdogTaskRunner.call(
           hangTimeout.duration(),
-          watchdog -> new Explorer(scenario, protocols, beyondBudget).explore(limits, progress));
+          watchdog ->
+              new Explorer(scenario, protocols, beyondBudget, checks, watchdog)
+                  .explore(limits, progress));
     } catch (NotExplorableException e) {
       throw new ScenarioException(options.scenario() + ": " + e.getMessage());
     }
