@@ -58,7 +58,7 @@ final class Explorability {
                     + protocol
                     + " depends on "
                     + assumption
-                    + ", and explore lets timers and messages take any time; --beyond-budget searches all the same"));
+                    + ", and explore lets timers and messages take any time; --beyond-budget searches anyway"));
   }
 
   /** Describes the first assumption about time that the system, or one of its groups, makes. */

@@ -91,7 +91,7 @@ public final class Explorer {
     Doubts doubts = new Doubts(search, bounds, checks.names(), hasOperations && !hasSchedule);
     // Some systems need no bound above 0, because their nodes send messages when they start.
     boolean isIdle =
-        search.transitions() == 0
+        search.states() <= 1
             || (bounds.isZero()
                 && !hasOperations
                 && !hasSchedule

@@ -94,7 +94,7 @@ record SelectedChecks(
             .toList();
     String hint = matches.isEmpty() ? SpellingSuggestion.hint(wanted, spellings) : "";
     throw new NotExplorableException(
-        "--check: expected one of the scenario's checks, got '"
+        "--check: expected an invariant or consistency model of the scenario, got '"
             + wanted
             + "'"
             + (hint.isEmpty() && !names.isEmpty() ? "; it has " + String.join(", ", names) : hint));

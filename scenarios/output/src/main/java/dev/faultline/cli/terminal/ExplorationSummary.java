@@ -125,7 +125,7 @@ public final class ExplorationSummary {
             .toList());
     bounds();
     rows.sentences("assumes", exploration.assumptions());
-    rows.row("not used", "the scenario's faults, rates and latencies");
+    rows.row("not used", "the scenario's faults, rates and latencies; liveness is not checked");
     boolean isComplete = exploration.search().end() == SearchResult.End.EXHAUSTED;
     items(isComplete ? "held" : "held so far", abbreviated(exploration.evaluated()));
     items("not evaluated", exploration.neverEvaluated(), "no state had anything to check");

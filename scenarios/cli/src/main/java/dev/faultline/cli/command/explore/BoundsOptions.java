@@ -1,8 +1,10 @@
 package dev.faultline.cli.command.explore;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 import dev.faultline.scenario.ExploreSection;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioException;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +76,9 @@ final class BoundsOptions {
       description = "accepts a state in which a client waits and nothing can happen")
   private boolean noDeadlock;
 
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
   /** Returns the scenario with these options in place of its own bounds. */
   Scenario applyTo(Scenario scenario) {
     ExploreSection own =
@@ -95,9 +100,9 @@ final class BoundsOptions {
         : scenario.edited(draft -> draft.extensions = scenario.extensions().with(bounds));
   }
 
-  private static Optional<Integer> count(String option, @Nullable Integer count) {
+  private Optional<Integer> count(String option, @Nullable Integer count) {
     if (count != null && (count < 0 || count > ExploreSection.MAX_COUNT)) {
-      throw new ScenarioException(
+      throw new ParameterException(command.commandLine(), 
           option + ": expected a number from 0 to " + ExploreSection.MAX_COUNT + ", got " + count);
     }
     return Optional.ofNullable(count);
@@ -109,7 +114,7 @@ final class BoundsOptions {
       int equals = timer.lastIndexOf('=');
       String firings = timer.substring(equals + 1).strip();
       if (equals < 1 || !firings.matches("-?[0-9]{1,9}")) {
-        throw new ScenarioException(
+        throw new ParameterException(command.commandLine(), 
             "--timer: expected a name and a number, such as 'election timeout=2', got '"
                 + timer
                 + "'");
@@ -121,7 +126,7 @@ final class BoundsOptions {
     return all;
   }
 
-  private static Optional<List<NodeId>> nodes(String option, @Nullable String list) {
+  private Optional<List<NodeId>> nodes(String option, @Nullable String list) {
     if (list == null) {
       return Optional.empty();
     } else if (list.equals(NO_NODES)) {
@@ -131,7 +136,7 @@ final class BoundsOptions {
       return Optional.of(
           Stream.of(list.split(",", -1)).map(String::strip).map(NodeId::parse).distinct().toList());
     } catch (IllegalArgumentException e) {
-      throw new ScenarioException(option + ": expected nodes such as n1,n2, got '" + list + "'");
+      throw new ParameterException(command.commandLine(), option + ": expected nodes such as n1,n2, got '" + list + "'");
     }
   }
 }
