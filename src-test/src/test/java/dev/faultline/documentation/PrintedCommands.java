@@ -19,7 +19,7 @@ final class PrintedCommands {
   private static final Pattern FINGERPRINT = Pattern.compile("(?m)^ +fingerprint +(\\p{XDigit}+)$");
 
   /** The commands that print {@code replay} for a failure, rather than for their own run. */
-  private static final Set<String> FAILURE_FINDERS = Set.of("fuzz", "shrink", "merge");
+  private static final Set<String> FAILURE_FINDERS = Set.of("fuzz", "explore", "shrink", "merge");
 
   private final CommandExecutor executor;
   private final Set<String> seen = new HashSet<>();

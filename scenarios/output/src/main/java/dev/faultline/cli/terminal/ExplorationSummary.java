@@ -150,7 +150,7 @@ public final class ExplorationSummary {
           case STATE_LIMIT -> Optional.of("raise --max-states");
           case TIME_LIMIT -> Optional.of("raise --time");
           case MEMORY_LIMIT ->
-              Optional.of("raise --max-memory, or the heap with FAULTLINE_JAVA_OPTS=-Xmx…");
+              Optional.of("raise the heap, as in FAULTLINE_JAVA_OPTS=-Xmx16g, and any --max-memory");
           case INTERRUPTED -> Optional.of("let it run longer");
           case EXHAUSTED, VIOLATION -> Optional.empty();
         };

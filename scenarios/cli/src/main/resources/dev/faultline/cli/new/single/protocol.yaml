@@ -1,4 +1,5 @@
 # Runs the protocol of ${class}.java; see its first lines for how to compile it.
+# The command explore tries every order of a few events, as with --operations 2 --crashes 1.
 name: ${name}
 about: A register on one server, which crashes and comes back.
 seed: 1
