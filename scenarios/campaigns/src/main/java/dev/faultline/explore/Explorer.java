@@ -1,10 +1,6 @@
 package dev.faultline.explore;
 
 import dev.faultline.check.Sometimes;
-import dev.faultline.check.Violation;
-import dev.faultline.execution.Execution;
-import dev.faultline.execution.Progress;
-import dev.faultline.execution.RunRecording;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.explore.hash.UnhashableStateException;
 import dev.faultline.explore.model.ModelSystem;
@@ -19,11 +15,7 @@ import dev.faultline.explore.search.StateSpace;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.schedule.Schedule;
-import dev.faultline.schedule.ScheduleStep;
-import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,7 +95,10 @@ public final class Explorer {
               .orElse(
                   "nothing can happen within these bounds; expected operations, timeouts or crashes above 0"));
     }
-    Optional<Counterexample> counterexample = search.violation().flatMap(this::confirm);
+    Optional<Counterexample> counterexample =
+        search
+            .violation()
+            .flatMap(new CounterexampleBuilder(bounded, checks, protocols, watchdog)::confirm);
     SearchCoverage coverage = search.checks();
     Map<Boolean, List<String>> evaluated =
         checks.names().stream().collect(Collectors.partitioningBy(coverage::wasEvaluated));
@@ -148,40 +143,5 @@ public final class Explorer {
     } finally {
       watchdog.onIdle();
     }
-  }
-
-  private Optional<Counterexample> confirm(SearchResult.Trace trace) {
-    return confirm(trace.check(), trace.schedule())
-        .map(found -> withoutLaterSteps(found).orElse(found));
-  }
-
-  /** The search takes some steps together, and the violation need not be in the last of them. */
-  private Optional<Counterexample> withoutLaterSteps(Counterexample found) {
-    Violation violation = found.violation();
-    List<ScheduleStep> steps = found.schedule().steps();
-    int needed =
-        (int)
-            found.schedule().times().stream()
-                .filter(at -> at.toNanos() <= violation.time())
-                .count();
-    return violation.event() == Violation.AT_THE_END || needed == steps.size()
-        ? Optional.empty()
-        : confirm(violation.check(), new Schedule(steps.subList(0, needed)));
-  }
-
-  /** Runs the file that a user will get, so that nothing depends on the search. */
-  private Optional<Counterexample> confirm(String check, Schedule schedule) {
-    Scenario drafted = bounded.counterexample(schedule, checks.entriesFor(check), protocols);
-    String yaml = new ScenarioWriter(protocols).printBriefly(drafted);
-    Scenario scenario = new ScenarioLoader(protocols).parse(yaml, drafted.name(), List.of());
-    RunRecording recorded =
-        new Execution(scenario, protocols, false).withListener(watchdog).record(Progress.NONE);
-    watchdog.onIdle();
-    RunResult result = recorded.run().result();
-    return result.violations().stream()
-        .filter(violation -> violation.check().equals(check))
-        .findFirst()
-        .map(violation ->
-            new Counterexample(scenario, yaml, result, violation, StepDescriber.of(recorded)));
   }
 }

@@ -57,7 +57,11 @@ public final class ExplorationSummary {
             + NumberFormats.count(search.states(), "state")
             + " in "
             + NumberFormats.duration(nanos)
-            + (search.violation().isPresent() ? "" : " · depth " + search.depth()));
+            + " · "
+            + exploration
+                .counterexample()
+                .map(found -> NumberFormats.count(found.steps().size(), "step"))
+                .orElse("depth " + search.depth()));
   }
 
   private String verdict() {
@@ -150,7 +154,8 @@ public final class ExplorationSummary {
           case STATE_LIMIT -> Optional.of("raise --max-states");
           case TIME_LIMIT -> Optional.of("raise --time");
           case MEMORY_LIMIT ->
-              Optional.of("raise the heap, as in FAULTLINE_JAVA_OPTS=-Xmx16g, and any --max-memory");
+              Optional.of(
+                  "raise the heap, as in FAULTLINE_JAVA_OPTS=-Xmx16g, and any --max-memory");
           case INTERRUPTED -> Optional.of("let it run longer");
           case EXHAUSTED, VIOLATION -> Optional.empty();
         };

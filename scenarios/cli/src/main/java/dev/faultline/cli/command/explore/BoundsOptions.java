@@ -1,8 +1,5 @@
 package dev.faultline.cli.command.explore;
 
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import dev.faultline.scenario.ExploreSection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.NodeId;
@@ -12,7 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The options that override the section {@code explore} of a scenario. */
 final class BoundsOptions {
@@ -102,7 +102,8 @@ final class BoundsOptions {
 
   private Optional<Integer> count(String option, @Nullable Integer count) {
     if (count != null && (count < 0 || count > ExploreSection.MAX_COUNT)) {
-      throw new ParameterException(command.commandLine(), 
+      throw new ParameterException(
+          command.commandLine(),
           option + ": expected a number from 0 to " + ExploreSection.MAX_COUNT + ", got " + count);
     }
     return Optional.ofNullable(count);
@@ -114,7 +115,8 @@ final class BoundsOptions {
       int equals = timer.lastIndexOf('=');
       String firings = timer.substring(equals + 1).strip();
       if (equals < 1 || !firings.matches("-?[0-9]{1,9}")) {
-        throw new ParameterException(command.commandLine(), 
+        throw new ParameterException(
+            command.commandLine(),
             "--timer: expected a name and a number, such as 'election timeout=2', got '"
                 + timer
                 + "'");
@@ -136,7 +138,8 @@ final class BoundsOptions {
       return Optional.of(
           Stream.of(list.split(",", -1)).map(String::strip).map(NodeId::parse).distinct().toList());
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(command.commandLine(), option + ": expected nodes such as n1,n2, got '" + list + "'");
+      throw new ParameterException(
+          command.commandLine(), option + ": expected nodes such as n1,n2, got '" + list + "'");
     }
   }
 }
