@@ -134,10 +134,21 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
               draft.history = Optional.empty();
             })
             .prepareWithoutChecks(protocols);
-    Simulation simulation = new Simulation(run.deployment(), run.settings(), run.options());
+    // An exception in a handler is left for the search to report.
+    Simulation simulation =
+        new Simulation(run.deployment(), run.settings(), run.options().keepGoing(true));
     watchdog.onProgress(written, Optional.of(simulation));
     simulation.runFaultPhaseWhile(() -> simulation.scheduledOperations() < count);
-    return simulation.finish().operations();
+    List<PlannedOperation> drawn = simulation.finish().operations();
+    if (drawn.size() < count) {
+      throw new NotExplorableException(
+          "explore.operations: a run of the workload invoked only "
+              + drawn.size()
+              + " of "
+              + count
+              + "; expected a list of 'operations' in the scenario");
+    }
+    return drawn;
   }
 
   private static int clients(List<PlannedOperation> operations) {

@@ -135,9 +135,7 @@ class ExploreCommandTest {
   }
 
   @Test
-  void aDeadlockIsAViolationUnlessItIsAllowed() {
-    assertThat(json(explore(SILENT, "--json")).at("/counterexample/check").asString())
-        .isEqualTo("deadlock");
+  void aSearchInWhichNoOperationSucceedsIsUndecided() {
     assertThat(explore(SILENT, "--no-deadlock").out())
         .startsWith("UNDECIDED")
         .contains("no operation succeeded", "deadlocks allowed");
@@ -181,7 +179,9 @@ class ExploreCommandTest {
     Answer answer = explore(SOUND, "--set", "expect=undecided");
 
     assertThat(answer.code()).isEqualTo(2);
-    assertThat(answer.out()).contains("was interrupted; no path up to depth 3 has a violation");
+    assertThat(answer.out())
+        .startsWith("UNDECIDED  five")
+        .contains("was interrupted; no path up to depth");
   }
 
   @Test

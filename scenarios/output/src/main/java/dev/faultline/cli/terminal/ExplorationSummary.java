@@ -67,7 +67,7 @@ public final class ExplorationSummary {
   private String verdict() {
     Verdict verdict = exploration.verdict();
     String word = verdict.name();
-    if (!(exploration.scenario().expect() instanceof Expectation.Pass)) {
+    if (showsExpectation()) {
       word += exploration.asExpected() ? ", as expected" : ", not as expected";
     }
     if (exploration.asExpected()) {
@@ -182,10 +182,14 @@ public final class ExplorationSummary {
             .toList();
   }
 
+  private boolean showsExpectation() {
+    return !(exploration.scenario().expect() instanceof Expectation.Pass)
+        && exploration.search().end() != SearchResult.End.INTERRUPTED;
+  }
+
   private void expectation() {
-    Expectation expected = exploration.scenario().expect();
-    if (!exploration.asExpected() && !(expected instanceof Expectation.Pass)) {
-      rows.row("expected", expected.inWords());
+    if (showsExpectation() && !exploration.asExpected()) {
+      rows.row("expected", exploration.scenario().expect().inWords());
     }
   }
 
