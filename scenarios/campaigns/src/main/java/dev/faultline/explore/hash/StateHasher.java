@@ -28,6 +28,9 @@ public final class StateHasher {
   /** The hashes of deeply immutable objects, such as a configuration that all nodes share. */
   private final IdentityHashMap<Object, Long> values = new IdentityHashMap<>();
 
+  /** The names of the constants that code can tell apart although they have the same state. */
+  private final IdentityHashMap<Object, String> sentinels = new IdentityHashMap<>();
+
   /**
    * @throws UnhashableStateException if it leads to an object that cannot be read
    */
@@ -46,18 +49,23 @@ public final class StateHasher {
     Kind kind = kinds.get(type);
     if (kind == null) {
       ClassShape shape = ClassShapes.of(type);
-      kind = new Kind(tag(type, shape), shape);
+      kind = new Kind(tag(type), shape);
       kinds.put(type, kind);
+      if (shape instanceof ClassShape.Composite) {
+        sentinels.putAll(ClassShapes.sentinels(type));
+      }
     }
     return kind;
   }
 
-  /** The JDK picks the class of a collection by its size and origin, which mean nothing. */
-  private long tag(Class<?> type, ClassShape shape) {
-    if (type.getClassLoader() == null && shape instanceof ClassShape.Composite composite) {
+  /**
+   * The JDK picks the class of an immutable collection by its size and origin, which mean nothing.
+   */
+  private long tag(Class<?> type) {
+    if (JdkCollections.isImmutable(type)) {
       for (Class<?> family : List.of(List.class, Set.class, Map.class)) {
         if (family.isAssignableFrom(type)) {
-          return Hash.combine(Hash.of(family.getName()), composite.isMutable() ? 1 : 0);
+          return Hash.of(family.getName());
         }
       }
     }
@@ -70,7 +78,7 @@ public final class StateHasher {
     private final IdentityHashMap<Object, Integer> numbers = new IdentityHashMap<>();
     private int nextNumber;
 
-    /** Advances at each mutable or already numbered object. */
+    /** Advances at each object that has an identity or a number. */
     private long identities;
 
     Traversal(@Nullable Traversal outer) {
@@ -91,7 +99,7 @@ public final class StateHasher {
     }
 
     private long visit(Object object, long tag, ClassShape.Composite shape) {
-      Long known = shape.isMutable() ? null : values.get(object);
+      Long known = shape.hasIdentity() ? null : values.get(object);
       if (known != null) {
         return known;
       }
@@ -101,9 +109,10 @@ public final class StateHasher {
         return Hash.combine(~REFERENCE, number);
       }
       long before = identities;
-      identities += shape.isMutable() ? 1 : 0;
+      identities += shape.hasIdentity() ? 1 : 0;
       numbers.put(object, nextNumber++);
-      long hash = parts(object, tag, shape);
+      String name = shape.hasIdentity() ? sentinels.get(object) : null;
+      long hash = parts(object, name == null ? tag : Hash.of(name), shape);
       if (identities == before) {
         // Whether two references to a value are the same object makes no difference.
         numbers.remove(object);
@@ -122,13 +131,12 @@ public final class StateHasher {
       long hash = tag;
       for (Field field : shape.fields()) {
         try {
-          hash = Hash.combine(hash, visit(field.get(object)));
+          hash = Hash.combine(hash, visit(ClassShapes.read(field, object)));
         } catch (UnhashableStateException e) {
           throw e.reachedThrough(field);
-        } catch (IllegalAccessException e) {
-          throw new IllegalStateException("the field was made accessible", e);
         }
       }
+      hash = Hash.combine(hash, visit(shape.settings().apply(object)));
       Collection<?> contents = shape.contents().apply(object);
       for (Object item : shape.isOrdered() || contents.size() < 2 ? contents : sorted(contents)) {
         hash = Hash.combine(hash, visit(item));
@@ -136,7 +144,7 @@ public final class StateHasher {
       return Hash.combine(hash, contents.size());
     }
 
-    /** Orders the items of a set or map by the hash that each, or its key, has by itself. */
+    /** Orders the items of a set or map by the hash that each has by itself, its key first. */
     private List<?> sorted(Collection<?> items) {
       record Ranked(long rank, @Nullable Object item) {}
       List<Ranked> ranked = new ArrayList<>(items.size());
@@ -145,7 +153,9 @@ public final class StateHasher {
         ranked.add(new Ranked(new Traversal(this).visit(key), item));
       }
       return ranked.stream()
-          .sorted(Comparator.comparingLong(Ranked::rank))
+          .sorted(
+              Comparator.comparingLong(Ranked::rank)
+                  .thenComparingLong(tied -> new Traversal(this).visit(tied.item())))
           .map(Ranked::item)
           .toList();
     }
