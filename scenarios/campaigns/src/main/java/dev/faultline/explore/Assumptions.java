@@ -17,7 +17,7 @@ final class Assumptions {
     List<String> all = new ArrayList<>();
     all.add(
         bounds.isFifo()
-            ? "links keep their order, and lose messages only in a crash"
+            ? "links keep their order and lose messages only in a crash; a node's own arrive at once"
             : "messages arrive in any order or never, except that a node's own arrive at once");
     if (!steps.firedTimers().isEmpty()) {
       all.add("timers fire in any order, whatever their delays");
@@ -33,7 +33,7 @@ final class Assumptions {
       all.add(
           "the clocks that "
               + names(steps.clockReaders())
-              + " read advance only when a timer fires"
+              + " read advance only when a timer fires that was started since the first reading"
               + (bounds.pauses() > 0 ? ", and in a pause" : ""));
     }
     if (steps.hasChoices()) {
@@ -56,7 +56,7 @@ final class Assumptions {
     }
     if (bounds.crashes() > 0) {
       all.add(
-          "a crash keeps any prefix of each file's unsynced writes"
+          "a server restarts at once after a crash, which keeps any prefix of each file's unsynced writes"
               + (settings.disk().damage().isNone() ? "" : ", and may tear the next")
               + "; synced data stays intact");
     }

@@ -55,7 +55,7 @@ final class ConsistencyAnalysis {
     } else if (model == EVENTUAL) {
       decisions.put(model, new EventualConvergenceCheck(history, deadline).decide());
     } else if (model != SEQUENTIAL && !history.hasSuccessfulRead()) {
-      decisions.put(model, ConsistencyVerdict.undecided("no read returned a result"));
+      decisions.put(model, ConsistencyVerdict.undecided(ConsistencyChecker.NO_READ));
     } else if (new SequentialConsistencyCheck(certain, operations, maxSteps).canGuessOrder()) {
       // The order proves every model, at a cost that does not grow with the number of sessions.
       decisions.put(model, ConsistencyVerdict.passed());

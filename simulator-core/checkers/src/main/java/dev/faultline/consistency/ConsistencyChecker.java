@@ -28,6 +28,9 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public final class ConsistencyChecker implements HistoryChecker {
+  /** Why a history is undecided in which nothing could have violated the model. */
+  public static final String NO_READ = "no read returned a result";
+
   private static final long BASE_STEPS = 5_000_000;
   private static final long STEPS_PER_OPERATION = 300;
 

@@ -22,7 +22,7 @@ final class GoalMonitor implements Monitor {
   }
 
   @Override
-  public void on(Fact fact, NodeId node) {
+  public void on(Fact fact, NodeId node, long event) {
     isReached = isReached || goal.happens(fact, node);
   }
 

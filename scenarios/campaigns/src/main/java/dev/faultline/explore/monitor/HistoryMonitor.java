@@ -4,6 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.consistency.ConsistencyChecker;
 import dev.faultline.explore.model.OperationFact;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -43,7 +44,7 @@ final class HistoryMonitor implements Monitor {
   }
 
   @Override
-  public void on(Fact fact, NodeId client) {
+  public void on(Fact fact, NodeId client, long event) {
     time++;
     List<Call> own = calls.computeIfAbsent(client, first -> new ArrayList<>());
     switch ((OperationFact) fact) {
@@ -111,7 +112,8 @@ final class HistoryMonitor implements Monitor {
         return Optional.of(judgement.violation().map(Violation::check).orElse(model.name()));
       } else if (judgement.verdict() == Verdict.PASS) {
         coverage.noteEvaluated(model.name());
-      } else if (judgement.evaluations() > 0) {
+      } else if (judgement.evaluations() > 0
+          && !judgement.why().equals(Optional.of(ConsistencyChecker.NO_READ))) {
         coverage.noteUndecided(model.name(), judgement.why().orElse("gave up"));
       }
     }

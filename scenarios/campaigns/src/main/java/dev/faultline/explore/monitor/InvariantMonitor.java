@@ -12,10 +12,14 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** One invariant, or all that share a checker. They see every fact at time 0, in event 0. */
+/** One invariant, or all that share a checker. The number of an event is also its time. */
 final class InvariantMonitor implements Monitor {
   private final List<Invariant> invariants;
   @IgnoredInStateHash private final InvariantRunner runner;
+
+  /** Keeps the initial state apart, in which nothing counts as evaluated. */
+  @SuppressWarnings("UnusedVariable") // The state hash reads it.
+  private boolean hasSeenFacts;
 
   InvariantMonitor(List<Invariant> invariants) {
     this.invariants = invariants;
@@ -31,13 +35,19 @@ final class InvariantMonitor implements Monitor {
   }
 
   @Override
-  public void on(Fact fact, NodeId node) {
-    runner.on(fact, node, 0, 0);
+  public void on(Fact fact, NodeId node, long event) {
+    hasSeenFacts = true;
+    runner.on(fact, node, event, event);
   }
 
   @Override
-  public void atRest() {
-    runner.atRest(0, 0);
+  public void atRest(long event) {
+    runner.atRest(event, event);
+  }
+
+  @Override
+  public boolean seesEvents() {
+    return true;
   }
 
   @Override

@@ -10,10 +10,18 @@ import java.util.Optional;
 public interface Monitor {
   boolean observes(Fact fact);
 
-  void on(Fact fact, NodeId node);
+  /**
+   * @param event the number of the event that reported it, or 0 for all facts
+   */
+  void on(Fact fact, NodeId node, long event);
 
   /** Checks what holds only once nothing can happen any more. */
-  default void atRest() {}
+  default void atRest(long event) {}
+
+  /** Returns whether it passes the numbers of events on to code that may depend on them. */
+  default boolean seesEvents() {
+    return false;
+  }
 
   /** Adds what it has evaluated or reached so far, and returns the name of a violated check. */
   Optional<String> judge(SearchCoverage coverage);

@@ -22,13 +22,18 @@ public final class WatchedMonitor implements Monitor {
   }
 
   @Override
-  public void on(Fact fact, NodeId node) {
-    watch(() -> monitor.on(fact, node));
+  public void on(Fact fact, NodeId node, long event) {
+    watch(() -> monitor.on(fact, node, event));
   }
 
   @Override
-  public void atRest() {
-    watch(monitor::atRest);
+  public void atRest(long event) {
+    watch(() -> monitor.atRest(event));
+  }
+
+  @Override
+  public boolean seesEvents() {
+    return monitor.seesEvents();
   }
 
   @Override

@@ -37,6 +37,9 @@ public final class BreadthFirstSearch {
 
   private long statesBeforeStart;
 
+  /** Those of the nodes' starts, and of a search that had to begin again. */
+  private long transitionsBefore;
+
   private BreadthFirstSearch(StateSpace space, SearchLimits limits, SearchListener listener) {
     this.space = space;
     this.limits = limits;
@@ -61,9 +64,7 @@ public final class BreadthFirstSearch {
 
   private End search(WorkerPool pool) {
     root = space.root();
-    depth = -space.pendingStarts(root);
-    learner.proposeRoot(root);
-    addSuccessors(pool);
+    begin(pool);
     for (nextLevel(); !level.isEmpty(); nextLevel()) {
       if (depth < 0) {
         statesBeforeStart += states();
@@ -78,9 +79,30 @@ public final class BreadthFirstSearch {
         runRound(pool);
       }
       depth++;
+      if (depth == 0) {
+        transitionsBefore = transitions();
+      }
+      if (space.ignored.update()) {
+        begin(pool);
+      }
     }
     depth--;
     return End.EXHAUSTED;
+  }
+
+  /** Forgets all global states but the root. What the tables have learned stays. */
+  private void begin(WorkerPool pool) {
+    Arrays.setAll(shards, Shard::new);
+    statesBeforeStart = 0;
+    transitionsBefore = transitions();
+    depth = -space.pendingStarts(root);
+    learner.proposeRoot(root);
+    addSuccessors(pool);
+  }
+
+  private long transitions() {
+    return learner.transitions()
+        + Stream.of(expansions).mapToLong(BlockExpansion::transitions).sum();
   }
 
   private void nextLevel() {
@@ -169,15 +191,13 @@ public final class BreadthFirstSearch {
   }
 
   private SearchResult result(End end, Optional<SearchResult.Trace> violation) {
-    long transitions =
-        learner.transitions() + Stream.of(expansions).mapToLong(BlockExpansion::transitions).sum();
     double collision =
         pairs(states()) + pairs(space.nodes.hashCount()) + pairs(space.monitors.hashCount());
     return new SearchResult(
         end,
         violation,
         states(),
-        transitions,
+        depth < 0 ? 0 : transitions() - transitionsBefore,
         Math.max(0, depth),
         space.nodes.stateCount(),
         space.nodes.handlers(),

@@ -2,7 +2,6 @@ package dev.faultline.explore.search;
 
 import dev.faultline.schedule.Action;
 import dev.faultline.schedule.ScheduleRunner;
-import java.util.Arrays;
 import java.util.List;
 
 /** Generates the successors of global states. Each thread has its own. */
@@ -36,7 +35,8 @@ final class Expander {
     this.nodes = space.nodes;
     this.mayLearn = mayLearn;
     this.sink = sink;
-    this.skipsIdle = space.bounds.skipsIdleSteps();
+    // On an ordered link, even an idle delivery or crash lets other messages through.
+    this.skipsIdle = space.bounds.skipsIdleSteps() && !space.bounds.isFifo();
     this.firstMessage = space.firstMessage;
   }
 
@@ -65,7 +65,7 @@ final class Expander {
       return -1;
     }
     boolean isOver = isPassive && ordinal == 0;
-    return takeOwnSteps() && (!isOver || checkEnd()) ? ordinal : -1;
+    return takeOwnSteps() && (isOver ? checkEnd() : !isPassive || tryEnd()) ? ordinal : -1;
   }
 
   private boolean deliverMessages() {
@@ -97,9 +97,7 @@ final class Expander {
 
   /** In a state in which nothing can happen, the system is either deadlocked or quiescent. */
   private boolean checkEnd() {
-    boolean isWaiting =
-        Arrays.stream(state, GlobalState.FIRST_NODE, firstMessage)
-            .anyMatch(id -> nodes.state(id).isWaiting());
+    boolean isWaiting = isWaiting();
     if (isWaiting
         ? !space.bounds.checksDeadlock()
         : space.monitors.isCheckedAtRest(state[GlobalState.MONITORS])) {
@@ -111,6 +109,30 @@ final class Expander {
     }
     space.monitors.checkAtRest(state[GlobalState.MONITORS]);
     return true;
+  }
+
+  /** Notes if the state would violate a check without its messages; see {@link IgnoredMessages}. */
+  private boolean tryEnd() {
+    if (!skipsIdle || space.ignored.canLossViolate()) {
+      return true;
+    }
+    boolean isWaiting = isWaiting();
+    int monitors = state[GlobalState.MONITORS];
+    if (isWaiting ? !space.bounds.checksDeadlock() : space.monitors.holdsAtRest(monitors)) {
+      return true;
+    } else if (mayLearn && (isWaiting || !space.monitors.tryAtRest(monitors))) {
+      space.ignored.noteLossCanViolate();
+    }
+    return mayLearn;
+  }
+
+  private boolean isWaiting() {
+    for (int i = GlobalState.FIRST_NODE; i < firstMessage; i++) {
+      if (nodes.state(state[i]).isWaiting()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -126,10 +148,14 @@ final class Expander {
         return false;
       }
       transitions = nodes.learn(from, input);
+      for (Transition learned : transitions) {
+        space.ignored.noteTransition(from, input, learned);
+      }
     }
     for (Transition transition : transitions) {
-      // On an ordered link, even an idle delivery or crash lets other messages through.
-      if (transition.isIdle() && skipsIdle && !space.bounds.isFifo()) {
+      if (transition.isIdle()
+          && skipsIdle
+          && (removed == NO_MESSAGE || !space.ignored.mustDeliver(input))) {
         continue;
       }
       int monitors = monitorsAfter(transition, isDuplicate);

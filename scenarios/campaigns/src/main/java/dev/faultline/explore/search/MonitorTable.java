@@ -6,9 +6,11 @@ import dev.faultline.explore.monitor.Monitor;
 import dev.faultline.explore.monitor.SearchCoverage;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Hash;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -45,6 +47,8 @@ final class MonitorTable {
   private final LongIntMap tupleIds = new LongIntMap();
   private final LongIntMap tupleTransitions = new LongIntMap();
   private final BitSet statesCheckedAtRest = new BitSet();
+  private final BitSet statesHoldingAtRest = new BitSet();
+  private final BitSet tuplesHoldingAtRest = new BitSet();
 
   MonitorTable(List<Supplier<Monitor>> factories, StateHasher hasher) {
     this.factories = factories;
@@ -96,7 +100,7 @@ final class MonitorTable {
               .filter(batch -> !batch.facts().isEmpty())
               .toList();
       MonitorState state = new MonitorState(i, null, observed);
-      tuple[i] = intern(state, judge(restore(state)));
+      tuple[i] = intern(state, check(state, false, coverage));
     }
     return intern(tuple);
   }
@@ -126,7 +130,7 @@ final class MonitorTable {
     if (next == LongIntMap.ABSENT) {
       MonitorState parent = states.get(state);
       MonitorState child = new MonitorState(parent.monitor(), parent, List.of(batches.get(batch)));
-      Monitor monitor = judge(restore(child));
+      Monitor monitor = check(child, false, coverage);
       next = monitor.isFinished() ? state : intern(child, monitor);
       stateTransitions.put(key, next);
     }
@@ -141,16 +145,45 @@ final class MonitorTable {
     return intern(tuples, tupleIds, GlobalState.fingerprint(tuple, tuple.length), tuple);
   }
 
-  private Monitor restore(MonitorState state) {
-    Monitor monitor =
-        state.parent() == null ? factories.get(state.monitor()).get() : restore(state.parent());
-    state.facts().forEach(batch -> batch.facts().forEach(fact -> monitor.on(fact, batch.node())));
+  /**
+   * Restores a monitor, with all facts in event 0 so that the numbers do not multiply its states.
+   * An invariant that compares them might then never fail, so it also sees the same facts in
+   * numbered events.
+   *
+   * @throws ViolationException if its check is violated
+   */
+  private Monitor check(MonitorState state, boolean isAtRest, SearchCoverage seen) {
+    Monitor monitor = judge(replay(state, isAtRest, 0), seen);
+    if (monitor.seesEvents()) {
+      judge(replay(state, isAtRest, 1), seen);
+    }
     return monitor;
   }
 
-  private Monitor judge(Monitor monitor) {
+  private Monitor replay(MonitorState state, boolean isAtRest, int eventsPerBatch) {
+    Deque<MonitorState> path = new ArrayDeque<>();
+    for (MonitorState each = state; each != null; each = each.parent()) {
+      path.push(each);
+    }
+    Monitor monitor = factories.get(state.monitor()).get();
+    long event = 0;
+    for (MonitorState each : path) {
+      for (FactBatch batch : each.facts()) {
+        event += eventsPerBatch;
+        for (Fact fact : batch.facts()) {
+          monitor.on(fact, batch.node(), event);
+        }
+      }
+    }
+    if (isAtRest) {
+      monitor.atRest(event);
+    }
+    return monitor;
+  }
+
+  private static Monitor judge(Monitor monitor, SearchCoverage seen) {
     monitor
-        .judge(coverage)
+        .judge(seen)
         .ifPresent(check -> {
           throw new ViolationException(check);
         });
@@ -167,12 +200,31 @@ final class MonitorTable {
   void checkAtRest(int tuple) {
     for (int state : tuples.get(tuple)) {
       if (!statesCheckedAtRest.get(state)) {
-        Monitor monitor = restore(states.get(state));
-        monitor.atRest();
-        judge(monitor);
+        check(states.get(state), true, coverage);
         statesCheckedAtRest.set(state);
       }
     }
+  }
+
+  /** Returns whether the checks of the quiescent state are known to hold in a tuple. */
+  boolean holdsAtRest(int tuple) {
+    return tuplesHoldingAtRest.get(tuple);
+  }
+
+  /** Learns and returns whether they would hold, which counts as no evaluation. */
+  boolean tryAtRest(int tuple) {
+    for (int state : tuples.get(tuple)) {
+      if (!statesHoldingAtRest.get(state)) {
+        try {
+          check(states.get(state), true, new SearchCoverage());
+        } catch (ViolationException violated) {
+          return false;
+        }
+        statesHoldingAtRest.set(state);
+      }
+    }
+    tuplesHoldingAtRest.set(tuple);
+    return true;
   }
 
   SearchCoverage coverage() {

@@ -45,6 +45,7 @@ final class NodeTable {
   private final LongIntMap inputIds = new LongIntMap();
   private final List<Transition[]> transitions = new ArrayList<>();
   private final LongIntMap transitionIds = new LongIntMap();
+  private final Map<Integer, Optional<Record>> views = new HashMap<>();
 
   NodeTable(
       ModelSystem system,
@@ -207,7 +208,7 @@ final class NodeTable {
   }
 
   Optional<Record> view(int state) {
-    return runner.restore(state(state)).view();
+    return views.computeIfAbsent(state, id -> runner.restore(state(id)).view());
   }
 
   StepCoverage coverage() {

@@ -19,6 +19,7 @@ public final class StateSpace {
   final Budgets budgets;
   final MonitorTable monitors;
   final NodeTable nodes;
+  final IgnoredMessages ignored;
   final int firstMessage;
   private final ModelSystem system;
   private final StateHasher hasher = new StateHasher();
@@ -29,6 +30,7 @@ public final class StateSpace {
     this.budgets = new Budgets(bounds);
     this.monitors = new MonitorTable(checks, hasher);
     this.nodes = new NodeTable(system, bounds, budgets, hasher, monitors);
+    this.ignored = new IgnoredMessages(nodes);
     this.firstMessage = GlobalState.FIRST_NODE + system.nodes().size();
   }
 

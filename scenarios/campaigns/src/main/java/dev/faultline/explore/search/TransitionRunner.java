@@ -34,11 +34,17 @@ final class TransitionRunner {
   /** A node that sends itself more in a row, or syncs more often, never waits for anything. */
   private static final int MAX_STEPS = 10_000;
 
+  // Restoring a state shows nondeterminism only in the node's fields, so some transitions run twice
+  // to compare their messages and facts too.
+  private static final int ALWAYS_REPEATED = 500;
+  private static final int REPEAT_INTERVAL = 16;
+
   private final ModelSystem system;
   private final SearchBounds bounds;
   private final StateHasher hasher;
   private final Set<NodeState> verified = Collections.newSetFromMap(new IdentityHashMap<>());
   private long handlers;
+  private long transitions;
 
   /**
    * A node after a transition.
@@ -73,15 +79,33 @@ final class TransitionRunner {
               first,
               bounds.enumeratesChoices() ? choices : bound -> OptionalInt.empty(),
               true);
+      if (++transitions <= ALWAYS_REPEATED || transitions % REPEAT_INTERVAL == 0) {
+        requireRepeatable(from, first, own);
+      }
       results.add(own.hasFixedDraws() ? preferSharedGenerator(from, first, own) : own);
     } while (choices.advance());
     return results;
   }
 
+  private void requireRepeatable(NodeState from, NodeStep first, Result result) {
+    if (!effects(run(from, first, choicesOf(result), true)).equals(effects(result))) {
+      throw notDeterministic(result.node());
+    }
+  }
+
+  private static ScheduledRandom.Chooser choicesOf(Result result) {
+    return ScheduledRandom.Chooser.of(
+        result.steps().stream().flatMap(step -> step.inputs().choices().stream()).toList());
+  }
+
+  private static NotExplorableException notDeterministic(ModelNode node) {
+    return new NotExplorableException(
+        node.self()
+            + " is not deterministic: the same inputs had two results. Look for static fields, identity hash codes, and changes to messages");
+  }
+
   private Result preferSharedGenerator(NodeState from, NodeStep first, Result own) {
-    List<Integer> choices =
-        own.steps().stream().flatMap(step -> step.inputs().choices().stream()).toList();
-    Result shared = run(from, first, ScheduledRandom.Chooser.of(choices), false);
+    Result shared = run(from, first, choicesOf(own), false);
     return effects(shared).equals(effects(own)) ? shared : own;
   }
 
@@ -153,9 +177,7 @@ final class TransitionRunner {
     ModelNode node =
         replay(state.node(), path.stream().flatMap(each -> each.steps().stream()).toList());
     if (verified.add(state) && hasher.hash(node) != state.hash()) {
-      throw new NotExplorableException(
-          node.self()
-              + " is not deterministic: the same inputs led to two states. Look for static fields, identity hash codes, and changes to messages");
+      throw notDeterministic(node);
     }
     return node;
   }

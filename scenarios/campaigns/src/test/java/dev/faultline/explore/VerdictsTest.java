@@ -1,0 +1,372 @@
+package dev.faultline.explore;
+
+import static dev.faultline.explore.ToyNode.N1;
+import static dev.faultline.explore.ToyNode.N2;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.Sighting;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Verdicts;
+import dev.faultline.check.Violation;
+import dev.faultline.explore.ToyNode.Note;
+import dev.faultline.explore.ToyNode.Phase;
+import dev.faultline.explore.model.NotExplorableException;
+import dev.faultline.history.Outcome;
+import dev.faultline.node.Context;
+import dev.faultline.scenario.PreparedRun;
+import dev.faultline.service.RegisterOperation;
+import dev.faultline.service.RegisterResult;
+import dev.faultline.simulation.Simulation;
+import dev.faultline.trace.Fact;
+import dev.faultline.values.IgnoredInStateHash;
+import dev.faultline.values.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each kind of check fails for a flawed protocol, and passes for the correct one. */
+class VerdictsTest {
+  private static final String NO_FAULTS = "explore: { timeouts: 1 }";
+  private static final String AT_REST = NO_FAULTS + ", checks: [toy/rule]";
+  private static final String WRITE = "{ at: 1ms, client: c1, write: { value: a } }";
+
+  /** n1 sends two values, and n2 should end with the later one. */
+  private static final class Updates extends ToyNode {
+    private final boolean rejectsOlder;
+
+    Updates(Context<Note> context, boolean rejectsOlder) {
+      super(context);
+      this.rejectsOlder = rejectsOlder;
+    }
+
+    static ToyProtocol protocol(boolean isCorrect) {
+      return ToyProtocol.of(context -> new Updates(context, isCorrect));
+    }
+
+    @Override
+    public void start() {
+      if (isFirst()) {
+        context.send(N2, new Note("value", 1));
+        context.send(N2, new Note("value", 2));
+      }
+    }
+
+    @Override
+    public void receive(NodeId from, Note note) {
+      if (note.number() > phase || !rejectsOlder) {
+        enter(note.number());
+      }
+    }
+  }
+
+  private static ToyProtocol neverGoesBack(ToyProtocol protocol) {
+    return protocol.and(spec -> spec.neverDecreases("grows", Phase.class, Phase::value));
+  }
+
+  @Test
+  void invariant() {
+    assertViolates(neverGoesBack(Updates.protocol(false)).with(NO_FAULTS), "toy/grows", 2);
+    assertPasses(neverGoesBack(Updates.protocol(true)).with(NO_FAULTS));
+    assertPasses(
+        neverGoesBack(Updates.protocol(false)).with(NO_FAULTS + ", network: { fifo: true }"));
+    assertViolates(
+        neverGoesBack(Updates.protocol(true)).with("explore: { crashes: 1 }"), "toy/grows", 4);
+  }
+
+  @Test
+  void invariantAtRest() {
+    Predicate<Map<NodeId, Integer>> isStale = phases -> !phases.containsValue(2);
+    assertViolates(Updates.protocol(false).neverAtRest(isStale).with(AT_REST), ToyProtocol.RULE, 2);
+    assertPasses(Updates.protocol(true).neverAtRest(isStale).with(AT_REST));
+  }
+
+  @Test
+  void anEndWithIgnoredMessagesInFlightIsConfirmed() {
+    assertViolates(
+        Updates.protocol(true).neverAtRest(phases -> phases.containsValue(2)).with(AT_REST),
+        ToyProtocol.RULE,
+        2);
+  }
+
+  /** The server answers a request, unless it decides to ignore it. */
+  private static final class Requests extends ToyNode {
+    private final Predicate<ToyNode> ignores;
+    private Consumer<Outcome<RegisterResult>> done = outcome -> {};
+
+    Requests(Context<Note> context, Predicate<ToyNode> ignores) {
+      super(context);
+      this.ignores = ignores;
+    }
+
+    static SearchCase ignoring(Predicate<ToyNode> ignores, String bounds) {
+      return ToyProtocol.of(context -> new Requests(context, ignores))
+          .with("operations: [" + WRITE + "], explore: { " + bounds + " }");
+    }
+
+    @Override
+    public void start() {
+      if (context.self().equals(N2)) {
+        send(N1, "ready");
+      }
+    }
+
+    @Override
+    public void invoke(RegisterOperation operation, Consumer<Outcome<RegisterResult>> whenDone) {
+      done = whenDone;
+      send(N1, "request");
+    }
+
+    @Override
+    public void receive(NodeId from, Note note) {
+      switch (note.text()) {
+        case "ready" -> enter(1);
+        case "reply" -> done.accept(new Outcome.Ok<>(new RegisterResult.Written()));
+        default -> {
+          if (!ignores.test(this)) {
+            send(from, "reply");
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void deadlock() {
+    assertViolates(Requests.ignoring(server -> server.phase == 1, ""), "deadlock", 3);
+    assertPasses(Requests.ignoring(server -> server.phase == 1, "deadlock: false"));
+    assertPasses(Requests.ignoring(server -> false, ""));
+  }
+
+  @Test
+  void deadlockAfterAMessageThatCameTooEarly() {
+    assertViolates(Requests.ignoring(server -> server.phase == 0, ""), "deadlock", 3);
+  }
+
+  @Test
+  void deadlockAfterAChoiceThatChangesNothing() {
+    assertViolates(
+        Requests.ignoring(server -> server.context.random().nextBoolean(), ""), "deadlock", 3);
+  }
+
+  @Test
+  void exception() {
+    assertViolates(Requests.ignoring(server -> 1 / (1 - server.phase) == 0, ""), "exception", 3);
+  }
+
+  @Test
+  void choicesAreEnumeratedOrReportedAsFixed() {
+    Predicate<ToyNode> rare = server -> server.context.random().ints(3, 0, 8).sum() == 21;
+    assertViolates(Requests.ignoring(rare, ""), "deadlock", 3);
+    assertThat(assertPasses(Requests.ignoring(rare, "fixedChoices: true")).assumptions())
+        .anyMatch(line -> line.contains("fixed by seed"));
+  }
+
+  @Test
+  void choicesOfAStartAreEnumerated() {
+    ToyProtocol protocol =
+        ToyProtocol.of(context ->
+            new ToyNode(context) {
+              @Override
+              public void start() {
+                enter(context.random().nextInt(3));
+                context.timer("idle", () -> enter(0)).restart(1);
+              }
+            });
+    assertViolates(
+        protocol.never(Map.of(N1, 2, N2, 1)::equals).with(NO_FAULTS), ToyProtocol.RULE, 2);
+    assertThat(protocol.with(NO_FAULTS).views(true)).hasSize(9);
+  }
+
+  /** Writes go to n1, which copies them to n2. Reads go to n2. */
+  private static final class Replicas extends ToyNode {
+    private final boolean waitsForCopy;
+    private Optional<String> value = Optional.empty();
+    private Consumer<Outcome<RegisterResult>> done = outcome -> {};
+
+    Replicas(Context<Note> context, boolean waitsForCopy) {
+      super(context);
+      this.waitsForCopy = waitsForCopy;
+    }
+
+    static SearchCase readBy(String reader, boolean waitsForCopy, String check) {
+      return ToyProtocol.of(context -> new Replicas(context, waitsForCopy))
+          .with(
+              "explore: {}, checks: [%s], operations: [%s, { at: 2ms, client: %s, read: {} }]"
+                  .formatted(check, WRITE, reader));
+    }
+
+    @Override
+    public void invoke(RegisterOperation operation, Consumer<Outcome<RegisterResult>> whenDone) {
+      done = whenDone;
+      boolean isRead = operation instanceof RegisterOperation.Read;
+      send(isRead ? N2 : N1, isRead ? "read" : "write");
+    }
+
+    @Override
+    public void receive(NodeId from, Note note) {
+      NodeId writer = NodeId.of("c1");
+      switch (note.text()) {
+        case "write" -> {
+          send(N2, "copy");
+          if (!waitsForCopy) {
+            send(writer, "written");
+          }
+        }
+        case "copy" -> {
+          value = Optional.of("a");
+          if (waitsForCopy) {
+            send(writer, "written");
+          }
+        }
+        case "read" -> send(from, value.orElse(""));
+        case "written" -> done.accept(new Outcome.Ok<>(new RegisterResult.Written()));
+        default ->
+            done.accept(
+                new Outcome.Ok<>(
+                    new RegisterResult.Found(
+                        Optional.of(note.text()).filter(text -> !text.isEmpty()))));
+      }
+    }
+  }
+
+  @Test
+  void linearizability() {
+    assertViolates(Replicas.readBy("c2", false, "linearizable"), "linearizable", 6);
+    assertPasses(Replicas.readBy("c2", true, "linearizable"));
+  }
+
+  @Test
+  void weakerModel() {
+    assertViolates(Replicas.readBy("c1", false, "read-your-writes"), "read-your-writes", 6);
+    assertPasses(Replicas.readBy("c1", true, "read-your-writes"));
+    assertPasses(Replicas.readBy("c2", false, "read-your-writes"));
+  }
+
+  @Test
+  void coverageGoals() {
+    Exploration found =
+        assertPasses(
+            Updates.protocol(true)
+                .and(spec -> spec.maySee("phase", Phase.class).maySee("draw", ToyNode.Drew.class))
+                .with(NO_FAULTS));
+    assertThat(found.reachedGoals()).containsExactly("toy/phase");
+    assertThat(found.missedGoals()).containsExactly("toy/draw");
+  }
+
+  /** Compares the events of two facts in a row. */
+  private static final class EventRule extends NamedInvariant {
+    private final boolean needsSameEvent;
+    private @Nullable Sighting previous;
+
+    EventRule(boolean needsSameEvent) {
+      super(ToyProtocol.RULE, "", List.of(Phase.class));
+      this.needsSameEvent = needsSameEvent;
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, Verdicts verdicts) {
+      if (previous != null && (previous.event() == verdicts.sighting().event()) != needsSameEvent) {
+        violated(verdicts, "wrong event");
+      }
+      previous = verdicts.sighting();
+    }
+  }
+
+  @Test
+  void aViolationThatTheEngineDoesNotConfirmIsUndecided() {
+    Exploration found =
+        Updates.protocol(true).checking(() -> new EventRule(false)).with(NO_FAULTS).explore();
+    assertThat(found.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(found.doubts()).singleElement().asString().contains("numbers of events");
+  }
+
+  @Test
+  void anInvariantThatComparesEventsCanFail() {
+    assertViolates(
+        Updates.protocol(true).checking(() -> new EventRule(true)).with(NO_FAULTS),
+        ToyProtocol.RULE,
+        2);
+  }
+
+  @Test
+  void aSearchThatEvaluatesNothingIsUndecided() {
+    ToyProtocol silent =
+        ToyProtocol.of(context ->
+            new ToyNode(context) {
+              @Override
+              public void start() {
+                context.timer("once", () -> {}).restart(1);
+              }
+            });
+    assertThat(silent.with(NO_FAULTS).explore().verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThatThrownBy(silent.with("explore: { duplicates: 1 }")::explore)
+        .hasMessageStartingWith("nothing can happen");
+  }
+
+  /** The annotation hides it from the hash, like a static field. */
+  @IgnoredInStateHash
+  private static final class Global {
+    int calls;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"field", "message", "fact"})
+  void aNondeterministicNodeIsRefused(String where) {
+    Global global = new Global();
+    ToyProtocol protocol =
+        ToyProtocol.of(context ->
+            new ToyNode(context) {
+              @Override
+              public void start() {
+                switch (where) {
+                  case "field" -> phase = global.calls++;
+                  case "message" -> context.send(peer(), new Note("", global.calls++));
+                  default -> context.report(new Phase(global.calls++));
+                }
+                context.timer("once", () -> enter(1)).restart(1);
+              }
+            });
+    assertThatThrownBy(protocol.with(NO_FAULTS)::explore)
+        .isInstanceOf(NotExplorableException.class)
+        .hasMessageStartingWith("n1 is not deterministic");
+  }
+
+  @Test
+  void aFieldThatCannotBeReadIsNamed() {
+    class Keeper extends ToyNode {
+      final Object position = List.of(1).iterator();
+
+      Keeper(Context<Note> context) {
+        super(context);
+      }
+    }
+    assertThatThrownBy(ToyProtocol.of(Keeper::new).with(NO_FAULTS)::explore)
+        .isInstanceOf(NotExplorableException.class)
+        .hasMessageContaining("Keeper.position");
+  }
+
+  private static void assertViolates(SearchCase searched, String check, int steps) {
+    Exploration found = searched.explore();
+    assertThat(found.verdict()).as("%s", found.doubts()).isEqualTo(Verdict.VIOLATION);
+    Counterexample example = found.counterexample().orElseThrow();
+    assertThat(example.schedule().steps()).hasSize(steps);
+    PreparedRun run = example.scenario().prepare(searched.protocols());
+    assertThat(new Simulation(run.deployment(), run.settings(), run.options()).run().violations())
+        .extracting(Violation::check)
+        .containsExactly(check);
+  }
+
+  private static Exploration assertPasses(SearchCase searched) {
+    Exploration found = searched.explore();
+    assertThat(found.verdict()).as("%s", found.doubts()).isEqualTo(Verdict.PASS);
+    return found;
+  }
+}
