@@ -5,7 +5,6 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.LinearizabilityValidation;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Violation;
-import dev.faultline.schedule.Schedule;
 import dev.faultline.schedule.ScheduleRunner;
 import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
@@ -14,7 +13,6 @@ import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.LayeredDeployment;
-import dev.faultline.values.RecordExtensions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,9 +39,12 @@ public record AvailableChecks(
     List<ConsistencyModel> guaranteed) {
   static final String LINEARIZABLE = LinearizabilityValidation.NAME;
 
-  /** The violations that the engine detects itself: nondeterminism, exceptions and no progress. */
+  /**
+   * The violations that the engine detects itself: nondeterminism, exceptions, no progress and
+   * deadlock.
+   */
   private static final List<String> ENGINE_CHECKS =
-      List.of(Violation.DETERMINISM, "exception", "liveness");
+      List.of(Violation.DETERMINISM, "exception", "liveness", ScheduleRunner.DEADLOCK);
 
   /** Creates the checks for a service that supports no model other than linearizability. */
   public AvailableChecks(
@@ -111,20 +112,15 @@ public record AvailableChecks(
   }
 
   /** Returns the names under which violations of these checks are reported. */
-  List<String> violationNames(
-      List<Check> checks, Deployment<?> deployment, RecordExtensions sections) {
-    boolean detectsDeadlock =
-        sections.get(Schedule.class).isPresent() || sections.get(ExploreSection.class).isPresent();
+  List<String> violationNames(List<Check> checks, Deployment<?> deployment) {
+
     List<String> ofNodes =
         deployment
             .capability(ExternalProcessConfig.class)
             .map(ExternalProcessConfig::failureNames)
             .orElse(List.of());
     return Stream.of(
-            checks.stream().flatMap(this::violationNames),
-            ENGINE_CHECKS.stream(),
-            Stream.of(ScheduleRunner.DEADLOCK).filter(any -> detectsDeadlock),
-            ofNodes.stream())
+            checks.stream().flatMap(this::violationNames), ENGINE_CHECKS.stream(), ofNodes.stream())
         .flatMap(names -> names)
         .distinct()
         .toList();

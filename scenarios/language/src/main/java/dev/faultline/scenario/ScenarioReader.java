@@ -145,8 +145,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     RecordCodec<Scenario> scenario =
         grammar
             .scenario(
-                EnumCodec.of(grammar.available().violationNames(checks, deployment, sections)),
-                sections)
+                EnumCodec.of(grammar.available().violationNames(checks, deployment)), sections)
             .orElse("name", name)
             .alreadyRead("semantics", semantics)
             .alreadyRead("system", system)

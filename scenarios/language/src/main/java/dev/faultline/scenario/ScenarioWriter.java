@@ -111,8 +111,7 @@ public final class ScenarioWriter {
         EnumCodec.of(
             grammar
                 .available()
-                .violationNames(
-                    scenario.checks(), protocols.deploy(scenario.system()), scenario.extensions()));
+                .violationNames(scenario.checks(), protocols.deploy(scenario.system())));
     Tree.Mapping components =
         (Tree.Mapping) grammar.scenario(violationNames, scenario.extensions()).write(scenario);
     List<Tree.Entry> sections =

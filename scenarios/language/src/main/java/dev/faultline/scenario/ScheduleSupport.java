@@ -1,8 +1,8 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.fault.ContainerFaultDescriptor;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.OnDemandNodes;
-import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.simulation.RunResourceProvider;
 import dev.faultline.simulation.SetUpPhase;
@@ -24,12 +24,9 @@ public final class ScheduleSupport {
       return Optional.of(
           subject + " cannot drive the processes that the protocol " + protocol + " runs");
     }
-    if (Stream.of(
-            OnDemandNodes.class,
-            RunResourceProvider.class,
-            SetUpPhase.class,
-            OrchestrationSpec.Provider.class)
-        .anyMatch(type -> system.capability(type).isPresent())) {
+    if (ContainerFaultDescriptor.runsContainers(system)
+        || Stream.of(OnDemandNodes.class, RunResourceProvider.class, SetUpPhase.class)
+            .anyMatch(type -> system.capability(type).isPresent())) {
       return Optional.of(
           subject + " supports only servers and clients, and " + protocol + " has other nodes");
     }

@@ -18,6 +18,9 @@ record NodeCodec(List<NodeId> servers, List<NodeId> clients, ExtraNodeNames fami
 
   @Override
   public String what() {
+    if (servers.isEmpty() && clients.isEmpty()) {
+      return "a client, of which the scenario has none";
+    }
     String kind = clients.isEmpty() ? "a server" : servers.isEmpty() ? "a client" : "a node";
     return kind
         + " ("

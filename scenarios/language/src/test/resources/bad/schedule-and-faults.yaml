@@ -1,0 +1,4 @@
+system: { protocol: toy }
+faults: [{ at: 1ms, crash: { target: n1 } }]
+schedule:
+  - { sync: n1 }

@@ -1,0 +1,4 @@
+system: { protocol: toy }
+fuzz: { nodes: 3 }
+schedule:
+  - { sync: n1 }

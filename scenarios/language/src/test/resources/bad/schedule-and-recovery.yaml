@@ -1,0 +1,4 @@
+system: { protocol: toy }
+recovery: true
+schedule:
+  - { sync: n1 }

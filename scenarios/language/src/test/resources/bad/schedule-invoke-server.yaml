@@ -1,0 +1,4 @@
+system: { protocol: toy }
+operations: [{ at: 0s, client: c1, get: { key: k1 } }]
+schedule:
+  - { invoke: n1 }

@@ -1,0 +1,3 @@
+system: { protocol: toy }
+schedule:
+  - { at: 1ms }

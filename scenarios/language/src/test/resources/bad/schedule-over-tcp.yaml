@@ -1,0 +1,4 @@
+system: { protocol: toy }
+network: { tcp: true }
+schedule:
+  - { sync: n1 }

@@ -1,0 +1,3 @@
+system: { protocol: toy }
+schedule:
+  - { sync: n1, pause: n1 }

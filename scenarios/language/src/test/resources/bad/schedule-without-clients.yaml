@@ -1,0 +1,3 @@
+system: { protocol: toy }
+schedule:
+  - { invoke: c1 }
