@@ -3,6 +3,12 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.bisect.Outcome;
+import dev.faultline.cli.terminal.MainFigures;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.Progress;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +136,15 @@ class ScheduleCommandsTest {
     assertThat(answer.code()).isEqualTo(64);
     assertThat(answer.err())
         .contains("pods.yaml:2:11: schedule: a schedule supports only servers and clients");
+  }
+
+  @Test
+  void watchingComparesStepsAndNoTimes() {
+    Protocols protocols = Protocols.installed();
+    Scenario scenario = new ScenarioLoader(protocols).parse(TWO_VOTES, "votes", List.of());
+
+    assertThat(MainFigures.of(new Execution(scenario, protocols, false).run(Progress.NONE)))
+        .containsOnlyKeys("verdict", "steps taken", "check raft/one-vote-per-term", "fingerprint");
   }
 
   @ParameterizedTest

@@ -9,6 +9,7 @@ import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.history.OperationClass;
+import dev.faultline.schedule.ScheduleProgress;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.LinkedHashMap;
@@ -25,7 +26,19 @@ public final class MainFigures {
   private MainFigures() {}
 
   public static SequencedMap<String, String> of(CompletedRun run) {
-    return of(new Side("", run));
+    return run.result()
+        .schedule()
+        .map(schedule -> of(run, schedule))
+        .orElseGet(() -> of(new Side("", run)));
+  }
+
+  private static SequencedMap<String, String> of(CompletedRun run, ScheduleProgress schedule) {
+    SequencedMap<String, String> figures = new LinkedHashMap<>();
+    figures.put("verdict", ComparisonTable.verdict(run));
+    figures.put("steps taken", NumberFormats.count(schedule.taken()));
+    figures.putAll(checks(run));
+    figures.put("fingerprint", FingerprintFormat.text(run.result().fingerprint()));
+    return figures;
   }
 
   private static SequencedMap<String, String> of(Side side) {
