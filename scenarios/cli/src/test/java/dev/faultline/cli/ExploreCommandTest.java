@@ -174,6 +174,12 @@ class ExploreCommandTest {
   }
 
   @Test
+  void anotherViolationThanTheExpectedOneSuggestsSelectingThatCheck() {
+    assertThat(explore(FORGETTING, "--set", "expect={ violation: linearizable }").out())
+        .contains("--check linearizable searches for that alone");
+  }
+
+  @Test
   void anInterruptedSearchIsUndecidedWhateverTheScenarioExpects() {
     shell = shell.with(new Impatience(3));
     Answer answer = explore(SOUND, "--set", "expect=undecided");

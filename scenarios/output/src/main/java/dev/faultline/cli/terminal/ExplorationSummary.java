@@ -189,8 +189,21 @@ public final class ExplorationSummary {
 
   private void expectation() {
     if (showsExpectation() && !exploration.asExpected()) {
-      rows.row("expected", exploration.scenario().expect().inWords());
+      rows.row("expected", exploration.scenario().expect().inWords() + otherCheckHint());
     }
+  }
+
+  /** The violation of least depth need not be the one that a run of the scenario shows. */
+  private String otherCheckHint() {
+    return exploration.counterexample().isPresent()
+            && exploration.scenario().expect() instanceof Expectation.Broken(Optional<String> check)
+        ? check
+            .filter(name ->
+                exploration.evaluated().contains(name)
+                    || exploration.neverEvaluated().contains(name))
+            .map(name -> "; --check " + name + " searches for that alone")
+            .orElse("")
+        : "";
   }
 
   private void bounds() {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
       "",
       "Examples:",
       "  faultline explore my-protocol.yaml --classpath classes --operations 2 --crashes 1",
-      "  faultline explore raft/minority-partition --set system.nodes=3 --operations 0 \\",
+      "  faultline explore raft/calm --set system.nodes=3 --operations 0 \\",
       "      --timer 'election timeout=1' --slow-disks none --time 1m"
     })
 public final class ExploreCommand implements Callable<Integer> {
