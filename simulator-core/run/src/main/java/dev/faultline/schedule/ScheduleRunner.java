@@ -341,7 +341,7 @@ public final class ScheduleRunner {
 
   private boolean isPassive(Machine<?> machine) {
     Queue<Record> rest = operations.get(machine.id());
-    return clock(machine).filter(clock -> clock.running().isEmpty()).isPresent()
+    return clock(machine).filter(ScheduledClock::isIdle).isPresent()
         && !machine.disk().hasHeldSync()
         && (rest == null || rest.isEmpty() || isWaiting(machine.id()));
   }

@@ -1,6 +1,7 @@
 package dev.faultline.schedule;
 
 import dev.faultline.clock.NodeClock;
+import dev.faultline.node.StaleAwareTimer;
 import dev.faultline.node.Timer;
 import dev.faultline.values.Hash;
 import dev.faultline.values.IgnoredInStateHash;
@@ -37,11 +38,18 @@ public final class ScheduledClock {
   private long wallOffset;
   private boolean wasRead;
 
+  /** When the open operation of a client would time out in an ordinary run. */
+  private long operationDeadline = Long.MAX_VALUE;
+
   /** A timer that fires only when a step says so. */
-  public final class ScheduledTimer implements Timer {
+  public final class ScheduledTimer implements StaleAwareTimer {
     private final String name;
     private final Runnable action;
     private boolean isImmediate;
+    private boolean isStale;
+
+    /** Kept apart from the deadline, which {@link #endHandler} may forget. */
+    private boolean outlastsOperation;
 
     /** See {@link #deadlineHash}. */
     @IgnoredInStateHash private long deadline;
@@ -60,7 +68,9 @@ public final class ScheduledClock {
             "a timer's delay must not be negative, got " + delayNanos);
       }
       isImmediate = delayNanos == 0;
+      isStale = false;
       deadline = now + Math.min(delayNanos, MAX_DELAY_NANOS);
+      outlastsOperation = deadline >= operationDeadline;
       cause = currentEvent.getAsLong();
       if (!isRunning()) {
         running.add(this);
@@ -72,6 +82,18 @@ public final class ScheduledClock {
     public void cancel() {
       running.remove(this);
       isImmediate = false;
+      outlastsOperation = false;
+      isStale = false;
+    }
+
+    @Override
+    public void setStale(boolean stale) {
+      isStale = stale && isRunning();
+    }
+
+    /** Returns whether it runs although its handler has nothing to do. */
+    public boolean isStale() {
+      return isStale;
     }
 
     @Override
@@ -95,8 +117,11 @@ public final class ScheduledClock {
 
     /** Stops it, advances the clock to its deadline, and returns its handler. */
     public Runnable expire() {
-      cancel();
       now = Math.max(now, deadline);
+      if (outlastsOperation) {
+        operationDeadline = Math.min(operationDeadline, now);
+      }
+      cancel();
       return action;
     }
   }
@@ -145,6 +170,21 @@ public final class ScheduledClock {
     inputs.wallClock().ifPresent(reading -> wallOffset = reading - now);
   }
 
+  /** Notes the timeout that a client is given for an operation. */
+  public void beginOperation(long timeoutNanos) {
+    operationDeadline = now + Math.min(timeoutNanos, MAX_DELAY_NANOS);
+  }
+
+  public void endOperation() {
+    operationDeadline = Long.MAX_VALUE;
+    running.forEach(timer -> timer.outlastsOperation = false);
+  }
+
+  /** Returns whether that timeout has passed, after which a client may stop without an outcome. */
+  public boolean isOperationOverdue() {
+    return now >= operationDeadline;
+  }
+
   public void pause() {
     now += PAUSE.toNanos();
   }
@@ -163,6 +203,11 @@ public final class ScheduledClock {
     return Collections.unmodifiableList(running);
   }
 
+  /** Returns whether no running timer has anything to do. */
+  public boolean isIdle() {
+    return running.stream().allMatch(ScheduledTimer::isStale);
+  }
+
   public Optional<ScheduledTimer> find(Action.Fire fire) {
     return running.stream()
         .filter(timer -> timer.name.equals(fire.timer()))
@@ -174,7 +219,7 @@ public final class ScheduledClock {
   public long deadlineHash() {
     long hash = 0;
     for (ScheduledTimer timer : running) {
-      hash = Hash.combine(hash, Math.max(0, timer.deadline - now));
+      hash = Hash.combine(hash, timer.isStale ? 0 : Math.max(0, timer.deadline - now));
     }
     return hash;
   }

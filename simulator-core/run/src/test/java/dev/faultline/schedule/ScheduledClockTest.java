@@ -3,6 +3,7 @@ package dev.faultline.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.node.StaleAwareTimer;
 import dev.faultline.node.Timer;
 import dev.faultline.values.NodeId;
 import java.time.Instant;
@@ -25,6 +26,33 @@ class ScheduledClockTest {
 
     assertThat(clock.nanoTime()).isEqualTo(30);
     assertThat(clock.running()).isEmpty();
+  }
+
+  @Test
+  void aStaleTimerKeepsRunningButLeavesTheClockIdle() {
+    Timer timer = start("retry", 10);
+
+    StaleAwareTimer.setStale(timer, true);
+    assertThat(timer.isRunning()).isTrue();
+    assertThat(clock.isIdle()).isTrue();
+
+    timer.restart(10);
+    assertThat(clock.isIdle()).isFalse();
+  }
+
+  @Test
+  void anOperationIsOverdueOnceATimerOfItsTimeoutFires() {
+    clock.beginOperation(100);
+    start("retry", 99);
+    start("time limit", 100);
+    clock.endHandler();
+
+    fire("retry", 1);
+    assertThat(clock.isOperationOverdue()).isFalse();
+    fire("time limit", 1);
+    assertThat(clock.isOperationOverdue()).isTrue();
+    clock.endOperation();
+    assertThat(clock.isOperationOverdue()).isFalse();
   }
 
   @Test

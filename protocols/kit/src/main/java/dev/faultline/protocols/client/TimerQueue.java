@@ -1,6 +1,7 @@
 package dev.faultline.protocols.client;
 
 import dev.faultline.node.Context;
+import dev.faultline.node.StaleAwareTimer;
 import dev.faultline.node.Timer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -75,6 +76,7 @@ public class TimerQueue<K> {
     Deadline deadline = deadlines.remove(key);
     if (deadline != null) {
       order.remove(deadline);
+      StaleAwareTimer.setStale(timer, order.isEmpty());
     }
   }
 

@@ -160,6 +160,7 @@ public final class ModelNode extends ScheduledContext<Object> {
     Record operation = operations.get(invoked);
     int number = ++invoked;
     isWaiting = true;
+    clock.beginOperation(system.operationTimeoutNanos());
     handler().facts().add(new OperationFact.Invoked(operation));
     ((Client<Object, Object, Object>) Objects.requireNonNull(program))
         .invoke(
@@ -172,6 +173,7 @@ public final class ModelNode extends ScheduledContext<Object> {
   private void complete(int number, Outcome<?> outcome) {
     if (isWaiting && number == invoked) {
       isWaiting = false;
+      clock.endOperation();
       handler().facts().add(new OperationFact.Completed(outcome));
     }
   }

@@ -124,7 +124,8 @@ final class NodeTable {
       id = states.size();
       boolean isPassive =
           node.isUp()
-              && node.scheduledClock().running().isEmpty()
+              && node.scheduledClock().isIdle()
+              && !node.scheduledClock().isOperationOverdue()
               && !node.hasPendingSync()
               && !node.canInvoke();
       states.add(
@@ -158,10 +159,10 @@ final class NodeTable {
     }
     Map<String, Integer> timers = new HashMap<>();
     for (ScheduledClock.ScheduledTimer timer : node.scheduledClock().running()) {
-      own.add(
-          own(
-              new Action.Fire(self, timer.name(), timers.merge(timer.name(), 1, Integer::sum)),
-              budgets.of(timer)));
+      int nth = timers.merge(timer.name(), 1, Integer::sum);
+      if (!timer.isStale()) {
+        own.add(own(new Action.Fire(self, timer.name(), nth), budgets.of(timer)));
+      }
     }
     if (node.scheduledClock().wasRead()) {
       own.add(own(new Action.Pause(self), budgets.pauses));

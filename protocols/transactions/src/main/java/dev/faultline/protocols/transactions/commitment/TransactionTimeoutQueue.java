@@ -1,6 +1,7 @@
 package dev.faultline.protocols.transactions.commitment;
 
 import dev.faultline.node.Context;
+import dev.faultline.node.StaleAwareTimer;
 import dev.faultline.node.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public class TransactionTimeoutQueue {
   public void remind(Txid id) {
     due.remove(id);
     due.put(id, context.nanoTime() + after);
+    StaleAwareTimer.setStale(timer, false);
     if (!timer.isRunning()) {
       timer.restart(after);
     }
@@ -39,6 +41,7 @@ public class TransactionTimeoutQueue {
 
   public void forget(Txid id) {
     due.remove(id);
+    StaleAwareTimer.setStale(timer, due.isEmpty());
   }
 
   public void stop() {
