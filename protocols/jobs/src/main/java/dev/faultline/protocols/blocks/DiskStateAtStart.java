@@ -1,7 +1,6 @@
 package dev.faultline.protocols.blocks;
 
 import dev.faultline.disk.Disk;
-import dev.faultline.disk.SimulatedDisk;
 import dev.faultline.disk.Stored;
 import dev.faultline.disk.Volume;
 import dev.faultline.values.Share;
@@ -44,7 +43,7 @@ public enum DiskStateAtStart {
   /** Classifies and records a start; call it once in each incarnation. */
   public static DiskStateAtStart next(Disk disk) {
     InUse volume =
-        ((SimulatedDisk) disk).volume(MARKER, InUse.class, (settings, time) -> new InUse());
+        VolumeSupport.require(disk).volume(MARKER, InUse.class, (settings, time) -> new InUse());
     DiskStateAtStart boot = volume.started ? RESTART : isFormatted(disk) ? FIRST : BLANK;
     volume.started = true;
     return boot;

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.blocks.datanode;
 
-import dev.faultline.disk.SimulatedDisk;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.NodeHardware;
@@ -19,6 +18,7 @@ import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.InitialBlockPlacement;
 import dev.faultline.protocols.blocks.ReplicaChange;
+import dev.faultline.protocols.blocks.VolumeSupport;
 import dev.faultline.protocols.blocks.config.HdfsConfig;
 import dev.faultline.protocols.blocks.transfer.BlockTransferClient;
 import dev.faultline.protocols.kit.PeriodicTimer;
@@ -45,7 +45,7 @@ public final class DataNode implements Node<BlockMessage> {
     config = cluster.hdfs();
     layout = cluster.layout(context);
     volume =
-        ((SimulatedDisk) context.disk())
+        VolumeSupport.require(context.disk())
             .volume(
                 "replicas",
                 ReplicaVolume.class,

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ final class ReferenceFileSystem {
 
   private static final class FileState {
     /** The preloaded blocks, until the list is first needed. */
-    IntStream preloaded = IntStream.empty();
+    Supplier<IntStream> preloaded = IntStream::empty;
 
     @Nullable List<Block> blocks;
     @Nullable Long lease;
@@ -47,7 +48,8 @@ final class ReferenceFileSystem {
     this.cluster = cluster;
     for (int i = 0; i < cluster.preloadedFiles().size(); i++) {
       FileState file = new FileState();
-      file.preloaded = cluster.blocksOfFile(i);
+      int index = i;
+      file.preloaded = () -> cluster.blocksOfFile(index);
       files.put(cluster.preloadedFiles().get(i).path(), file);
     }
   }
@@ -196,7 +198,8 @@ final class ReferenceFileSystem {
 
   private List<Block> blocks(FileState file) {
     if (file.blocks == null) {
-      file.blocks = new ArrayList<>(file.preloaded.mapToObj(cluster::preloadedBlock).toList());
+      file.blocks =
+          new ArrayList<>(file.preloaded.get().mapToObj(cluster::preloadedBlock).toList());
     }
     return file.blocks;
   }
