@@ -21,6 +21,7 @@ import dev.faultline.values.RecordExtensions;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,15 +46,22 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
             .orElseThrow(() ->
                 new NotExplorableException(
                     "expected bounds, such as '--operations 2 --crashes 1' or the section 'explore: { operations: 2, crashes: 1 }'"));
-    List<PlannedOperation> operations = operations(written, section, protocols, watchdog);
+    Optional<Schedule> prefix = written.extensions().get(Schedule.class);
+    List<PlannedOperation> operations =
+        prefix.isPresent()
+            ? operationsAfter(prefix.get(), written, section.operations().orElse(0))
+            : operations(written, section, protocols, watchdog);
     Scenario reduced =
         written.edited(draft -> {
           draft.operations = operations;
+          // A schedule may have steps of clients that invoke nothing.
           draft.workload =
-              written
-                  .workload()
-                  .filter(any -> !operations.isEmpty())
-                  .map(load -> load.withClients(clients(operations)).withOpen(Capacity.ONE));
+              prefix.isPresent()
+                  ? written.workload().map(load -> load.withOpen(Capacity.ONE))
+                  : written
+                      .workload()
+                      .filter(any -> !operations.isEmpty())
+                      .map(load -> load.withClients(clients(operations)).withOpen(Capacity.ONE));
           draft.checks =
               operations.isEmpty()
                   ? written.checks().stream()
@@ -76,6 +84,26 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
           draft.recovery = Healing.ALL;
         });
     return new BoundedScenario(reduced, section);
+  }
+
+  /** Returns the operations that a schedule invokes, and then so many of the other listed ones. */
+  private static List<PlannedOperation> operationsAfter(
+      Schedule prefix, Scenario written, int count) {
+    List<NodeId> invokers = new ArrayList<>(prefix.invokers());
+    List<PlannedOperation> invoked = new ArrayList<>();
+    List<PlannedOperation> others = new ArrayList<>();
+    for (PlannedOperation each :
+        written.operations().stream().sorted(Comparator.comparing(PlannedOperation::at)).toList()) {
+      (invokers.remove(each.client()) ? invoked : others).add(each);
+    }
+    if (count > others.size()) {
+      throw new NotExplorableException(
+          "explore.operations: expected at most "
+              + others.size()
+              + ", which is all that follow the starting point, got "
+              + count);
+    }
+    return Stream.concat(invoked.stream(), others.stream().limit(count)).toList();
   }
 
   private static List<PlannedOperation> operations(
@@ -219,8 +247,16 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
           draft.extensions = RecordExtensions.NONE.with(schedule);
           draft.recovery = Healing.NONE;
           draft.expect = new Expectation.Pass();
-          draft.checks =
-              checks.isEmpty() ? List.of(new Check.Rules(scenario.system().protocol())) : checks;
+          draft.checks = checks.isEmpty() ? invariantChecks() : checks;
         });
+  }
+
+  /** A schedule that the search continued may violate the invariants that it did not check. */
+  private List<Check> invariantChecks() {
+    List<Check> own =
+        scenario.checks().stream()
+            .filter(check -> check instanceof Check.Rules || check instanceof Check.Rule)
+            .toList();
+    return own.isEmpty() ? List.of(new Check.Rules(scenario.system().protocol())) : own;
   }
 }

@@ -16,6 +16,8 @@ import java.util.Optional;
  */
 public record Counterexample(
     Scenario scenario, String yaml, RunResult result, Violation violation, List<Step> steps) {
+  public static final String FILE = "counterexample.yaml";
+
   /**
    * @param event its number in the run; empty if it runs no handler
    */

@@ -5,6 +5,8 @@ import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.schedule.Schedule;
+import dev.faultline.workload.PlannedOperation;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -43,9 +45,21 @@ public record Exploration(
         : doubts.isEmpty() ? Verdict.PASS : Verdict.UNDECIDED;
   }
 
-  /** Describes each operation of the scenario, without its client. */
+  /** Returns how many steps the scenario's own schedule takes before the search starts. */
+  public int prefixSteps() {
+    return scenario.extensions().get(Schedule.class).map(prefix -> prefix.steps().size()).orElse(0);
+  }
+
+  /** Returns the operations that the search invokes, without those of that schedule. */
+  public List<PlannedOperation> searchedOperations() {
+    int invoked =
+        scenario.extensions().get(Schedule.class).map(prefix -> prefix.invokers().size()).orElse(0);
+    return scenario.operations().stream().skip(invoked).toList();
+  }
+
+  /** Describes each of those, without its client. */
   public List<String> operations() {
-    return scenario.operations().stream().map(StepDescriber::operation).toList();
+    return searchedOperations().stream().map(StepDescriber::operation).toList();
   }
 
   /** Returns whether it ended as the scenario expects. An interrupted search never does. */

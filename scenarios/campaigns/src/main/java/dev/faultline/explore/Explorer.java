@@ -67,6 +67,17 @@ public final class Explorer {
   }
 
   /**
+   * Checks a system and its settings, without regard to bounds.
+   *
+   * @throws NotExplorableException if they cannot be searched
+   */
+  public static void requireExplorable(
+      Scenario scenario, Protocols protocols, boolean beyondBudget) {
+    Explorability.require(scenario);
+    Explorability.require(scenario, scenario.prepareWithoutChecks(protocols), beyondBudget);
+  }
+
+  /**
    * Runs the search.
    *
    * @throws NotExplorableException if the protocol turns out to be unsupported

@@ -70,7 +70,7 @@ class ScheduleSectionTest {
 
     assertThat(ScenarioWarnings.of(scenario, protocols))
         .containsExactly(
-            "the schedule overrides system.serviceTime, network.latency, network.links, disk.sync, clocks.drift, workload.rate, workload.timeout");
+            "the schedule overrides system.serviceTime, network.latency, network.links, disk.sync, clocks.drift, workload.rate");
     Scenario reset = ScheduleOverrides.reset(scenario, protocols);
     assertThat(ScenarioWarnings.of(parse(writer.printBriefly(reset)), protocols)).isEmpty();
     assertThat(reset.network().fifo()).isTrue();

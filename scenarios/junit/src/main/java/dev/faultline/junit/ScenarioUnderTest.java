@@ -35,13 +35,12 @@ record ScenarioUnderTest(Protocols protocols, Function<List<String>, Scenario> b
   }
 
   private static ScenarioUnderTest of(Protocols protocols, Path scenario) {
-    ScenarioLoader loader =
-        new ScenarioLoader(
-            protocols,
-            remark ->
-                System.getLogger("dev.faultline")
-                    .log(System.Logger.Level.INFO, "faultline: " + remark));
+    ScenarioLoader loader = new ScenarioLoader(protocols, ScenarioUnderTest::remark);
     return new ScenarioUnderTest(protocols, set -> loader.load(scenario, set));
+  }
+
+  static void remark(String text) {
+    System.getLogger("dev.faultline").log(System.Logger.Level.INFO, "faultline: " + text);
   }
 
   /** Returns the registered protocols plus this one, which need not be registered. */

@@ -5,6 +5,7 @@ import dev.faultline.campaign.HungRunRecorder;
 import dev.faultline.cli.Main;
 import dev.faultline.cli.Version;
 import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.ReportPageDataAssembler;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.RunRecorder;
@@ -13,6 +14,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.JavaExecutable;
 import dev.faultline.execution.Progress;
+import dev.faultline.explore.Counterexample;
 import dev.faultline.outside.Agent;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -99,6 +101,19 @@ final class TestFailureFileWriter {
     return folder.path();
   }
 
+  /**
+   * Writes the scenario of a counterexample.
+   *
+   * @return its file
+   * @throws IOException when it cannot be written
+   */
+  Path write(Counterexample found) throws IOException {
+    Path file = RunFolder.ofScenario(out, found.scenario().name()).resolve(Counterexample.FILE);
+    AtomicFileWriter.write(file, found.yaml());
+    writeArgumentFile();
+    return file;
+  }
+
   /** The command that runs the scenario in a folder. */
   String run(Path folder) {
     return command("run", folder.resolve(RunFolder.SCENARIO).toString());
@@ -115,7 +130,8 @@ final class TestFailureFileWriter {
     return command("shrink", folder.toString(), "--out", minimal);
   }
 
-  private String command(String... arguments) {
+  /** The command with these arguments, from wherever it is typed. */
+  String command(String... arguments) {
     return Stream.concat(
             Stream.of(JavaExecutable.PATH, "@" + argumentFile()), Arrays.stream(arguments))
         .map(ShellCommand::quoted)

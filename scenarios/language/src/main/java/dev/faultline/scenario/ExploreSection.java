@@ -11,7 +11,7 @@ import java.util.SortedMap;
 @About("The bounds within which the command explore tries every order of events.")
 public record ExploreSection(
     @About(
-            "How many operations the clients invoke: the first of those that are listed, or else of those that the workload draws. By default all listed ones.")
+            "How many operations the clients invoke: the first of those that are listed, or else of those that the workload draws. By default all listed ones. After a schedule it counts further ones, by default 0.")
         Optional<Integer> operations,
     @About(
             "How often timers may fire in all, apart from those in 'timers' and those with a delay of 0.")

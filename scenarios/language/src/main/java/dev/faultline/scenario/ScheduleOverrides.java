@@ -110,7 +110,7 @@ public final class ScheduleOverrides {
         link.fifo());
   }
 
-  /** Keeps the mix, which also names the operations of a custom service. */
+  /** Keeps the timeout, which clients can read, and the mix, which names custom operations. */
   private static WorkloadSettings workload(WorkloadSettings stated, WorkloadSettings usual) {
     return new WorkloadSettings(
         stated.service(),
@@ -118,7 +118,7 @@ public final class ScheduleOverrides {
         usual.rate(),
         usual.keys(),
         stated.mix(),
-        usual.timeout(),
+        stated.timeout(),
         stated.open().equals(Capacity.ONE) ? stated.open() : usual.open(),
         usual.arrivals(),
         usual.think(),

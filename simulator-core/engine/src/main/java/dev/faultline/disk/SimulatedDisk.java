@@ -68,6 +68,8 @@ public final class SimulatedDisk implements Disk, Receiver {
   /** Null unless a schedule has decided what the next crash leaves. */
   private @Nullable CrashOutcome nextCrash;
 
+  private @Nullable DiskListener listener;
+
   private boolean busy;
 
   /** The scheduled event that completes the sync in progress. */
@@ -181,7 +183,20 @@ public final class SimulatedDisk implements Disk, Receiver {
     nextCrash = outcome;
   }
 
+  public void setListener(DiskListener only) {
+    listener = only;
+  }
+
+  private void noteFailure(String how) {
+    if (listener != null) {
+      listener.failed(how);
+    }
+  }
+
   private void waitFor(Waiter waiter) {
+    if (listener != null) {
+      listener.syncRequested();
+    }
     if (heldSyncs != null) {
       heldSyncs.add(new HeldSync(waiter, writes));
       return;
@@ -278,6 +293,7 @@ public final class SimulatedDisk implements Disk, Receiver {
       }
       persistVolumes();
     } else {
+      noteFailure("fails a sync");
       persistRandomly(takeCovered(), true);
     }
     syncs++;
@@ -388,6 +404,9 @@ public final class SimulatedDisk implements Disk, Receiver {
   void written(UnsyncedWrite write) {
     writes++;
     unsyncedWrites.addLast(write);
+    if (listener != null) {
+      listener.written(write.store().name());
+    }
   }
 
   /** Simulates a power loss, and returns how many unsynced writes were lost or torn. */
@@ -435,6 +454,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** Erases the disk; the node must be down. */
   public void wipe() {
+    noteFailure("is wiped");
     stores.values().forEach(NamedDiskRegion::wipe);
     volumes.clear();
   }
@@ -470,8 +490,12 @@ public final class SimulatedDisk implements Disk, Receiver {
     for (UnsyncedWrite write : writes.subList(0, survivors)) {
       store.persist(write);
     }
-    if (survivors < writes.size() && tears(store)) {
+    boolean isTorn = survivors < writes.size() && tears(store);
+    if (isTorn) {
       tear(writes.get(survivors));
+    }
+    if (listener != null) {
+      listener.lost(store.name(), writes.size() - survivors, isTorn);
     }
     return survivors;
   }
@@ -532,6 +556,9 @@ public final class SimulatedDisk implements Disk, Receiver {
       boolean isDamaged = volume.rot(share, generator(Decision.DISK_CORRUPTION));
       hasDamagedVolume |= isDamaged;
       damagedAny |= isDamaged;
+    }
+    if (damagedAny) {
+      noteFailure("is corrupted");
     }
     return damagedAny;
   }

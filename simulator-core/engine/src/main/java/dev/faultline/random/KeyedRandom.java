@@ -21,6 +21,11 @@ public class KeyedRandom implements RandomGenerator {
     state = key;
   }
 
+  /** Returns the key from which a new generator draws the numbers that this one has left. */
+  public long key() {
+    return state;
+  }
+
   @Override
   public long nextLong() {
     state += GOLDEN;

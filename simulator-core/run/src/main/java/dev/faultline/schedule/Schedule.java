@@ -61,4 +61,13 @@ public record Schedule(List<ScheduleStep> steps) {
     }
     return started;
   }
+
+  /** Returns the client of each step that invokes an operation. */
+  public List<NodeId> invokers() {
+    return steps.stream()
+        .map(ScheduleStep::action)
+        .filter(Action.Invoke.class::isInstance)
+        .map(Action::node)
+        .toList();
+  }
 }

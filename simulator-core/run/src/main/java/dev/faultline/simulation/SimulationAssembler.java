@@ -18,6 +18,7 @@ import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.Placement;
 import dev.faultline.node.CallSiteListener;
 import dev.faultline.node.Context;
+import dev.faultline.node.ContextDecorator;
 import dev.faultline.node.ExternalResourceOwner;
 import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
@@ -407,7 +408,8 @@ final class SimulationAssembler {
     Set<NodeId> members = new HashSet<>(settings.nodes());
     for (NodeId id : settings.servers()) {
       boolean member = members.contains(id);
-      Machine<M> machine = connect(world, id, system::node, settings.service());
+      Machine<M> machine =
+          connect(world, id, context -> system.node(decorated(context)), settings.service());
       settings
           .upgrade()
           .ifPresent(
@@ -506,7 +508,8 @@ final class SimulationAssembler {
   }
 
   private <M> Machine<M> addClient(Deployment<M> system, NodeId id, String service, World world) {
-    Function<Context<M>, Client<M, ?, ?>> client = context -> system.client(service, context);
+    Function<Context<M>, Client<M, ?, ?>> client =
+        context -> system.client(service, decorated(context));
     Function<Context<M>, Client<M, ?, ?>> pool =
         context -> new SessionPool<>(context, client, engine::now);
     Machine<M> machine = connect(world, id, pooled ? pool : client, Optional.empty());
@@ -521,6 +524,10 @@ final class SimulationAssembler {
     Machine<M> machine = connect(world, FinalChecker.NODE, client, Optional.empty());
     cluster.add(machine);
     return machine;
+  }
+
+  private <M> Context<M> decorated(Context<M> context) {
+    return recorder.tape() instanceof ContextDecorator tape ? tape.decorate(context) : context;
   }
 
   private <M> Machine<M> connect(

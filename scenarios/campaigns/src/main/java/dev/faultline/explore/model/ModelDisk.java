@@ -173,6 +173,16 @@ final class ModelDisk implements Disk {
         });
     unsynced.clear();
     syncs.clear();
+    reopen();
+  }
+
+  /** Fills a blank disk with what is durable on another. */
+  void loadDurable(ModelDisk other) {
+    other.durable.forEach((name, store) -> durable.put(name, store.copy()));
+    reopen();
+  }
+
+  private void reopen() {
     visible.clear();
     durable.forEach((name, store) -> visible.put(name, store.copy()));
   }

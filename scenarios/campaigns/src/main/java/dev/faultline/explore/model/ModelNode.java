@@ -62,6 +62,23 @@ public final class ModelNode extends ScheduledContext<Object> {
     disk.persistAll();
   }
 
+  private ModelNode(ModelNode down) {
+    this.system = down.system;
+    this.self = down.self;
+    this.operations = down.operations;
+    this.incarnations = down.incarnations;
+    this.invoked = down.invoked;
+    disk.loadDurable(down.disk);
+  }
+
+  /** Copies a node that is down, which takes no help from its program. */
+  public ModelNode copyWhileDown() {
+    if (isUp()) {
+      throw new IllegalStateException(self + " is up");
+    }
+    return new ModelNode(this);
+  }
+
   /** Takes a step with the choices that it lists. */
   public StepResult take(NodeStep step) {
     return take(step, ScheduledRandom.Chooser.of(step.inputs().choices()));
@@ -190,10 +207,6 @@ public final class ModelNode extends ScheduledContext<Object> {
 
   public boolean isUp() {
     return program != null;
-  }
-
-  public boolean hasStarted() {
-    return incarnations > 0;
   }
 
   /** Returns whether it is a client with an open operation. */

@@ -124,6 +124,9 @@ public final class ModelRun {
 
   /** Returns the steps so far. Nodes start by themselves unless their start needs inputs. */
   public Schedule schedule() {
+    if (system.settings().extensions().get(Schedule.class).isPresent()) {
+      return new Schedule(steps);
+    }
     Set<NodeId> crashed = new HashSet<>();
     List<ScheduleStep> needed = new ArrayList<>();
     for (ScheduleStep step : steps) {

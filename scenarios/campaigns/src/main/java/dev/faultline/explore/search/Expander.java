@@ -56,7 +56,7 @@ final class Expander {
     boolean isPassive = true;
     for (int i = GlobalState.FIRST_NODE; i < firstMessage; i++) {
       NodeState node = nodes.state(state[i]);
-      if (!node.hasStarted()) {
+      if (!node.isUp()) {
         return take(node.inputs().getFirst(), NO_MESSAGE, false) ? ordinal : -1;
       }
       isPassive &= node.isPassive();

@@ -19,6 +19,6 @@ record NodeState(
     long hash,
     long seeds,
     List<Input> inputs,
-    boolean hasStarted,
+    boolean isUp,
     boolean isPassive,
     boolean isWaiting) {}

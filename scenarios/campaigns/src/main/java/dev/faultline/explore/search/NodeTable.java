@@ -106,14 +106,15 @@ final class NodeTable {
 
   /** Returns the state of a node after these steps. */
   int root(int index, List<NodeStep> steps) {
-    ModelNode node = runner.replay(index, steps);
+    List<NodeStep> replayed = runner.skipToLastCrash(index, steps);
+    ModelNode node = runner.replay(index, replayed);
     long seeds =
         steps.stream()
             .mapToLong(step -> step.inputs().random())
             .filter(random -> random > 0 && random <= MAX_SEEDS)
             .max()
             .orElse(0);
-    return intern(node, hasher.hash(node), seeds, null, List.copyOf(steps));
+    return intern(node, hasher.hash(node), seeds, null, replayed);
   }
 
   private int intern(
@@ -136,7 +137,7 @@ final class NodeTable {
               hash,
               seeds,
               ownInputs(node),
-              node.hasStarted(),
+              node.isUp(),
               isPassive,
               node.isWaiting()));
       stateIds.put(key, id);

@@ -62,7 +62,7 @@ public final class StateSpace {
   int pendingStarts(int[] state) {
     return (int)
         Arrays.stream(state, GlobalState.FIRST_NODE, firstMessage)
-            .filter(id -> !nodes.state(id).hasStarted())
+            .filter(id -> !nodes.state(id).isUp())
             .count();
   }
 

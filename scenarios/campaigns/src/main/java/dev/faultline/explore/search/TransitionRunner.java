@@ -15,8 +15,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
@@ -43,6 +45,10 @@ final class TransitionRunner {
   private final SearchBounds bounds;
   private final StateHasher hasher;
   private final Set<NodeState> verified = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** The nodes from which replays begin, by their index; see {@link #skipToLastCrash}. */
+  private final Map<Integer, ModelNode> crashed = new HashMap<>();
+
   private long handlers;
   private long transitions;
 
@@ -182,8 +188,24 @@ final class TransitionRunner {
     return node;
   }
 
+  /**
+   * Takes a node's steps up to its last crash once and for all, and returns the others. Only its
+   * disk outlasts a crash, so a long schedule need not be replayed for each transition.
+   */
+  List<NodeStep> skipToLastCrash(int index, List<NodeStep> steps) {
+    int skipped = steps.size();
+    while (skipped > 0 && !(steps.get(skipped - 1).action() instanceof Action.Crash)) {
+      skipped--;
+    }
+    if (skipped > 0) {
+      crashed.put(index, replay(index, steps.subList(0, skipped)));
+    }
+    return List.copyOf(steps.subList(skipped, steps.size()));
+  }
+
   ModelNode replay(int index, List<NodeStep> steps) {
-    ModelNode node = system.create(system.nodes().get(index));
+    ModelNode down = crashed.get(index);
+    ModelNode node = down == null ? system.create(system.nodes().get(index)) : down.copyWhileDown();
     steps.forEach(node::take);
     handlers += steps.size();
     return node;

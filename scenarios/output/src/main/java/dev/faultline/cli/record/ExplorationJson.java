@@ -43,6 +43,7 @@ public final class ExplorationJson {
     json.writeNumberProperty("states", search.states());
     json.writeNumberProperty("transitions", search.transitions());
     json.writeNumberProperty("depth", search.depth());
+    json.writeNumberProperty("prefixSteps", exploration.prefixSteps());
     json.writeNumberProperty("wallMillis", nanos / 1_000_000);
     json.writeNumberProperty("collisionProbability", exploration.collisionProbability());
     operations();
@@ -72,7 +73,7 @@ public final class ExplorationJson {
     JsonHelpers.objects(
         json,
         "operations",
-        exploration.scenario().operations(),
+        exploration.searchedOperations(),
         each -> {
           json.writeStringProperty("client", each.client().name());
           json.writeStringProperty("operation", words.next());
@@ -81,7 +82,7 @@ public final class ExplorationJson {
 
   private void bounds(SearchBounds bounds) {
     json.writeObjectPropertyStart("bounds");
-    json.writeNumberProperty("operations", exploration.scenario().operations().size());
+    json.writeNumberProperty("operations", exploration.operations().size());
     json.writeNumberProperty("timeouts", bounds.timeouts());
     json.writeObjectPropertyStart("timers");
     bounds.timers().forEach((name, firings) -> json.writeNumberProperty(name, firings));

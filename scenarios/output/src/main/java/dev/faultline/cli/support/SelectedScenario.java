@@ -22,6 +22,8 @@ public final class SelectedScenario {
   private final Path file;
   private final List<String> overrides;
   private final boolean drawn;
+  private final ScenarioOptions options;
+  private final Duration hangTimeout;
 
   /** Finds and loads the scenario, or throws {@link dev.faultline.scenario.ScenarioException}. */
   public SelectedScenario(CliEnvironment environment, ScenarioOptions options) {
@@ -59,12 +61,26 @@ public final class SelectedScenario {
             .translated()
             .map(translated -> translated.load(loader, overrides, notes))
             .orElseGet(() -> loader.load(file, overrides));
-    Scenario seeded = options.seed().map(loaded::withSeed).orElse(loaded);
+    this.options = options;
+    this.hangTimeout = hangTimeout;
+    Scenario seeded = seeded(loaded);
     this.drawn = options.swarm() && !BaseScenarioSeedSelector.includes(seeded, seeded.seed());
-    this.scenario =
-        options.swarm()
-            ? new Swarm(protocols).withHangTimeout(hangTimeout).scenario(seeded, seeded.seed())
-            : seeded;
+    this.scenario = drawnIfSwarm(seeded);
+  }
+
+  private Scenario seeded(Scenario loaded) {
+    return options.seed().map(loaded::withSeed).orElse(loaded);
+  }
+
+  private Scenario drawnIfSwarm(Scenario seeded) {
+    return options.swarm()
+        ? new Swarm(protocols).withHangTimeout(hangTimeout).scenario(seeded, seeded.seed())
+        : seeded;
+  }
+
+  /** Returns the scenario that the options select apart from {@code --set}. */
+  public Scenario withoutOverrides() {
+    return drawnIfSwarm(seeded(new ScenarioLoader(protocols).load(file, List.of())));
   }
 
   public Protocols protocols() {

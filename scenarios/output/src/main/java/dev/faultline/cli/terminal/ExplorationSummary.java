@@ -6,7 +6,6 @@ import dev.faultline.explore.Exploration;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.scenario.Expectation;
-import dev.faultline.schedule.Schedule;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
@@ -81,7 +80,7 @@ public final class ExplorationSummary {
     new ViolationPrinter(rows, List.of(found.violation()), event -> place(steps, event)).write();
     rows.gap();
     int digits = Integer.toString(steps.size()).length();
-    int first = Math.clamp(givenSteps(), 0, Math.max(0, steps.size() - MAX_STEPS));
+    int first = Math.clamp(exploration.prefixSteps(), 0, Math.max(0, steps.size() - MAX_STEPS));
     if (first > 0) {
       rows.line(INDENT, ink.faint("after " + NumberFormats.count(first, "earlier step") + ":"));
     }
@@ -106,16 +105,6 @@ public final class ExplorationSummary {
         .findFirst();
   }
 
-  /** Returns the length of the schedule after which the search began. */
-  private int givenSteps() {
-    return exploration
-        .scenario()
-        .extensions()
-        .get(Schedule.class)
-        .map(schedule -> schedule.steps().size())
-        .orElse(0);
-  }
-
   private void coverage() {
     rows.gap();
     rows.sentences("undecided", exploration.doubts());
@@ -124,12 +113,15 @@ public final class ExplorationSummary {
     Iterator<String> words = exploration.operations().iterator();
     items(
         "operations",
-        exploration.scenario().operations().stream()
+        exploration.searchedOperations().stream()
             .map(each -> each.client() + " " + words.next())
             .toList());
     bounds();
     rows.sentences("assumes", exploration.assumptions());
-    rows.row("not used", "the scenario's faults, rates and latencies; liveness is not checked");
+    String where = exploration.prefixSteps() > 0 ? " after its beginning" : "";
+    rows.row(
+        "not used",
+        "the scenario's faults, rates and latencies" + where + "; liveness is not checked");
     boolean isComplete = exploration.search().end() == SearchResult.End.EXHAUSTED;
     items(isComplete ? "held" : "held so far", abbreviated(exploration.evaluated()));
     items("not evaluated", exploration.neverEvaluated(), "no state had anything to check");
@@ -210,7 +202,7 @@ public final class ExplorationSummary {
     SearchBounds bounds = exploration.bounds();
     List<String> all = new ArrayList<>();
     all.add(NumberFormats.count(exploration.scenario().system().nodes().size(), "server"));
-    all.add(NumberFormats.count(exploration.scenario().operations().size(), "operation"));
+    all.add(NumberFormats.count(exploration.operations().size(), "operation"));
     bounds.timers().forEach((name, firings) -> all.add(firings + " × '" + name + "'"));
     all.add(
         NumberFormats.count(
@@ -228,9 +220,12 @@ public final class ExplorationSummary {
       all.add("deadlocks allowed");
     }
     rows.items("bounds", all);
-    if (givenSteps() > 0) {
+    if (exploration.prefixSteps() > 0) {
       rows.row(
-          "begins", "after the " + NumberFormats.count(givenSteps(), "step") + " of the schedule");
+          "begins",
+          "after the "
+              + NumberFormats.count(exploration.prefixSteps(), "step")
+              + " of the schedule");
     }
     exploration
         .excess()

@@ -25,10 +25,8 @@ import java.util.Optional;
 /** Writes a counterexample's scenario, and beside it the files that {@code run} writes for it. */
 record CounterexampleWriter(
     CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Path out) {
-  private static final String FILE = "counterexample.yaml";
-
   Path file(Counterexample found) {
-    return RunFolder.ofScenario(out, found.scenario().name()).resolve(FILE);
+    return RunFolder.ofScenario(out, found.scenario().name()).resolve(Counterexample.FILE);
   }
 
   String command(String name, Counterexample found) {

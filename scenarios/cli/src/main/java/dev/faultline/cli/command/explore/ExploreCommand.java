@@ -6,7 +6,6 @@ import dev.faultline.cli.record.ExplorationJson;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.terminal.ExplorationSummary;
 import dev.faultline.cli.terminal.Rows;
@@ -42,12 +41,14 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  faultline explore my-protocol.yaml --classpath classes --operations 2 --crashes 1",
       "  faultline explore raft/calm --set system.nodes=3 --operations 0 \\",
-      "      --timer 'election timeout=1' --slow-disks none --time 1m"
+      "      --timer 'election timeout=1' --slow-disks none --time 1m",
+      "  faultline explore --from raft/flaw-r04-forgotten-vote --event 1650 --crashes 1 \\",
+      "      --timer 'election timeout=1' --slow-disks none --may-crash n1"
     })
 public final class ExploreCommand implements Callable<Integer> {
   private final CliEnvironment environment;
 
-  @Mixin private ScenarioOptions options;
+  @Mixin private StartOptions start;
 
   @Mixin private BoundsOptions bounds;
 
@@ -86,8 +87,10 @@ public final class ExploreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     SearchLimits limits = limitOptions.limits();
-    SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
-    Scenario scenario = bounds.applyTo(selected.scenario());
+    SelectedScenario selected =
+        new SelectedScenario(environment, start.options(), hangTimeout.duration());
+    Scenario scenario =
+        bounds.applyTo(start.scenario(environment, selected, beyondBudget, hangTimeout.duration()));
     long began = System.nanoTime();
     Exploration exploration = explore(scenario, selected.protocols(), limits);
     return report(exploration, System.nanoTime() - began, selected.protocols());
@@ -109,7 +112,7 @@ public final class ExploreCommand implements Callable<Integer> {
               new Explorer(scenario, protocols, beyondBudget, checks, watchdog)
                   .explore(limits, progress));
     } catch (NotExplorableException e) {
-      throw new ScenarioException(options.scenario() + ": " + e.getMessage());
+      throw new ScenarioException(start.options().scenario() + ": " + e.getMessage());
     }
   }
 
@@ -119,7 +122,7 @@ public final class ExploreCommand implements Callable<Integer> {
       environment.print(ExplorationSummary.of(exploration, nanos, environment.ink()));
     }
     CounterexampleWriter writer =
-        new CounterexampleWriter(environment, options.classPath(), protocols, out);
+        new CounterexampleWriter(environment, start.options().classPath(), protocols, out);
     Rows files = new Rows(environment.ink());
     Optional<Counterexample> written = exploration.counterexample().filter(any -> !noFiles);
     if (written.isPresent() && writer.writeScenario(written.get())) {
