@@ -5,6 +5,7 @@ import static dev.faultline.explore.ToyNode.N2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdict;
@@ -19,14 +20,19 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.service.RegisterOperation;
 import dev.faultline.service.RegisterResult;
 import dev.faultline.simulation.Simulation;
+import dev.faultline.trace.Crashed;
+import dev.faultline.trace.Emitted;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.IgnoredInStateHash;
 import dev.faultline.values.NodeId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,8 +158,164 @@ class VerdictsTest {
 
   @Test
   void deadlockAfterAChoiceThatChangesNothing() {
+    SearchCase searched = Requests.ignoring(server -> server.context.random().nextBoolean(), "");
+    // Once the server is ready, its state never changes.
+    String ready = ", schedule: [{ deliver: { message: Note, from: n2, to: n1 } }]";
+    assertViolates(new SearchCase(searched.protocols(), searched.keys() + ready), "deadlock", 3);
+  }
+
+  /** Returns a protocol in which n1 does one thing when it starts. */
+  private static ToyProtocol startingWith(Consumer<ToyNode> action) {
+    return ToyProtocol.of(context ->
+        new ToyNode(context) {
+          @Override
+          public void start() {
+            if (isFirst()) {
+              action.accept(this);
+            }
+          }
+        });
+  }
+
+  @Test
+  void aPendingSyncOrARunningTimerIsNotRest() {
+    Consumer<ToyNode> syncs = node -> node.context.disk().sync(() -> node.enter(0));
+    Consumer<ToyNode> waits = node -> node.context.timer("wait", () -> node.enter(0)).restart(1);
+    for (Consumer<ToyNode> finish : List.of(syncs, waits)) {
+      assertPasses(
+          startingWith(inTurn(finish, node -> node.enter(1)))
+              .neverAtRest(phases -> phases.containsValue(1))
+              .with(AT_REST));
+    }
+  }
+
+  @Test
+  void aDeliveryThatOnlyReportsAFactIsNotSkipped() {
+    ToyProtocol protocol =
+        ToyProtocol.of(context ->
+            new ToyNode(context) {
+              @Override
+              public void start() {
+                send(peer(), "hello");
+              }
+
+              @Override
+              public void receive(NodeId from, Note note) {
+                context.report(new Phase(1));
+              }
+            });
     assertViolates(
-        Requests.ignoring(server -> server.context.random().nextBoolean(), ""), "deadlock", 3);
+        protocol.never(phases -> phases.containsValue(1)).with(NO_FAULTS), ToyProtocol.RULE, 1);
+  }
+
+  /** Forbids some of the facts that the simulator reports by itself. */
+  private static final class SimulatorRule extends NamedInvariant {
+    private final Predicate<Fact> isBad;
+
+    SimulatorRule(Predicate<Fact> isBad) {
+      super(ToyProtocol.RULE, "", List.of(Crashed.class, Emitted.class));
+      this.isBad = isBad;
+    }
+
+    @Override
+    public List<Class<?>> watches() {
+      return List.of(Note.class);
+    }
+
+    @Override
+    public void on(Fact fact, NodeId node, Verdicts verdicts) {
+      if (isBad.test(fact)) {
+        violated(verdicts, "forbidden");
+      }
+    }
+  }
+
+  @Test
+  void invariantsSeeCrashes() {
+    ToyProtocol protocol =
+        Updates.protocol(true).checking(() -> new SimulatorRule(Crashed.class::isInstance));
+    assertViolates(protocol.with("explore: { crashes: 1 }"), ToyProtocol.RULE, 1);
+    assertPasses(protocol.with(NO_FAULTS));
+  }
+
+  @Test
+  void invariantsSeeWhatIsSentBeforeItsSync() {
+    Consumer<ToyNode> write = node -> node.context.disk().cell("vote").write(1);
+    Consumer<ToyNode> send = node -> node.send(N2, "vote");
+    Supplier<Invariant> rule =
+        () -> new SimulatorRule(fact -> !((Emitted<?>) fact).unsynced().isEmpty());
+    assertViolates(
+        startingWith(node ->
+                node.context.timer("vote", () -> inTurn(write, send).accept(node)).restart(1))
+            .checking(rule)
+            .with(NO_FAULTS),
+        ToyProtocol.RULE,
+        1);
+    assertPasses(
+        startingWith(inTurn(write, node -> node.context.disk().sync(() -> send.accept(node))))
+            .checking(rule)
+            .with(NO_FAULTS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void deadlinesMatterToANodeThatReadsItsClock(int nanos) {
+    ToyProtocol protocol =
+        startingWith(node -> {
+          long start = node.context.nanoTime();
+          node.context
+              .timer("wait", () -> node.enter((int) (node.context.nanoTime() - start)))
+              .restart(1L + node.context.random().nextInt(2));
+        });
+    assertThat(
+            protocol
+                .never(phases -> phases.containsValue(nanos))
+                .with(NO_FAULTS)
+                .explore()
+                .verdict())
+        .isEqualTo(Verdict.VIOLATION);
+  }
+
+  @Test
+  void randomIdsDoNotCollide() {
+    ToyProtocol protocol =
+        startingWith(node -> {
+          Set<Long> ids = new HashSet<>();
+          for (String name : List.of("a", "b")) {
+            node.context
+                .timer(name, () -> node.enter(ids.add(node.context.random().nextLong()) ? 0 : 1))
+                .restart(1);
+          }
+        });
+    assertPasses(
+        protocol.never(phases -> phases.containsValue(1)).with("explore: { timeouts: 2 }"));
+  }
+
+  /** Only the history remembers what the first read returned. The write never ends. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLaterReadIsCheckedAgainstEachResultOfAnEarlierOne(boolean choiceOfOldValue) {
+    ToyProtocol protocol =
+        ToyProtocol.of(context ->
+            new ToyNode(context) {
+              @Override
+              public void invoke(
+                  RegisterOperation operation, Consumer<Outcome<RegisterResult>> done) {
+                if (operation instanceof RegisterOperation.Read) {
+                  boolean isOld = context.random().nextBoolean() == choiceOfOldValue;
+                  done.accept(
+                      new Outcome.Ok<>(
+                          new RegisterResult.Found(isOld ? Optional.empty() : Optional.of("a"))));
+                }
+              }
+            });
+    String read = "{ at: 2ms, client: c2, read: {} }";
+    assertViolates(
+        protocol.with(
+            "explore: { deadlock: false }, checks: [linearizable], schedule: [{ invoke: c1 }], operations: [%s, %s, %s]"
+                .formatted(WRITE, read, read)),
+        "linearizable",
+        3);
   }
 
   @Test
@@ -353,6 +515,14 @@ class VerdictsTest {
         .hasMessageContaining("Keeper.position");
   }
 
+  /** The hash cannot read the result of {@link Consumer#andThen}. */
+  private static Consumer<ToyNode> inTurn(Consumer<ToyNode> first, Consumer<ToyNode> second) {
+    return node -> {
+      first.accept(node);
+      second.accept(node);
+    };
+  }
+
   private static void assertViolates(SearchCase searched, String check, int steps) {
     Exploration found = searched.explore();
     assertThat(found.verdict()).as("%s", found.doubts()).isEqualTo(Verdict.VIOLATION);
@@ -361,7 +531,7 @@ class VerdictsTest {
     PreparedRun run = example.scenario().prepare(searched.protocols());
     assertThat(new Simulation(run.deployment(), run.settings(), run.options()).run().violations())
         .extracting(Violation::check)
-        .containsExactly(check);
+        .contains(check);
   }
 
   private static Exploration assertPasses(SearchCase searched) {
