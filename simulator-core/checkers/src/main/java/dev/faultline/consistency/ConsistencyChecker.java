@@ -29,6 +29,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public final class ConsistencyChecker implements HistoryChecker {
   /** Why a history is undecided in which nothing could have violated the model. */
+  @API(status = API.Status.INTERNAL)
   public static final String NO_READ = "no read returned a result";
 
   private static final long BASE_STEPS = 5_000_000;
