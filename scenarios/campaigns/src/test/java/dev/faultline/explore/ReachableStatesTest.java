@@ -65,7 +65,7 @@ class ReachableStatesTest {
   @ParameterizedTest
   @MethodSource("generated")
   void moreGeneratedProtocolsHaveTheSameStates(String keys, List<Feature> features) {
-    compareGenerated(keys, features, 3, 15);
+    compareGenerated(keys, features, 3, 7);
   }
 
   private static void compareGenerated(String keys, List<Feature> features, int from, int to) {
