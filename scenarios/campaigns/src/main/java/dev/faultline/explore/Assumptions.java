@@ -1,10 +1,12 @@
 package dev.faultline.explore;
 
 import dev.faultline.explore.search.SearchBounds;
+import dev.faultline.explore.search.SearchResult;
 import dev.faultline.explore.search.StepCoverage;
 import dev.faultline.schedule.ScheduledRandom;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,12 +15,30 @@ import java.util.stream.Collectors;
 final class Assumptions {
   private Assumptions() {}
 
-  static List<String> of(SearchBounds bounds, RunSettings settings, StepCoverage steps) {
+  static List<String> of(
+      SearchBounds bounds,
+      RunSettings settings,
+      SearchResult search,
+      boolean checksQuiescence,
+      int omittedOperations) {
+    StepCoverage steps = search.steps();
     List<String> all = new ArrayList<>();
     all.add(
         bounds.isFifo()
-            ? "links keep their order and lose messages only in a crash; a node's own arrive at once"
+            ? "links keep their order and lose messages only in a crash"
+                + (bounds.losses() > 0 ? " or a loss" : "")
+                + "; a node's own arrive at once"
             : "messages arrive in any order or never, except that a node's own arrive at once");
+    boolean checksDeadlock = bounds.checksDeadlock() && !settings.operations().isEmpty();
+    if (!bounds.isFifo() && (checksDeadlock || checksQuiescence)) {
+      all.add(
+          (checksDeadlock && checksQuiescence
+                  ? "deadlocks and quiescence are"
+                  : checksDeadlock ? "deadlocks are" : "quiescence is")
+              + " checked only where all "
+              + (bounds.losses() > 0 ? "but " + bounds.losses() + " " : "")
+              + "messages have arrived; see --losses");
+    }
     if (!steps.firedTimers().isEmpty()) {
       all.add("timers fire in any order, whatever their delays");
     }
@@ -34,7 +54,8 @@ final class Assumptions {
           "the clocks that "
               + names(steps.clockReaders())
               + " read advance only when a timer fires that was started since the first reading"
-              + (bounds.pauses() > 0 ? ", and in a pause" : ""));
+              + (bounds.pauses() > 0 ? ", and in a pause" : "")
+              + (bounds.crashes() > 0 ? "; a restart advances a wall clock by 30 days" : ""));
     }
     if (steps.hasChoices()) {
       all.add(
@@ -63,6 +84,18 @@ final class Assumptions {
     if (!settings.operations().isEmpty()) {
       all.add("a client invokes its operations in turn, at any time, and never gives one up");
     }
+    if (omittedOperations > 0) {
+      all.add(
+          "the clients never invoke the scenario's other "
+              + (omittedOperations == 1
+                  ? "operation"
+                  : NumberFormats.count(omittedOperations, "operation"))
+              + "; see --operations");
+    }
+    search
+        .checks()
+        .waivers()
+        .forEach((check, why) -> all.add("in some states " + check + " is " + why));
     return all;
   }
 

@@ -49,7 +49,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
     Optional<Schedule> prefix = written.extensions().get(Schedule.class);
     List<PlannedOperation> operations =
         prefix.isPresent()
-            ? operationsAfter(prefix.get(), written, section.operations().orElse(0))
+            ? operationsAfter(prefix.get(), written, section.operations())
             : operations(written, section, protocols, watchdog);
     Scenario reduced =
         written.edited(draft -> {
@@ -62,12 +62,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
                       .workload()
                       .filter(any -> !operations.isEmpty())
                       .map(load -> load.withClients(clients(operations)).withOpen(Capacity.ONE));
-          draft.checks =
-              operations.isEmpty()
-                  ? written.checks().stream()
-                      .filter(check -> check instanceof Check.Rules || check instanceof Check.Rule)
-                      .toList()
-                  : written.checks();
+          draft.checks = operations.isEmpty() ? invariants(written.checks()) : written.checks();
           draft.faults = List.of();
           draft.recorded = Optional.empty();
           draft.found = Optional.empty();
@@ -86,9 +81,19 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
     return new BoundedScenario(reduced, section);
   }
 
+  /**
+   * Returns the scenario with the checks that the written one has, even if it has no client left.
+   */
+  Scenario withChecksOf(Scenario written) {
+    return scenario.edited(draft -> {
+      draft.workload = scenario.workload().or(written::workload);
+      draft.checks = written.checks();
+    });
+  }
+
   /** Returns the operations that a schedule invokes, and then so many of the other listed ones. */
   private static List<PlannedOperation> operationsAfter(
-      Schedule prefix, Scenario written, int count) {
+      Schedule prefix, Scenario written, Optional<Integer> stated) {
     List<NodeId> invokers = new ArrayList<>(prefix.invokers());
     List<PlannedOperation> invoked = new ArrayList<>();
     List<PlannedOperation> others = new ArrayList<>();
@@ -96,6 +101,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
         written.operations().stream().sorted(Comparator.comparing(PlannedOperation::at)).toList()) {
       (invokers.remove(each.client()) ? invoked : others).add(each);
     }
+    int count = stated.orElse(others.size());
     if (count > others.size()) {
       throw new NotExplorableException(
           "explore.operations: expected at most "
@@ -217,6 +223,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
         section.crashes().orElse(0),
         section.mayCrash().orElseGet(settings::servers),
         section.duplicates().orElse(0),
+        section.losses().orElse(0),
         section.pauses().orElse(0),
         section.slowDisks().orElseGet(() -> nodes(settings)),
         !section.fixedChoices().orElse(false),
@@ -247,16 +254,20 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
           draft.extensions = RecordExtensions.NONE.with(schedule);
           draft.recovery = Healing.NONE;
           draft.expect = new Expectation.Pass();
-          draft.checks = checks.isEmpty() ? invariantChecks() : checks;
+          List<Check> applicable = scenario.workload().isPresent() ? checks : invariants(checks);
+          draft.checks = applicable.isEmpty() ? invariantChecks() : applicable;
         });
+  }
+
+  private static List<Check> invariants(List<Check> checks) {
+    return checks.stream()
+        .filter(check -> check instanceof Check.Rules || check instanceof Check.Rule)
+        .toList();
   }
 
   /** A schedule that the search continued may violate the invariants that it did not check. */
   private List<Check> invariantChecks() {
-    List<Check> own =
-        scenario.checks().stream()
-            .filter(check -> check instanceof Check.Rules || check instanceof Check.Rule)
-            .toList();
+    List<Check> own = invariants(scenario.checks());
     return own.isEmpty() ? List.of(new Check.Rules(scenario.system().protocol())) : own;
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.explore;
 
+import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.explore.hash.UnhashableStateException;
@@ -16,6 +17,7 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.schedule.Schedule;
+import dev.faultline.simulation.GuardedDeployment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,7 @@ public final class Explorer {
   private final BoundedScenario bounded;
   private final PreparedRun run;
   private final SelectedChecks checks;
+  private final int omittedOperations;
   private final SimulationStartListener watchdog;
 
   /**
@@ -58,10 +61,12 @@ public final class Explorer {
     this.protocols = protocols;
     this.watchdog = watchdog;
     this.bounded = BoundedScenario.of(scenario, protocols, watchdog);
+    this.omittedOperations = scenario.operations().size() - bounded.scenario().operations().size();
     this.run = bounded.scenario().prepare(protocols);
     Explorability.require(scenario, run, beyondBudget);
     bounded.requireNodes(run.settings());
-    SelectedChecks all = SelectedChecks.of(bounded.scenario(), run);
+    SelectedChecks all = SelectedChecks.of(bounded.withChecksOf(scenario), protocols);
+    requireContract();
     this.checks = only.isEmpty() ? all : all.only(only);
     watchdog.onIdle();
   }
@@ -89,6 +94,7 @@ public final class Explorer {
   Exploration explore(SearchLimits limits, SearchListener listener, boolean skipsIdleSteps) {
     SearchBounds bounds = bounded.bounds(run.settings(), skipsIdleSteps);
     SearchResult search = search(bounds, limits, listener);
+    requireContract();
     boolean hasSchedule = run.settings().extensions().get(Schedule.class).isPresent();
     boolean hasOperations = !bounded.scenario().operations().isEmpty();
     Doubts doubts = new Doubts(search, bounds, checks.names(), hasOperations && !hasSchedule);
@@ -130,7 +136,21 @@ public final class Explorer {
         reached.getOrDefault(true, List.of()),
         reached.getOrDefault(false, List.of()),
         Explorability.timingAssumption(run.deployment()),
-        Assumptions.of(bounds, run.settings(), search.steps()));
+        Assumptions.of(
+            bounds,
+            run.settings(),
+            search,
+            checks.invariants().stream().anyMatch(Invariant::judgesRest),
+            omittedOperations));
+  }
+
+  /** A method of the deployment that throws has a harmless fallback, such as no invariants. */
+  private void requireContract() {
+    GuardedDeployment.violations(run.deployment()).stream()
+        .findFirst()
+        .ifPresent(violation -> {
+          throw new NotExplorableException(violation.headline() + "; run shows where");
+        });
   }
 
   private SearchResult search(SearchBounds bounds, SearchLimits limits, SearchListener listener) {

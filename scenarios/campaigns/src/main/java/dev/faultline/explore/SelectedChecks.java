@@ -11,6 +11,7 @@ import dev.faultline.explore.monitor.Monitors;
 import dev.faultline.explore.monitor.WatchedMonitor;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.PreparedRun;
+import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.ConvergenceValidation;
@@ -38,7 +39,8 @@ record SelectedChecks(
     SequencedMap<Check, Validation> models,
     List<String> skipped,
     List<String> unselected) {
-  static SelectedChecks of(Scenario scenario, PreparedRun run) {
+  static SelectedChecks of(Scenario scenario, Protocols protocols) {
+    PreparedRun run = scenario.prepare(protocols);
     SequencedMap<Check, Validation> models = new LinkedHashMap<>();
     for (Check check : scenario.checks()) {
       model(check)

@@ -14,6 +14,8 @@ import dev.faultline.check.Violation;
 import dev.faultline.explore.ToyNode.Note;
 import dev.faultline.explore.ToyNode.Phase;
 import dev.faultline.explore.model.NotExplorableException;
+import dev.faultline.explore.search.SearchLimits;
+import dev.faultline.explore.search.SearchListener;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
 import dev.faultline.scenario.PreparedRun;
@@ -149,6 +151,119 @@ class VerdictsTest {
     assertViolates(Requests.ignoring(server -> server.phase == 1, ""), "deadlock", 3);
     assertPasses(Requests.ignoring(server -> server.phase == 1, "deadlock: false"));
     assertPasses(Requests.ignoring(server -> false, ""));
+  }
+
+  @Test
+  void deadlockAfterALossNeedsThatBound() {
+    assertThat(assertPasses(Requests.ignoring(server -> false, "")).assumptions())
+        .anyMatch(line -> line.contains("--losses"));
+    assertViolates(Requests.ignoring(server -> false, "losses: 1"), "deadlock", 3);
+  }
+
+  @Test
+  void aSearchThatStopsHasCheckedTheDeadlocksOfItsDepth() {
+    SearchCase stuck = Requests.ignoring(server -> true, "");
+    int depth = stuck.explore().search().depth();
+
+    Exploration limited =
+        stuck.explore(
+            new SearchLimits(depth, 1000, 1L << 28, Optional.empty(), 1),
+            SearchListener.NONE,
+            true);
+
+    assertThat(limited.verdict()).isEqualTo(Verdict.VIOLATION);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5, 6, 7, 8})
+  void anEndIsPreferredToAViolationThatTakesOneMoreStep(int values) {
+    // The timer either ends the run in phase 1, or sends a message whose handler throws.
+    ToyProtocol protocol =
+        ToyProtocol.of(context ->
+                new ToyNode(context) {
+                  @Override
+                  public void start() {
+                    if (isFirst()) {
+                      context.timer("choose", this::choose).restart(1);
+                    }
+                  }
+
+                  private void choose() {
+                    int choice = context.random().nextInt(values);
+                    enter(choice + 1);
+                    if (choice > 0) {
+                      send(peer(), "throw");
+                    }
+                  }
+
+                  @Override
+                  public void receive(NodeId from, Note note) {
+                    throw new IllegalStateException(note.text());
+                  }
+                })
+            .neverAtRest(phases -> phases.get(N1) == 1);
+
+    assertViolates(
+        protocol.with("explore: { timeouts: 1 }, checks: [toy/rule]"), ToyProtocol.RULE, 1);
+  }
+
+  @Test
+  void aFifoLinkLosesMessagesWithinItsBound() {
+    ToyProtocol protocol =
+        ToyProtocol.of(context ->
+                new ToyNode(context) {
+                  @Override
+                  public void start() {
+                    if (isFirst()) {
+                      send(peer(), "first");
+                      send(peer(), "second");
+                    }
+                  }
+
+                  @Override
+                  public void receive(NodeId from, Note note) {
+                    enter(note.text().equals("first") || phase == 1 ? 1 : 2);
+                  }
+                })
+            .never(phases -> phases.get(N2) == 2);
+
+    assertPasses(protocol.with("network: { fifo: true }, explore: { losses: 0 }"));
+    assertViolates(
+        protocol.with("network: { fifo: true }, explore: { losses: 1 }"), ToyProtocol.RULE, 2);
+  }
+
+  @Test
+  void aDeploymentWhoseInvariantsThrowIsRefused() {
+    SearchCase broken =
+        startingWith(node -> node.send(node.peer(), "hello"))
+            .checking(() -> {
+              throw new IllegalStateException("oops");
+            })
+            .with("explore: { crashes: 1 }");
+
+    assertThatThrownBy(broken::explore).hasMessageContaining("oops");
+  }
+
+  @Test
+  void aWaivedPropertyIsStated() {
+    Exploration search =
+        SearchCase.builtIn(
+                "system: { protocol: quorum-store, nodes: 1, config: { replication_factor: 1, readConsistency: ALL, writeConsistency: ALL } }, explore: { crashes: 1 }, operations: [{ at: 0s, client: c1, put: { key: k1, value: a } }, { at: 1s, client: c1, get: { key: k1 } }]")
+            .explore();
+
+    assertThat(search.assumptions())
+        .anyMatch(line -> line.contains("quorum-store/reads-see-writes is waived"));
+  }
+
+  @Test
+  void withoutOperationsTheirChecksAreListedAsNotEvaluated() {
+    Exploration search =
+        SearchCase.builtIn(
+                "system: { protocol: raft, nodes: 1 }, explore: { operations: 0, timeouts: 1 }, operations: [{ at: 0s, client: c1, get: { key: k1 } }]")
+            .explore();
+
+    assertThat(search.neverEvaluated()).contains("linearizable");
+    assertThat(search.assumptions()).anyMatch(line -> line.contains("other operation"));
   }
 
   @Test

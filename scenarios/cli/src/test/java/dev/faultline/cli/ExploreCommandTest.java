@@ -106,6 +106,7 @@ class ExploreCommandTest {
                 "--timer=election timeout=1",
                 "--timeouts=4",
                 "--duplicates=5",
+                "--losses=2",
                 "--slow-disks=none",
                 "--fixed-choices",
                 "--no-deadlock",
@@ -120,7 +121,7 @@ class ExploreCommandTest {
                     """
                     {"operations": 0, "timeouts": 4,
                      "timers": {"election timeout": 1, "heartbeat": 3},
-                     "crashes": 1, "mayCrash": ["n2"], "duplicates": 5, "pauses": 1,
+                     "crashes": 1, "mayCrash": ["n2"], "duplicates": 5, "losses": 2, "pauses": 1,
                      "slowDisks": [], "fixedChoices": true, "deadlock": false}
                     """));
   }
@@ -212,7 +213,8 @@ class ExploreCommandTest {
           --timer=retry      | --timer: expected a name and a number
           --slow-disks=n9    | slowDisks: expected one of n1, c1, got n9
           --slow-disks=n1,   | --slow-disks: expected nodes such as n1,n2
-          --may-crash=c1     | mayCrash: expected one of n1, got c1
+          --may-crash=n1     | --may-crash: expected --crashes above 0
+          --set=explore.mayCrash=[c1] | mayCrash: expected one of n1, got c1
           --check=linearisable | did you mean 'linearizable'?
           --max-depth=0      | --max-depth: expected at least 1, got 0
           --max-states=-1    | --max-states: expected at least 1, got -1

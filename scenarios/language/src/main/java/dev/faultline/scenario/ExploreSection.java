@@ -11,7 +11,7 @@ import java.util.SortedMap;
 @About("The bounds within which the command explore tries every order of events.")
 public record ExploreSection(
     @About(
-            "How many operations the clients invoke: the first of those that are listed, or else of those that the workload draws. By default all listed ones. After a schedule it counts further ones, by default 0.")
+            "How many operations the clients invoke: the first of those that are listed, or else of those that the workload draws. By default all listed ones. After a schedule it counts further ones.")
         Optional<Integer> operations,
     @About(
             "How often timers may fire in all, apart from those in 'timers' and those with a delay of 0.")
@@ -22,6 +22,9 @@ public record ExploreSection(
         Optional<Integer> crashes,
     @About("The servers that may crash; by default all.") Optional<List<NodeId>> mayCrash,
     @About("How many messages may be delivered a second time.") Optional<Integer> duplicates,
+    @About(
+            "How many messages may be lost before a deadlock or quiescence, or on a fifo link. Any other message may be lost anyway.")
+        Optional<Integer> losses,
     @About("How often the clock of a node may advance by an hour without a timer firing.")
         Optional<Integer> pauses,
     @About(
@@ -49,6 +52,7 @@ public record ExploreSection(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
 
   public ExploreSection {
@@ -58,6 +62,23 @@ public record ExploreSection(
         each.forEach((name, count) -> Require.between("timers." + name, count, 0, MAX_COUNT)));
     crashes.ifPresent(count -> Require.between("crashes", count, 0, MAX_COUNT));
     duplicates.ifPresent(count -> Require.between("duplicates", count, 0, MAX_COUNT));
+    losses.ifPresent(count -> Require.between("losses", count, 0, MAX_COUNT));
     pauses.ifPresent(count -> Require.between("pauses", count, 0, MAX_COUNT));
+  }
+
+  /** Returns a copy with this many operations, unless it states a number. */
+  public ExploreSection withDefaultOperations(int count) {
+    return new ExploreSection(
+        Optional.of(operations.orElse(count)),
+        timeouts,
+        timers,
+        crashes,
+        mayCrash,
+        duplicates,
+        losses,
+        pauses,
+        slowDisks,
+        fixedChoices,
+        deadlock);
   }
 }

@@ -309,7 +309,11 @@ public final class ScheduleRunner {
         messages.remove(message);
         messages.deliver(message);
       }
-      case DUPLICATE -> messages.deliver(message);
+      case DUPLICATE -> {
+        beginFault("duplicate", selector.to(), "the network duplicates " + selector, () -> {})
+            .run();
+        messages.deliver(message);
+      }
       case DROP -> messages.drop(message);
     }
   }

@@ -219,7 +219,7 @@ public final class ScheduledClock {
   public long deadlineHash() {
     long hash = 0;
     for (ScheduledTimer timer : running) {
-      hash = Hash.combine(hash, timer.isStale ? 0 : Math.max(0, timer.deadline - now));
+      hash = Hash.combine(hash, Math.max(0, timer.deadline - now));
     }
     return hash;
   }

@@ -120,7 +120,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   }
 
   /** Returns the system's contract violations so far. */
-  static List<Violation> violations(Deployment<?> deployment) {
+  public static List<Violation> violations(Deployment<?> deployment) {
     return switch (deployment) {
       case GuardedDeployment<?> guarded -> guarded.violations.all();
       case Upgradable<?> both ->

@@ -1,5 +1,6 @@
 package dev.faultline.explore.monitor;
 
+import dev.faultline.check.CheckResult;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Verdict;
@@ -20,6 +21,8 @@ final class InvariantMonitor implements Monitor {
   /** Keeps the initial state apart, in which nothing counts as evaluated. */
   @SuppressWarnings("UnusedVariable") // The state hash reads it.
   private boolean hasSeenFacts;
+
+  private boolean isAtRest;
 
   InvariantMonitor(List<Invariant> invariants) {
     this.invariants = invariants;
@@ -42,6 +45,7 @@ final class InvariantMonitor implements Monitor {
 
   @Override
   public void atRest(long event) {
+    isAtRest = true;
     runner.atRest(event, event);
   }
 
@@ -52,9 +56,18 @@ final class InvariantMonitor implements Monitor {
 
   @Override
   public Optional<String> judge(SearchCoverage coverage) {
-    runner.results().stream()
-        .filter(result -> result.verdict() != Verdict.UNDECIDED)
-        .forEach(result -> coverage.noteEvaluated(result.name()));
+    for (CheckResult result : runner.results()) {
+      if (result.verdict() == Verdict.UNDECIDED) {
+        // Before the end, a check may only be waiting for more facts.
+        if (isAtRest && result.evaluations() > 0) {
+          coverage.noteUndecided(result.name(), result.why().orElse("gave up"));
+        }
+      } else if (result.verdict() == Verdict.PASS && result.why().isPresent()) {
+        coverage.noteWaived(result.name(), result.why().get());
+      } else {
+        coverage.noteEvaluated(result.name());
+      }
+    }
     return runner.violations().stream().findFirst().map(Violation::check);
   }
 }

@@ -11,6 +11,16 @@ public final class SearchCoverage {
   private final SortedSet<String> evaluated = new TreeSet<>();
   private final SortedSet<String> reachedGoals = new TreeSet<>();
   private final SortedMap<String, String> undecided = new TreeMap<>();
+  private final SortedMap<String, String> waivers = new TreeMap<>();
+
+  void noteWaived(String check, String why) {
+    waivers.putIfAbsent(check, why);
+  }
+
+  /** Returns why checks were waived in some state, by their names. */
+  public SortedMap<String, String> waivers() {
+    return Collections.unmodifiableSortedMap(waivers);
+  }
 
   void noteEvaluated(String check) {
     evaluated.add(check);

@@ -213,7 +213,12 @@ public final class PrefixConverter {
       draft.extensions =
           RecordExtensions.NONE
               .with(schedule)
-              .with(draft.extensions.get(ExploreSection.class).orElse(ExploreSection.EMPTY));
+              .with(
+                  draft
+                      .extensions
+                      .get(ExploreSection.class)
+                      .orElse(ExploreSection.EMPTY)
+                      .withDefaultOperations(0));
       draft.duration = schedule.duration();
       draft.faults = List.of();
       draft.recovery = Healing.NONE;

@@ -1,6 +1,9 @@
 package dev.faultline.explore.search;
 
+import dev.faultline.explore.model.NodeStep;
+import dev.faultline.schedule.Action;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The successors of one block of the frontier, sorted into the shards. It is reused for many
@@ -35,9 +38,21 @@ final class BlockExpansion implements Expander.Sink {
     }
   }
 
+  /**
+   * Checks the states of a block in which nothing can happen, without expanding any.
+   *
+   * @throws ViolationException at a deadlock, or if a check of the quiescent state is violated
+   */
+  void checkEnds(IntList block) {
+    int[] data = block.array();
+    for (int at = 0; at < block.size(); at += Shard.BLOCK_HEADER + data[at + 1]) {
+      parent = data[at];
+      expander.checkIfEnd(data, at + Shard.BLOCK_HEADER, data[at + 1]);
+    }
+  }
+
   @Override
-  public void accept(
-      int[] state, int length, int ordinal, Transition transition, boolean isDuplicate) {
+  public void accept(int[] state, int length, int ordinal, List<NodeStep> steps, Action.Fate fate) {
     Shard.propose(candidates, state, length, parent, ordinal);
   }
 

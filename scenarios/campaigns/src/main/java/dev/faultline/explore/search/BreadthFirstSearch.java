@@ -29,6 +29,10 @@ public final class BreadthFirstSearch {
   private final BlockExpansion[] expansions = new BlockExpansion[BLOCKS_PER_ROUND];
   private final BlockExpansion learner;
   private final Deque<IntList> level = new ArrayDeque<>();
+
+  /** The blocks of the level that are being expanded. */
+  private List<IntList> round = List.of();
+
   private long levelBytes;
   private int[] root = {};
 
@@ -52,14 +56,45 @@ public final class BreadthFirstSearch {
   public static SearchResult run(StateSpace space, SearchLimits limits, SearchListener listener) {
     BreadthFirstSearch search = new BreadthFirstSearch(space, limits, listener);
     try (WorkerPool pool = new WorkerPool(limits.jobs())) {
-      return search.result(search.search(pool), Optional.empty());
-    } catch (ViolationException violation) {
-      return search.result(End.VIOLATION, Optional.of(search.trace(violation)));
+      return search.complete(pool);
     } catch (OutOfMemoryError full) {
+      search.depth--; // The ends of the level are unchecked.
+      search.round = List.of();
       search.level.clear();
       Stream.of(search.shards).forEach(Shard::takeFrontier);
       return search.result(End.MEMORY_LIMIT, Optional.empty());
     }
+  }
+
+  private SearchResult complete(WorkerPool pool) {
+    try {
+      End end = search(pool);
+      return checkRestOfLevel().orElseGet(() -> result(end, Optional.empty()));
+    } catch (ViolationException violation) {
+      int state = learner.parent();
+      return violation
+          .move()
+          .flatMap(move -> checkRestOfLevel())
+          .orElseGet(() -> result(violation, state));
+    }
+  }
+
+  /**
+   * Looks for a violation in which a path ends at the depth of the level. It is shorter than one
+   * that takes another move, and a search that stops claims to have checked this depth.
+   */
+  private Optional<SearchResult> checkRestOfLevel() {
+    try {
+      round.forEach(learner::checkEnds);
+      level.forEach(learner::checkEnds);
+      return Optional.empty();
+    } catch (ViolationException violation) {
+      return Optional.of(result(violation, learner.parent()));
+    }
+  }
+
+  private SearchResult result(ViolationException violation, int state) {
+    return result(End.VIOLATION, Optional.of(trace(violation, state)));
   }
 
   private End search(WorkerPool pool) {
@@ -127,11 +162,13 @@ public final class BreadthFirstSearch {
       blocks.add(level.remove());
       levelBytes -= blocks.getLast().bytes();
     }
+    round = blocks;
     pool.run(blocks.size(), i -> expansions[i].expand(blocks.get(i)));
     for (BlockExpansion expansion : expansions) {
       learner.expand(expansion.deferred());
       expansion.deferred().clear();
     }
+    round = List.of();
     addSuccessors(pool);
     listener.progress(states(), Math.max(0, depth), bytes());
   }
@@ -170,12 +207,12 @@ public final class BreadthFirstSearch {
     return Stream.of(shards).mapToLong(Shard::bytes).sum() + levelBytes + space.bytes();
   }
 
-  private SearchResult.Trace trace(ViolationException violation) {
-    if (learner.parent() == Shard.NO_PARENT) {
+  private SearchResult.Trace trace(ViolationException violation, int last) {
+    if (last == Shard.NO_PARENT) {
       return new SearchResult.Trace(violation.check(), space.start().schedule());
     }
     Deque<Integer> ordinals = new ArrayDeque<>();
-    for (int state = learner.parent();
+    for (int state = last;
         shard(state).parent(state) != Shard.NO_PARENT;
         state = shard(state).parent(state)) {
       ordinals.push(shard(state).ordinal(state));

@@ -22,6 +22,7 @@ final class Budgets {
 
   final Budget crashes;
   final Budget duplicates;
+  final Budget losses;
   final Budget pauses;
   private final Budget timeouts;
   private final SortedMap<String, Budget> timers = new TreeMap<>();
@@ -30,6 +31,7 @@ final class Budgets {
   Budgets(SearchBounds bounds) {
     this.crashes = allocate(bounds.crashes());
     this.duplicates = allocate(bounds.duplicates());
+    this.losses = allocate(bounds.losses());
     this.pauses = allocate(bounds.pauses());
     this.timeouts = allocate(bounds.timeouts());
     bounds.timers().forEach((name, limit) -> timers.put(name, allocate(limit)));

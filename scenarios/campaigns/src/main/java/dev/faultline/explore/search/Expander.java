@@ -1,8 +1,13 @@
 package dev.faultline.explore.search;
 
+import dev.faultline.explore.model.NodeStep;
 import dev.faultline.schedule.Action;
 import dev.faultline.schedule.ScheduleRunner;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Generates the successors of global states. Each thread has its own. */
 final class Expander {
@@ -11,7 +16,7 @@ final class Expander {
     /**
      * @param ordinal its number among the successors of its parent
      */
-    void accept(int[] state, int length, int ordinal, Transition transition, boolean isDuplicate);
+    void accept(int[] state, int length, int ordinal, List<NodeStep> steps, Action.Fate fate);
   }
 
   private static final int NO_MESSAGE = -1;
@@ -47,12 +52,7 @@ final class Expander {
    * @throws ViolationException if it learns of a violation
    */
   int expand(int[] source, int from, int count) {
-    if (state.length < count) {
-      state = new int[2 * count];
-    }
-    System.arraycopy(source, from, state, 0, count);
-    length = count;
-    ordinal = 0;
+    load(source, from, count);
     boolean isPassive = true;
     for (int i = GlobalState.FIRST_NODE; i < firstMessage; i++) {
       NodeState node = nodes.state(state[i]);
@@ -65,7 +65,57 @@ final class Expander {
       return -1;
     }
     boolean isOver = isPassive && ordinal == 0;
+    // Until the end, a lost message is as good as a late one, unless it holds others up.
+    if (space.bounds.isFifo() || (isPassive && !isOver)) {
+      loseMessages();
+    }
     return takeOwnSteps() && (isOver ? checkEnd() : !isPassive || tryEnd()) ? ordinal : -1;
+  }
+
+  /**
+   * Checks a state only if nothing can happen in it. This expander must be one that may learn.
+   *
+   * @throws ViolationException at a deadlock, or if a check of the quiescent state is violated
+   */
+  void checkIfEnd(int[] source, int from, int count) {
+    load(source, from, count);
+    for (int i = GlobalState.FIRST_NODE; i < length; i++) {
+      if (i < firstMessage
+          ? !nodes.state(state[i]).isPassive()
+          : !isIgnored(nodes.input(state[i]))) {
+        return;
+      }
+    }
+    checkEnd();
+  }
+
+  private boolean isIgnored(Input message) {
+    return Stream.of(Objects.requireNonNull(transitions(message)))
+        .allMatch(transition -> isSkipped(transition, message, true));
+  }
+
+  private void load(int[] source, int from, int count) {
+    if (state.length < count) {
+      state = new int[2 * count];
+    }
+    System.arraycopy(source, from, state, 0, count);
+    length = count;
+    ordinal = 0;
+  }
+
+  private void loseMessages() {
+    int used = state[GlobalState.USED];
+    int previous = -1;
+    for (int i = firstMessage; i < length && space.budgets.losses.allows(used); i++) {
+      Input message = nodes.input(state[i]);
+      if (message.order() != previous) {
+        int[] rest = Arrays.copyOf(state, length - 1);
+        System.arraycopy(state, i + 1, rest, i, rest.length - i);
+        rest[GlobalState.USED] = space.budgets.losses.spend(used);
+        sink.accept(rest, rest.length, ordinal++, List.of(message.step()), Action.Fate.DROP);
+      }
+      previous = message.order();
+    }
   }
 
   private boolean deliverMessages() {
@@ -141,24 +191,16 @@ final class Expander {
    * @param removed the position of the message that leaves the network
    */
   private boolean take(Input input, int removed, boolean isDuplicate) {
-    int from = state[GlobalState.FIRST_NODE + input.node()];
-    Transition[] transitions = nodes.transitions(from, input);
+    Transition[] transitions = transitions(input);
     if (transitions == null) {
-      if (!mayLearn) {
-        return false;
-      }
-      transitions = nodes.learn(from, input);
-      for (Transition learned : transitions) {
-        space.ignored.noteTransition(from, input, learned);
-      }
+      return false;
     }
+    Action.Fate fate = isDuplicate ? Action.Fate.DUPLICATE : Action.Fate.DELIVER;
     for (Transition transition : transitions) {
-      if (transition.isIdle()
-          && skipsIdle
-          && (removed == NO_MESSAGE || !space.ignored.mustDeliver(input))) {
+      if (isSkipped(transition, input, removed != NO_MESSAGE)) {
         continue;
       }
-      int monitors = monitorsAfter(transition, isDuplicate);
+      int monitors = monitorsAfter(transition, fate);
       if (monitors == LongIntMap.ABSENT) {
         return false;
       }
@@ -166,12 +208,31 @@ final class Expander {
       next[GlobalState.MONITORS] = monitors;
       next[GlobalState.USED] =
           (isDuplicate ? space.budgets.duplicates : input.budget()).spend(state[GlobalState.USED]);
-      sink.accept(next, count, ordinal++, transition, isDuplicate);
+      sink.accept(next, count, ordinal++, transition.steps(), fate);
     }
     return true;
   }
 
-  private int monitorsAfter(Transition transition, boolean isDuplicate) {
+  /** Returns null if they are not known, and it may not learn them. */
+  private Transition @Nullable [] transitions(Input input) {
+    int from = state[GlobalState.FIRST_NODE + input.node()];
+    Transition[] transitions = nodes.transitions(from, input);
+    if (transitions == null && mayLearn) {
+      transitions = nodes.learn(from, input);
+      for (Transition learned : transitions) {
+        space.ignored.noteTransition(from, input, learned);
+      }
+    }
+    return transitions;
+  }
+
+  private boolean isSkipped(Transition transition, Input input, boolean removesMessage) {
+    return transition.isIdle()
+        && skipsIdle
+        && !(removesMessage && space.ignored.mustDeliver(input));
+  }
+
+  private int monitorsAfter(Transition transition, Action.Fate fate) {
     int before = state[GlobalState.MONITORS];
     int after =
         transition.hasThrown()
@@ -186,7 +247,7 @@ final class Expander {
       }
       return space.monitors.learn(before, transition.facts());
     } catch (ViolationException e) {
-      throw e.causedBy(new Move(transition, isDuplicate));
+      throw e.causedBy(new Move(transition.steps(), fate));
     }
   }
 

@@ -18,6 +18,7 @@ public record SearchBounds(
     int crashes,
     List<NodeId> mayCrash,
     int duplicates,
+    int losses,
     int pauses,
     List<NodeId> slowDisks,
     boolean enumeratesChoices,
@@ -26,7 +27,7 @@ public record SearchBounds(
     boolean skipsIdleSteps) {
   /** Returns whether it allows no timeout and no fault. */
   public boolean isZero() {
-    return timeouts + crashes + duplicates + pauses == 0
+    return timeouts + crashes + duplicates + losses + pauses == 0
         && timers.values().stream().allMatch(firings -> firings == 0);
   }
 }

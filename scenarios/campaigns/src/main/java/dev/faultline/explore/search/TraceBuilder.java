@@ -26,10 +26,10 @@ final class TraceBuilder {
     new Expander(
             space,
             true,
-            (next, length, ordinal, transition, isDuplicate) -> {
+            (next, length, ordinal, steps, fate) -> {
               if (ordinal == wanted) {
                 state = Arrays.copyOf(next, length);
-                append(new Move(transition, isDuplicate));
+                append(new Move(steps, fate));
               }
             })
         .expand(parent, 0, parent.length);
@@ -47,13 +47,13 @@ final class TraceBuilder {
       Input message = space.nodes.input(state[i]);
       Transition[] idle =
           space.nodes.transitions(state[GlobalState.FIRST_NODE + message.node()], message);
-      append(new Move(Objects.requireNonNull(idle)[0], false));
+      append(new Move(Objects.requireNonNull(idle)[0].steps(), Action.Fate.DELIVER));
     }
   }
 
   private void append(Move move) {
-    Action.Fate fate = move.isDuplicate() ? Action.Fate.DUPLICATE : Action.Fate.DELIVER;
-    for (NodeStep step : move.transition().steps()) {
+    Action.Fate fate = move.fate();
+    for (NodeStep step : move.steps()) {
       run.append(step, fate);
       fate = Action.Fate.DELIVER;
       if (space.bounds.isFifo() && step.action() instanceof Action.Crash crash) {

@@ -90,6 +90,7 @@ public final class ExplorationJson {
     json.writeNumberProperty("crashes", bounds.crashes());
     nodes("mayCrash", bounds.mayCrash());
     json.writeNumberProperty("duplicates", bounds.duplicates());
+    json.writeNumberProperty("losses", bounds.losses());
     json.writeNumberProperty("pauses", bounds.pauses());
     nodes("slowDisks", bounds.slowDisks());
     json.writeBooleanProperty("fixedChoices", !bounds.enumeratesChoices());

@@ -1,13 +1,16 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.explore.Exploration;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.schedule.ScheduleRunner;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.workload.PlannedOperation;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -77,7 +80,18 @@ public final class ExplorationSummary {
 
   private void violation(Counterexample found) {
     List<Counterexample.Step> steps = found.steps();
-    new ViolationPrinter(rows, List.of(found.violation()), event -> place(steps, event)).write();
+    Violation violation = found.violation();
+    // The last step before a deadlock or quiescence can be a loss, which is no event.
+    boolean isAtEnd =
+        violation.check().equals(ScheduleRunner.DEADLOCK) || violation.needsRecovery();
+    new ViolationPrinter(
+            rows,
+            List.of(violation),
+            event ->
+                isAtEnd && event == violation.event() && !steps.isEmpty()
+                    ? Optional.of("step " + steps.size())
+                    : place(steps, event))
+        .write();
     rows.gap();
     int digits = Integer.toString(steps.size()).length();
     int first = Math.clamp(exploration.prefixSteps(), 0, Math.max(0, steps.size() - MAX_STEPS));
@@ -121,7 +135,9 @@ public final class ExplorationSummary {
     String where = exploration.prefixSteps() > 0 ? " after its beginning" : "";
     rows.row(
         "not used",
-        "the scenario's faults, rates and latencies" + where + "; liveness is not checked");
+        "the scenario's faults, rates and latencies"
+            + where
+            + "; liveness and times are not checked");
     boolean isComplete = exploration.search().end() == SearchResult.End.EXHAUSTED;
     items(isComplete ? "held" : "held so far", abbreviated(exploration.evaluated()));
     items("not evaluated", exploration.neverEvaluated(), "no state had anything to check");
@@ -152,12 +168,17 @@ public final class ExplorationSummary {
           case EXHAUSTED, VIOLATION -> Optional.empty();
         };
     List<String> savings = new ArrayList<>(List.of("lower bounds"));
+    if (exploration.searchedOperations().stream().map(PlannedOperation::client).distinct().count()
+        > 1) {
+      savings.add("fewer clients");
+    }
     if (!exploration.bounds().slowDisks().isEmpty()) {
       savings.add("--slow-disks none");
     }
     if (exploration.evaluated().size() + exploration.neverEvaluated().size() > 1) {
       savings.add("one --check at a time");
     }
+    savings.add("a later start with --from");
     return raise
         .map(first -> List.of(first, "or search fewer states: " + String.join(", ", savings)))
         .orElse(List.of());
@@ -214,6 +235,9 @@ public final class ExplorationSummary {
                 ? ""
                 : " of " + names(bounds.mayCrash(), " or ")));
     all.add(NumberFormats.count(bounds.duplicates(), "duplicate"));
+    if (bounds.losses() > 0) {
+      all.add(NumberFormats.count(bounds.losses(), "loss", "losses"));
+    }
     all.add(NumberFormats.count(bounds.pauses(), "pause"));
     all.add("slow disks: " + slowDisks());
     if (!bounds.checksDeadlock()) {

@@ -21,7 +21,8 @@ final class BoundsOptions {
   @Option(
       names = "--operations",
       paramLabel = "N",
-      description = "the operations of all clients together (default: all that the scenario lists)")
+      description =
+          "the operations of all clients together (default: all that the scenario lists; with --from, 0 further ones)")
   private @Nullable Integer operations;
 
   @Option(
@@ -53,6 +54,13 @@ final class BoundsOptions {
       paramLabel = "N",
       description = "how many messages arrive a second time (default: 0)")
   private @Nullable Integer duplicates;
+
+  @Option(
+      names = "--losses",
+      paramLabel = "N",
+      description =
+          "how many messages are lost before a deadlock or quiescence, or on a fifo link (default: 0)")
+  private @Nullable Integer losses;
 
   @Option(
       names = "--pauses",
@@ -91,10 +99,15 @@ final class BoundsOptions {
             count("--crashes", crashes).or(own::crashes),
             nodes("--may-crash", mayCrash).or(own::mayCrash),
             count("--duplicates", duplicates).or(own::duplicates),
+            count("--losses", losses).or(own::losses),
             count("--pauses", pauses).or(own::pauses),
             nodes("--slow-disks", slowDisks).or(own::slowDisks),
             fixedChoices ? Optional.of(true) : own.fixedChoices(),
             noDeadlock ? Optional.of(false) : own.deadlock());
+    if (mayCrash != null && bounds.crashes().orElse(0) == 0) {
+      throw new ParameterException(
+          command.commandLine(), "--may-crash: expected --crashes above 0 as well");
+    }
     return bounds.equals(own)
         ? scenario
         : scenario.edited(draft -> draft.extensions = scenario.extensions().with(bounds));
