@@ -2,6 +2,7 @@ package dev.faultline.explore.hash;
 
 import dev.faultline.explore.hash.ClassShape.Composite;
 import dev.faultline.explore.hash.ClassShape.Scalar;
+import dev.faultline.values.ClassValues;
 import dev.faultline.values.Hash;
 import dev.faultline.values.IgnoredInStateHash;
 import dev.faultline.values.NodeId;
@@ -55,8 +56,6 @@ final class ClassShapes {
   /** Immutable, and described completely by their text. */
   private static final List<Class<?>> TEXTUAL =
       List.of(
-          String.class,
-          Boolean.class,
           Character.class,
           Byte.class,
           Short.class,
@@ -68,7 +67,6 @@ final class ClassShapes {
           URI.class,
           Locale.class,
           Charset.class,
-          Class.class,
           OptionalInt.class,
           OptionalLong.class,
           OptionalDouble.class);
@@ -94,6 +92,9 @@ final class ClassShapes {
           "java.util.EnumSet$SerializationProxy",
           SerializedLambda.class.getName());
 
+  private static final ClassValue<Long> CLASS_HASHES =
+      ClassValues.of(type -> Hash.of(type.getName()));
+
   private ClassShapes() {}
 
   /**
@@ -109,6 +110,10 @@ final class ClassShapes {
     } else if (Enum.class.isAssignableFrom(type)) {
       requireConstant(type);
       return new Scalar(constant -> Hash.of(((Enum<?>) constant).name()));
+    } else if (type == Class.class) {
+      return new Scalar(each -> CLASS_HASHES.get((Class<?>) each));
+    } else if (type == Boolean.class) {
+      return new Scalar(flag -> (Boolean) flag ? 1 : 0);
     } else if (type == Duration.class) {
       return new Scalar(length ->
           Hash.combine(((Duration) length).toSeconds(), ((Duration) length).toNanosPart()));

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ public final class StateHasher {
   /** The hashes of deeply immutable objects, such as a configuration that all nodes share. */
   private final IdentityHashMap<Object, Long> values = new IdentityHashMap<>();
 
+  /** Each invariant has a name and a reason, which would take most of the time. */
+  private final Map<String, Long> texts = new HashMap<>();
+
   /** The names of the constants that code can tell apart although they have the same state. */
   private final IdentityHashMap<Object, String> sentinels = new IdentityHashMap<>();
 
@@ -37,6 +41,9 @@ public final class StateHasher {
   public long hash(Object root) {
     if (values.size() > MAX_CACHED_VALUES) {
       values.clear();
+    }
+    if (texts.size() > MAX_CACHED_VALUES) {
+      texts.clear();
     }
     try {
       return new Traversal(null).visit(root);
@@ -75,7 +82,7 @@ public final class StateHasher {
   /** Numbers the objects that have an identity, in the order of their first visit. */
   private final class Traversal {
     private final @Nullable Traversal outer;
-    private final IdentityHashMap<Object, Integer> numbers = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Integer> numbers;
     private int nextNumber;
 
     /** Advances at each object that has an identity or a number. */
@@ -83,12 +90,17 @@ public final class StateHasher {
 
     Traversal(@Nullable Traversal outer) {
       this.outer = outer;
+      // An inner one hashes a key, which is small.
+      this.numbers = new IdentityHashMap<>(outer == null ? 64 : 2);
       this.nextNumber = outer == null ? 0 : outer.nextNumber;
     }
 
     long visit(@Nullable Object object) {
       if (object == null) {
         return NULL;
+      }
+      if (object instanceof String text) {
+        return texts.computeIfAbsent(text, Hash::of);
       }
       Kind kind = kindOf(object.getClass());
       return switch (kind.shape()) {

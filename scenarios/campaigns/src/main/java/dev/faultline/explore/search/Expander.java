@@ -6,6 +6,7 @@ import dev.faultline.schedule.ScheduleRunner;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class Expander {
   private final NodeTable nodes;
   private final boolean mayLearn;
   private final boolean skipsIdle;
+  private final int firstMonitor;
   private final int firstMessage;
   private final Sink sink;
   private int[] state = {};
@@ -42,6 +44,7 @@ final class Expander {
     this.sink = sink;
     // On an ordered link, even an idle delivery or crash lets other messages through.
     this.skipsIdle = space.bounds.skipsIdleSteps() && !space.bounds.isFifo();
+    this.firstMonitor = space.firstMonitor;
     this.firstMessage = space.firstMessage;
   }
 
@@ -54,7 +57,7 @@ final class Expander {
   int expand(int[] source, int from, int count) {
     load(source, from, count);
     boolean isPassive = true;
-    for (int i = GlobalState.FIRST_NODE; i < firstMessage; i++) {
+    for (int i = GlobalState.FIRST_NODE; i < firstMonitor; i++) {
       NodeState node = nodes.state(state[i]);
       if (!node.isUp()) {
         return take(node.inputs().getFirst(), NO_MESSAGE, false) ? ordinal : -1;
@@ -79,14 +82,13 @@ final class Expander {
    */
   void checkIfEnd(int[] source, int from, int count) {
     load(source, from, count);
-    for (int i = GlobalState.FIRST_NODE; i < length; i++) {
-      if (i < firstMessage
-          ? !nodes.state(state[i]).isPassive()
-          : !isIgnored(nodes.input(state[i]))) {
-        return;
-      }
+    if (Arrays.stream(state, GlobalState.FIRST_NODE, firstMonitor)
+            .allMatch(id -> nodes.state(id).isPassive())
+        && Arrays.stream(state, firstMessage, length)
+            .mapToObj(nodes::input)
+            .allMatch(this::isIgnored)) {
+      checkEnd();
     }
-    checkEnd();
   }
 
   private boolean isIgnored(Input message) {
@@ -133,7 +135,7 @@ final class Expander {
   }
 
   private boolean takeOwnSteps() {
-    for (int i = GlobalState.FIRST_NODE; i < firstMessage; i++) {
+    for (int i = GlobalState.FIRST_NODE; i < firstMonitor; i++) {
       List<Input> inputs = nodes.state(state[i]).inputs();
       for (int k = 0; k < inputs.size(); k++) {
         Input input = inputs.get(k);
@@ -150,14 +152,14 @@ final class Expander {
     boolean isWaiting = isWaiting();
     if (isWaiting
         ? !space.bounds.checksDeadlock()
-        : space.monitors.isCheckedAtRest(state[GlobalState.MONITORS])) {
+        : monitorStates().allMatch(space.monitors::isCheckedAtRest)) {
       return true;
     } else if (!mayLearn) {
       return false;
     } else if (isWaiting) {
       throw new ViolationException(ScheduleRunner.DEADLOCK);
     }
-    space.monitors.checkAtRest(state[GlobalState.MONITORS]);
+    monitorStates().forEach(space.monitors::checkAtRest);
     return true;
   }
 
@@ -167,17 +169,23 @@ final class Expander {
       return true;
     }
     boolean isWaiting = isWaiting();
-    int monitors = state[GlobalState.MONITORS];
-    if (isWaiting ? !space.bounds.checksDeadlock() : space.monitors.holdsAtRest(monitors)) {
+
+    if (isWaiting
+        ? !space.bounds.checksDeadlock()
+        : monitorStates().allMatch(space.monitors::holdsAtRest)) {
       return true;
-    } else if (mayLearn && (isWaiting || !space.monitors.tryAtRest(monitors))) {
+    } else if (mayLearn && (isWaiting || !monitorStates().allMatch(space.monitors::tryAtRest))) {
       space.ignored.noteLossCanViolate();
     }
     return mayLearn;
   }
 
+  private IntStream monitorStates() {
+    return Arrays.stream(state, firstMonitor, firstMessage);
+  }
+
   private boolean isWaiting() {
-    for (int i = GlobalState.FIRST_NODE; i < firstMessage; i++) {
+    for (int i = GlobalState.FIRST_NODE; i < firstMonitor; i++) {
       if (nodes.state(state[i]).isWaiting()) {
         return true;
       }
@@ -200,12 +208,10 @@ final class Expander {
       if (isSkipped(transition, input, removed != NO_MESSAGE)) {
         continue;
       }
-      int monitors = monitorsAfter(transition, fate);
-      if (monitors == LongIntMap.ABSENT) {
+      int count = successor(input, transition, removed);
+      if (!advanceMonitors(transition, fate)) {
         return false;
       }
-      int count = successor(input, transition, removed);
-      next[GlobalState.MONITORS] = monitors;
       next[GlobalState.USED] =
           (isDuplicate ? space.budgets.duplicates : input.budget()).spend(state[GlobalState.USED]);
       sink.accept(next, count, ordinal++, transition.steps(), fate);
@@ -232,20 +238,15 @@ final class Expander {
         && !(removesMessage && space.ignored.mustDeliver(input));
   }
 
-  private int monitorsAfter(Transition transition, Action.Fate fate) {
-    int before = state[GlobalState.MONITORS];
-    int after =
-        transition.hasThrown()
-            ? LongIntMap.ABSENT
-            : space.monitors.next(before, transition.facts());
-    if (after != LongIntMap.ABSENT || !mayLearn) {
-      return after;
-    }
+  /** Advances the monitors in {@link #next}, and returns false if their states are not known. */
+  private boolean advanceMonitors(Transition transition, Action.Fate fate) {
     try {
-      if (transition.hasThrown()) {
+      if (transition.hasThrown() && mayLearn) {
         throw new ViolationException("exception");
       }
-      return space.monitors.learn(before, transition.facts());
+      return !transition.hasThrown()
+          && (transition.facts() == MonitorTable.NO_FACTS
+              || space.monitors.advance(next, firstMonitor, transition.facts(), mayLearn));
     } catch (ViolationException e) {
       throw e.causedBy(new Move(transition.steps(), fate));
     }

@@ -3,21 +3,26 @@ package dev.faultline.explore.search;
 import dev.faultline.values.Hash;
 
 /**
- * The layout of a global state, an array of integers: the tuple of monitors, the used budgets, the
- * state of each node, and the messages in flight, sorted by {@link Input#order}.
+ * The layout of a global state, an array of integers: the used budgets, the state of each node and
+ * of each monitor, and the messages in flight, sorted by {@link Input#order}.
  */
 final class GlobalState {
-  static final int MONITORS = 0;
-  static final int USED = 1;
-  static final int FIRST_NODE = 2;
+  static final int USED = 0;
+  static final int FIRST_NODE = 1;
+
+  private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
   private GlobalState() {}
 
   static long fingerprint(int[] state, int length) {
-    long hash = length;
-    for (int i = 0; i < length; i++) {
-      hash = (hash ^ state[i]) * 0x9E3779B97F4A7C15L;
-      hash ^= hash >>> 29;
+    long hash = Hash.mix(length);
+    for (int i = 0; i < length; i += 2) {
+      long pair =
+          (long) state[i] << Integer.SIZE
+              | Integer.toUnsignedLong(i + 1 < length ? state[i + 1] : 0);
+      // Both halves of the product, so that every bit of a pair affects every bit of the hash.
+      long factor = hash ^ pair ^ GOLDEN;
+      hash = (factor * GOLDEN) ^ Math.unsignedMultiplyHigh(factor, GOLDEN);
     }
     return Hash.mix(hash);
   }

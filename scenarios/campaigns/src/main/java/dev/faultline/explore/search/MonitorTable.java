@@ -8,23 +8,23 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.Hash;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The states and transitions of the monitors, as far as the search has needed them. A global state
- * has the id of a tuple, with one state for each monitor. Any thread may read it while none learns.
+ * The states and transitions of the monitors, as far as the search has needed them. Any thread may
+ * read it while none learns.
  */
 final class MonitorTable {
   static final int NO_FACTS = -1;
 
   /** Estimates of the heap that an entry takes. */
-  private static final int ENTRY_BYTES = 64;
+  private static final int ENTRY_BYTES = 100;
 
   /** A state of one monitor. Replaying its facts restores it. */
   private record MonitorState(int monitor, @Nullable MonitorState parent, List<FactBatch> facts) {}
@@ -37,18 +37,14 @@ final class MonitorTable {
   private final List<FactBatch> batches = new ArrayList<>();
   private final LongIntMap batchIds = new LongIntMap();
 
-  /** For each batch, the id of the part that each monitor observes. */
+  /** For each batch, pairs of a monitor and the id of the part that it observes. */
   private final List<int[]> projections = new ArrayList<>();
 
   private final List<MonitorState> states = new ArrayList<>();
   private final LongIntMap stateIds = new LongIntMap();
   private final LongIntMap stateTransitions = new LongIntMap();
-  private final List<int[]> tuples = new ArrayList<>();
-  private final LongIntMap tupleIds = new LongIntMap();
-  private final LongIntMap tupleTransitions = new LongIntMap();
   private final BitSet statesCheckedAtRest = new BitSet();
   private final BitSet statesHoldingAtRest = new BitSet();
-  private final BitSet tuplesHoldingAtRest = new BitSet();
 
   MonitorTable(List<Supplier<Monitor>> factories, StateHasher hasher) {
     this.factories = factories;
@@ -62,7 +58,12 @@ final class MonitorTable {
     for (int next = projections.size(); next < batches.size(); next++) {
       FactBatch batch = batches.get(next);
       projections.add(
-          samples.stream().mapToInt(monitor -> intern(batch, monitor::observes)).toArray());
+          IntStream.range(0, samples.size())
+              .flatMap(monitor -> {
+                int part = intern(batch, samples.get(monitor)::observes);
+                return part == NO_FACTS ? IntStream.empty() : IntStream.of(monitor, part);
+              })
+              .toArray());
     }
     return id;
   }
@@ -84,13 +85,13 @@ final class MonitorTable {
   }
 
   /**
-   * Returns the tuple after these facts.
+   * Returns the state of each monitor after these facts.
    *
    * @throws ViolationException if they violate a check
    */
-  int root(List<FactBatch> facts) {
-    int[] tuple = new int[factories.size()];
-    for (int i = 0; i < tuple.length; i++) {
+  int[] root(List<FactBatch> facts) {
+    int[] roots = new int[factories.size()];
+    for (int i = 0; i < roots.length; i++) {
       Monitor sample = samples.get(i);
       List<FactBatch> observed =
           facts.stream()
@@ -100,49 +101,41 @@ final class MonitorTable {
               .filter(batch -> !batch.facts().isEmpty())
               .toList();
       MonitorState state = new MonitorState(i, null, observed);
-      tuple[i] = intern(state, check(state, false, coverage));
+      roots[i] = intern(state, check(state, false, coverage));
     }
-    return intern(tuple);
-  }
-
-  /** Returns the tuple after a batch, or {@link LongIntMap#ABSENT} if that has not been learned. */
-  int next(int tuple, int batch) {
-    return batch == NO_FACTS ? tuple : tupleTransitions.get(LongIntMap.pair(tuple, batch));
+    return roots;
   }
 
   /**
-   * @throws ViolationException if the batch violates a check
+   * Applies a batch to the monitors' states, which begin at an index. Returns false if it had to
+   * stop, because it may not learn what it needs.
+   *
+   * @throws ViolationException if it learns that the batch violates a check
    */
-  int learn(int tuple, int batch) {
-    int[] next = tuples.get(tuple).clone();
+  boolean advance(int[] global, int first, int batch, boolean mayLearn) {
     int[] parts = projections.get(batch);
-    for (int i = 0; i < next.length; i++) {
-      next[i] = parts[i] == NO_FACTS ? next[i] : advance(next[i], parts[i]);
+    for (int k = 0; k < parts.length; k += 2) {
+      int at = first + parts[k];
+      int next = stateTransitions.get(LongIntMap.pair(global[at], parts[k + 1]));
+      if (next == LongIntMap.ABSENT && !mayLearn) {
+        return false;
+      }
+      global[at] = next == LongIntMap.ABSENT ? learn(global[at], parts[k + 1]) : next;
     }
-    int id = intern(next);
-    tupleTransitions.put(LongIntMap.pair(tuple, batch), id);
-    return id;
+    return true;
   }
 
-  private int advance(int state, int batch) {
-    long key = LongIntMap.pair(state, batch);
-    int next = stateTransitions.get(key);
-    if (next == LongIntMap.ABSENT) {
-      MonitorState parent = states.get(state);
-      MonitorState child = new MonitorState(parent.monitor(), parent, List.of(batches.get(batch)));
-      Monitor monitor = check(child, false, coverage);
-      next = monitor.isFinished() ? state : intern(child, monitor);
-      stateTransitions.put(key, next);
-    }
+  private int learn(int state, int batch) {
+    MonitorState parent = states.get(state);
+    MonitorState child = new MonitorState(parent.monitor(), parent, List.of(batches.get(batch)));
+    Monitor monitor = check(child, false, coverage);
+    int next = monitor.isFinished() ? state : intern(child, monitor);
+    stateTransitions.put(LongIntMap.pair(state, batch), next);
     return next;
   }
 
   private int intern(MonitorState state, Monitor monitor) {
     return intern(states, stateIds, Hash.combine(hasher.hash(monitor), state.monitor()), state);
-  }
-
-  private int intern(int[] tuple) {
-    return intern(tuples, tupleIds, GlobalState.fingerprint(tuple, tuple.length), tuple);
   }
 
   /**
@@ -190,40 +183,39 @@ final class MonitorTable {
     return monitor;
   }
 
-  boolean isCheckedAtRest(int tuple) {
-    return Arrays.stream(tuples.get(tuple)).allMatch(statesCheckedAtRest::get);
+  int monitors() {
+    return factories.size();
+  }
+
+  boolean isCheckedAtRest(int state) {
+    return statesCheckedAtRest.get(state);
   }
 
   /**
    * @throws ViolationException if a check of the quiescent state is violated
    */
-  void checkAtRest(int tuple) {
-    for (int state : tuples.get(tuple)) {
-      if (!statesCheckedAtRest.get(state)) {
-        check(states.get(state), true, coverage);
-        statesCheckedAtRest.set(state);
-      }
+  void checkAtRest(int state) {
+    if (!isCheckedAtRest(state)) {
+      check(states.get(state), true, coverage);
+      statesCheckedAtRest.set(state);
     }
   }
 
-  /** Returns whether the checks of the quiescent state are known to hold in a tuple. */
-  boolean holdsAtRest(int tuple) {
-    return tuplesHoldingAtRest.get(tuple);
+  /** Returns whether the check of the quiescent state is known to hold. */
+  boolean holdsAtRest(int state) {
+    return statesHoldingAtRest.get(state);
   }
 
-  /** Learns and returns whether they would hold, which counts as no evaluation. */
-  boolean tryAtRest(int tuple) {
-    for (int state : tuples.get(tuple)) {
-      if (!statesHoldingAtRest.get(state)) {
-        try {
-          check(states.get(state), true, new SearchCoverage());
-        } catch (ViolationException violated) {
-          return false;
-        }
-        statesHoldingAtRest.set(state);
+  /** Learns and returns whether it would hold, which counts as no evaluation. */
+  boolean tryAtRest(int state) {
+    if (!holdsAtRest(state)) {
+      try {
+        check(states.get(state), true, new SearchCoverage());
+      } catch (ViolationException violated) {
+        return false;
       }
+      statesHoldingAtRest.set(state);
     }
-    tuplesHoldingAtRest.set(tuple);
     return true;
   }
 
@@ -233,14 +225,10 @@ final class MonitorTable {
 
   /** Returns how many things it has told apart by their hash. */
   long hashCount() {
-    return (long) batches.size() + states.size() + tuples.size();
+    return (long) batches.size() + states.size();
   }
 
   long bytes() {
-    return hashCount() * (ENTRY_BYTES + (long) Integer.BYTES * factories.size())
-        + stateIds.bytes()
-        + stateTransitions.bytes()
-        + tupleIds.bytes()
-        + tupleTransitions.bytes();
+    return hashCount() * ENTRY_BYTES + stateIds.bytes() + stateTransitions.bytes();
   }
 }

@@ -20,6 +20,7 @@ public final class StateSpace {
   final MonitorTable monitors;
   final NodeTable nodes;
   final IgnoredMessages ignored;
+  final int firstMonitor;
   final int firstMessage;
   private final ModelSystem system;
   private final StateHasher hasher = new StateHasher();
@@ -31,7 +32,8 @@ public final class StateSpace {
     this.monitors = new MonitorTable(checks, hasher);
     this.nodes = new NodeTable(system, bounds, budgets, hasher, monitors);
     this.ignored = new IgnoredMessages(nodes);
-    this.firstMessage = GlobalState.FIRST_NODE + system.nodes().size();
+    this.firstMonitor = GlobalState.FIRST_NODE + system.nodes().size();
+    this.firstMessage = firstMonitor + monitors.monitors();
   }
 
   /** Returns a run that is in the root state. */
@@ -48,8 +50,9 @@ public final class StateSpace {
     ModelRun run = start();
     List<NodeId> ids = system.nodes();
     return Stream.of(
-            IntStream.of(monitors.root(run.facts()), 0),
+            IntStream.of(0),
             IntStream.range(0, ids.size()).map(i -> nodes.root(i, run.stepsOf(ids.get(i)))),
+            IntStream.of(monitors.root(run.facts())),
             run.inFlight().stream()
                 .map(nodes::message)
                 .sorted(Comparator.comparingInt(Input::order))
@@ -61,14 +64,14 @@ public final class StateSpace {
   /** Returns how many nodes have yet to start. Their starts are the first moves of each path. */
   int pendingStarts(int[] state) {
     return (int)
-        Arrays.stream(state, GlobalState.FIRST_NODE, firstMessage)
+        Arrays.stream(state, GlobalState.FIRST_NODE, firstMonitor)
             .filter(id -> !nodes.state(id).isUp())
             .count();
   }
 
   /** Returns the snapshot of each node. */
   List<Optional<Record>> views(int[] state) {
-    return Arrays.stream(state, GlobalState.FIRST_NODE, firstMessage)
+    return Arrays.stream(state, GlobalState.FIRST_NODE, firstMonitor)
         .mapToObj(nodes::view)
         .toList();
   }
