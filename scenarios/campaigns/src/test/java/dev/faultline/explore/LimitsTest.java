@@ -51,9 +51,9 @@ class LimitsTest {
   @Test
   void theChanceOfACollisionCoversAllPairsOfStatesAndOfMonitors() {
     double pairs = 256 * 255 / 2.0;
-    // The invariant has as many states as the system, and so have the tuples of monitors.
+    // The invariant has as many states as the system.
     assertThat(SMALL.explore().search().collisionProbability() * Math.pow(2, 64))
-        .isBetween(5 * pairs, 7 * pairs);
+        .isBetween(2 * pairs, 3 * pairs);
   }
 
   @Test
