@@ -6,7 +6,6 @@ import dev.faultline.explore.search.StepCoverage;
 import dev.faultline.schedule.ScheduledRandom;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -20,7 +19,7 @@ final class Assumptions {
       RunSettings settings,
       SearchResult search,
       boolean checksQuiescence,
-      int omittedOperations) {
+      boolean omitsOperations) {
     StepCoverage steps = search.steps();
     List<String> all = new ArrayList<>();
     all.add(
@@ -84,13 +83,8 @@ final class Assumptions {
     if (!settings.operations().isEmpty()) {
       all.add("a client invokes its operations in turn, at any time, and never gives one up");
     }
-    if (omittedOperations > 0) {
-      all.add(
-          "the clients never invoke the scenario's other "
-              + (omittedOperations == 1
-                  ? "operation"
-                  : NumberFormats.count(omittedOperations, "operation"))
-              + "; see --operations");
+    if (omitsOperations) {
+      all.add("the clients leave out further operations; see --operations");
     }
     search
         .checks()

@@ -33,7 +33,7 @@ public final class Explorer {
   private final BoundedScenario bounded;
   private final PreparedRun run;
   private final SelectedChecks checks;
-  private final int omittedOperations;
+  private final boolean omitsOperations;
   private final SimulationStartListener watchdog;
 
   /**
@@ -61,7 +61,7 @@ public final class Explorer {
     this.protocols = protocols;
     this.watchdog = watchdog;
     this.bounded = BoundedScenario.of(scenario, protocols, watchdog);
-    this.omittedOperations = scenario.operations().size() - bounded.scenario().operations().size();
+    this.omitsOperations = scenario.operations().size() > bounded.scenario().operations().size();
     this.run = bounded.scenario().prepare(protocols);
     Explorability.require(scenario, run, beyondBudget);
     bounded.requireNodes(run.settings());
@@ -141,7 +141,7 @@ public final class Explorer {
             run.settings(),
             search,
             checks.invariants().stream().anyMatch(Invariant::judgesRest),
-            omittedOperations));
+            omitsOperations));
   }
 
   /** A method of the deployment that throws has a harmless fallback, such as no invariants. */

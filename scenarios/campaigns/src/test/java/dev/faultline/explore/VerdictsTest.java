@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
+import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Verdicts;
@@ -18,6 +19,8 @@ import dev.faultline.explore.search.SearchLimits;
 import dev.faultline.explore.search.SearchListener;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
+import dev.faultline.protocols.kit.CheckedProperty;
+import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.service.RegisterOperation;
 import dev.faultline.service.RegisterResult;
@@ -244,6 +247,43 @@ class VerdictsTest {
     assertThatThrownBy(broken::explore).hasMessageContaining("oops");
   }
 
+  private static final class GivingUp extends PropertyChecker {
+    private final CheckedProperty property = property(ToyProtocol.RULE, "");
+    private boolean hasGivenUp;
+
+    GivingUp() {
+      super(List.of(ToyNode.Phase.class));
+      property.status(
+          () -> Optional.of(PropertyStatus.undecided("too hard")).filter(any -> hasGivenUp));
+    }
+
+    @Override
+    protected void check(Fact fact, NodeId node) {
+      property.evaluated();
+      hasGivenUp = ((ToyNode.Phase) fact).value() == 2;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPropertyThatGivesUpIsStatedAndAtRestDecides(boolean neverRests) {
+    ToyProtocol protocol =
+        startingWith(
+                node -> {
+                  node.enter(1);
+                  node.context.timer("next", () -> node.enter(2)).restart(1);
+                  if (neverRests) {
+                    node.context.timer("heartbeat", () -> {}).restart(1);
+                  }
+                })
+            .checking(() -> new GivingUp().invariants().getFirst());
+
+    Exploration search = protocol.with("explore: { timers: { next: 1 } }").explore();
+
+    assertThat(search.assumptions()).anyMatch(line -> line.contains("undecided: too hard"));
+    assertThat(search.verdict()).isEqualTo(neverRests ? Verdict.PASS : Verdict.UNDECIDED);
+  }
+
   @Test
   void aWaivedPropertyIsStated() {
     Exploration search =
@@ -263,7 +303,7 @@ class VerdictsTest {
             .explore();
 
     assertThat(search.neverEvaluated()).contains("linearizable");
-    assertThat(search.assumptions()).anyMatch(line -> line.contains("other operation"));
+    assertThat(search.assumptions()).anyMatch(line -> line.contains("further operations"));
   }
 
   @Test

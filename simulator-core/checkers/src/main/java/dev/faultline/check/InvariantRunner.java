@@ -72,6 +72,9 @@ public class InvariantRunner implements Verdicts {
     }
   }
 
+  /** Why an invariant is undecided that has had no fact to check. */
+  public static final String NEVER_EVALUATED = "never evaluated";
+
   /** The maximum number of violations kept for one invariant. */
   private static final int KEPT_PER_INVARIANT = 10;
 
@@ -361,7 +364,7 @@ public class InvariantRunner implements Verdicts {
             Verdict.PASS,
             evaluations,
             waiver.map("waived because "::concat))
-        : undecided(state, "never evaluated");
+        : undecided(state, NEVER_EVALUATED);
   }
 
   private static CheckResult undecided(InvariantState state, String why) {

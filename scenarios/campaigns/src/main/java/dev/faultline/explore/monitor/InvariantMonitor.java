@@ -1,8 +1,10 @@
 package dev.faultline.explore.monitor;
 
 import dev.faultline.check.CheckResult;
+import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantRunner;
+import dev.faultline.check.SameRule;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.explore.model.OperationFact;
@@ -58,10 +60,7 @@ final class InvariantMonitor implements Monitor {
   public Optional<String> judge(SearchCoverage coverage) {
     for (CheckResult result : runner.results()) {
       if (result.verdict() == Verdict.UNDECIDED) {
-        // Before the end, a check may only be waiting for more facts.
-        if (isAtRest && result.evaluations() > 0) {
-          coverage.noteUndecided(result.name(), result.why().orElse("gave up"));
-        }
+        noteIfGivenUp(result, coverage);
       } else if (result.verdict() == Verdict.PASS && result.why().isPresent()) {
         coverage.noteWaived(result.name(), result.why().get());
       } else {
@@ -69,5 +68,25 @@ final class InvariantMonitor implements Monitor {
       }
     }
     return runner.violations().stream().findFirst().map(Violation::check);
+  }
+
+  /** Before the end, a check that gives up may only be waiting for more facts. */
+  private void noteIfGivenUp(CheckResult result, SearchCoverage coverage) {
+    boolean hasGivenUp =
+        invariants.stream()
+            .filter(invariant ->
+                invariant.name().equals(result.name()) && (isAtRest || !invariant.judgesRest()))
+            .anyMatch(invariant ->
+                SameRule.unwrap(invariant) instanceof CheckerBackedInvariant shared
+                    && shared.status().isPresent());
+    String why = result.why().orElse("it gave up");
+    if (!hasGivenUp || (result.evaluations() == 0 && why.equals(InvariantRunner.NEVER_EVALUATED))) {
+      return;
+    }
+    if (isAtRest) {
+      coverage.noteUndecided(result.name(), why);
+    } else {
+      coverage.noteWaived(result.name(), "undecided: " + why);
+    }
   }
 }

@@ -17,7 +17,7 @@ public final class SearchCoverage {
     waivers.putIfAbsent(check, why);
   }
 
-  /** Returns why checks were waived in some state, by their names. */
+  /** Returns why checks were waived, or gave up before the end, in some state, by their names. */
   public SortedMap<String, String> waivers() {
     return Collections.unmodifiableSortedMap(waivers);
   }

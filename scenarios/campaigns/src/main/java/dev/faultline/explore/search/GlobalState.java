@@ -10,20 +10,16 @@ final class GlobalState {
   static final int USED = 0;
   static final int FIRST_NODE = 1;
 
-  private static final long GOLDEN = 0x9E3779B97F4A7C15L;
-
   private GlobalState() {}
 
   static long fingerprint(int[] state, int length) {
     long hash = Hash.mix(length);
     for (int i = 0; i < length; i += 2) {
       long pair =
-          (long) state[i] << Integer.SIZE
+          ((long) state[i] << Integer.SIZE)
               | Integer.toUnsignedLong(i + 1 < length ? state[i + 1] : 0);
-      // Both halves of the product, so that every bit of a pair affects every bit of the hash.
-      long factor = hash ^ pair ^ GOLDEN;
-      hash = (factor * GOLDEN) ^ Math.unsignedMultiplyHigh(factor, GOLDEN);
+      hash = Hash.mix(hash ^ pair);
     }
-    return Hash.mix(hash);
+    return hash;
   }
 }
