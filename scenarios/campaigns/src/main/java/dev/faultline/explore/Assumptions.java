@@ -3,7 +3,7 @@ package dev.faultline.explore;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.explore.search.StepCoverage;
-import dev.faultline.schedule.ScheduledRandom;
+import dev.faultline.random.ScheduledRandom;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;

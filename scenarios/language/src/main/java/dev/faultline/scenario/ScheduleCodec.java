@@ -1,6 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.disk.CrashOutcome;
+import dev.faultline.random.ScheduledRandom;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.schedule.Action;
@@ -8,7 +9,6 @@ import dev.faultline.schedule.HandlerInputs;
 import dev.faultline.schedule.MessageSelector;
 import dev.faultline.schedule.Schedule;
 import dev.faultline.schedule.ScheduleStep;
-import dev.faultline.schedule.ScheduledRandom;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
  * A small generator (splitmix64) that starts from a key. It overrides every drawing method of
  * {@link RandomGenerator}, so that its numbers do not depend on the JDK's algorithms.
  */
-public class KeyedRandom implements RandomGenerator {
+public sealed class KeyedRandom implements RandomGenerator permits ScheduledRandom {
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
   private long state;

@@ -28,7 +28,7 @@ class KeyedRandomTest {
             .filter(name -> !name.equals("isDeprecated"))
             .toList();
     assertThat(inherited).isEmpty();
-    assertThat(Modifier.isFinal(KeyedRandom.class.getModifiers())).isTrue();
+    assertThat(KeyedRandom.class.getPermittedSubclasses()).containsExactly(ScheduledRandom.class);
   }
 
   @Test

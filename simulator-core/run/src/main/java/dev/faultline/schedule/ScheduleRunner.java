@@ -13,6 +13,7 @@ import dev.faultline.node.Machine;
 import dev.faultline.node.Node;
 import dev.faultline.node.UnsupportedContextException;
 import dev.faultline.node.World;
+import dev.faultline.random.ScheduledRandom;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.PlannedOperation;

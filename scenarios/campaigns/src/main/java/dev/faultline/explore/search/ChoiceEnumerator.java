@@ -1,7 +1,7 @@
 package dev.faultline.explore.search;
 
 import dev.faultline.explore.model.NotExplorableException;
-import dev.faultline.schedule.ScheduledRandom;
+import dev.faultline.random.ScheduledRandom;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;

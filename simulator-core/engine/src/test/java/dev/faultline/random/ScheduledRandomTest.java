@@ -1,8 +1,7 @@
-package dev.faultline.schedule;
+package dev.faultline.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.random.KeyedRandom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
-package dev.faultline.schedule;
+package dev.faultline.random;
 
-import dev.faultline.random.KeyedRandom;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -8,7 +7,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** The random generator of one step. A {@link Chooser} decides the draws among few values. */
+/**
+ * The random generator of one step of a schedule. A {@link Chooser} decides the draws among few
+ * values.
+ */
 public final class ScheduledRandom extends KeyedRandom {
   /** The most values among which a draw counts as a choice. */
   public static final int MAX_CHOICES = 8;
@@ -38,7 +40,7 @@ public final class ScheduledRandom extends KeyedRandom {
     this.chooser = chooser;
   }
 
-  /** Returns the key of a node's generator, to which {@link HandlerInputs#random} is added. */
+  /** Returns the key of a node's generator, to which the {@code random} of a step is added. */
   public static long baseKey(long seed, NodeId node) {
     return Hash.combine(seed, node.key());
   }
