@@ -46,7 +46,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
             .orElseThrow(() ->
                 new NotExplorableException(
                     "expected bounds, such as '--operations 2 --crashes 1' or the section 'explore: { operations: 2, crashes: 1 }'"));
-    Optional<Schedule> prefix = written.extensions().get(Schedule.class);
+    Optional<Schedule> prefix = written.schedule();
     List<PlannedOperation> operations =
         prefix.isPresent()
             ? operationsAfter(prefix.get(), written, section.operations())

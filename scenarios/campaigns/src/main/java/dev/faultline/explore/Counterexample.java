@@ -24,6 +24,6 @@ public record Counterexample(
   public record Step(String words, Optional<Long> event) {}
 
   public Schedule schedule() {
-    return scenario.extensions().get(Schedule.class).orElseThrow();
+    return scenario.schedule().orElseThrow();
   }
 }

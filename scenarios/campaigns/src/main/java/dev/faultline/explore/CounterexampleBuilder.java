@@ -49,13 +49,7 @@ record CounterexampleBuilder(
 
   /** A crash keeps or tears a write only if the violation needs that. */
   private Counterexample withPlainCrashes(Counterexample found) {
-    int given =
-        bounded
-            .scenario()
-            .extensions()
-            .get(Schedule.class)
-            .map(own -> own.steps().size())
-            .orElse(0);
+    int given = bounded.scenario().schedule().map(own -> own.steps().size()).orElse(0);
     Counterexample plain = found;
     for (int i = given; i < found.schedule().steps().size(); i++) {
       List<ScheduleStep> steps = new ArrayList<>(plain.schedule().steps());

@@ -35,7 +35,7 @@ final class Explorability {
     String protocol = scenario.system().protocol();
     Deployment<?> system = run.deployment();
     NetworkSettings network = run.settings().network();
-    ScheduleSupport.obstacle("explore", scenario, system).ifPresent(why -> refuseIf(true, why));
+    ScheduleSupport.obstacle("explore", scenario, system).ifPresent(Explorability::refuse);
     refuseIf(
         network.classes().stream()
             .anyMatch(links -> links.settings().fifo() != network.link().fifo()),
@@ -52,8 +52,7 @@ final class Explorability {
     timingAssumption(system)
         .filter(any -> !beyondBudget)
         .ifPresent(assumption ->
-            refuseIf(
-                true,
+            refuse(
                 "the safety of "
                     + protocol
                     + " depends on "
@@ -81,7 +80,11 @@ final class Explorability {
 
   private static void refuseIf(boolean condition, String reason) {
     if (condition) {
-      throw new NotExplorableException(reason);
+      refuse(reason);
     }
+  }
+
+  private static void refuse(String reason) {
+    throw new NotExplorableException(reason);
   }
 }

@@ -5,7 +5,6 @@ import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.schedule.Schedule;
 import dev.faultline.workload.PlannedOperation;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -47,13 +46,12 @@ public record Exploration(
 
   /** Returns how many steps the scenario's own schedule takes before the search starts. */
   public int prefixSteps() {
-    return scenario.extensions().get(Schedule.class).map(prefix -> prefix.steps().size()).orElse(0);
+    return scenario.schedule().map(prefix -> prefix.steps().size()).orElse(0);
   }
 
   /** Returns the operations that the search invokes, without those of that schedule. */
   public List<PlannedOperation> searchedOperations() {
-    int invoked =
-        scenario.extensions().get(Schedule.class).map(prefix -> prefix.invokers().size()).orElse(0);
+    int invoked = scenario.schedule().map(prefix -> prefix.invokers().size()).orElse(0);
     return scenario.operations().stream().skip(invoked).toList();
   }
 

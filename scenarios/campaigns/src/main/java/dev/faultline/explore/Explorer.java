@@ -16,7 +16,6 @@ import dev.faultline.explore.search.StateSpace;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.schedule.Schedule;
 import dev.faultline.simulation.GuardedDeployment;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +94,7 @@ public final class Explorer {
     SearchBounds bounds = bounded.bounds(run.settings(), skipsIdleSteps);
     SearchResult search = search(bounds, limits, listener);
     requireContract();
-    boolean hasSchedule = run.settings().extensions().get(Schedule.class).isPresent();
+    boolean hasSchedule = bounded.scenario().schedule().isPresent();
     boolean hasOperations = !bounded.scenario().operations().isEmpty();
     Doubts doubts = new Doubts(search, bounds, checks.names(), hasOperations && !hasSchedule);
     // Some systems need no bound above 0, because their nodes send messages when they start.

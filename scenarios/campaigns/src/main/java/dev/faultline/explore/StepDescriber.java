@@ -33,7 +33,7 @@ final class StepDescriber {
 
   static List<Counterexample.Step> of(RunRecording run) {
     Scenario scenario = run.run().scenario();
-    Schedule schedule = scenario.extensions().get(Schedule.class).orElseThrow();
+    Schedule schedule = scenario.schedule().orElseThrow();
     List<Duration> times = schedule.times();
     StepDescriber describer = new StepDescriber(run);
     List<Counterexample.Step> described = new ArrayList<>();

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The clocks and timers of one incarnation under a schedule. Its timers may fire in any order. Time
- * stands still, except that it advances to the deadline of a timer that fires, and in a pause.
+ * advances only to the deadline of a timer that fires, and in a pause.
  */
 public final class ScheduledClock {
   /** Longer than any timeout. */

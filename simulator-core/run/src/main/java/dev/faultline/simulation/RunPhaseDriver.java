@@ -116,7 +116,7 @@ final class RunPhaseDriver {
     return simulation.schedule().map(runner -> result.with(runner.progress())).orElse(result);
   }
 
-  /** Under a schedule, an operation that was never invoked still keeps its client from resting. */
+  /** Under a schedule, an operation that was never invoked still prevents quiescence. */
   private List<PlannedOperation> operationsToReplay(@Nullable Workload workload) {
     if (workload == null) {
       return List.of();

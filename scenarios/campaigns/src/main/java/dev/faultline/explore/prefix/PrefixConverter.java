@@ -69,7 +69,7 @@ public final class PrefixConverter {
     if (differsFromRecording(original, result)) {
       remarks.add("the run differs from the recorded one, so its events may have other numbers");
     }
-    if (!runOf(changed).equals(runOf(original))) {
+    if (!changed.withoutExploreSection().equals(original.withoutExploreSection())) {
       outline = new RunOutline(event, last.time());
       result = run(changed, outline, false);
       OptionalLong departure = firstDifference(named, outline.events(), Event::hasTriggerOf);
@@ -115,12 +115,6 @@ public final class PrefixConverter {
         .stream()
         .<Check>map(invariant -> new Check.Rule(invariant.name()))
         .toList();
-  }
-
-  /** Removes what has no effect on a run. */
-  private static Scenario runOf(Scenario scenario) {
-    return scenario.edited(
-        draft -> draft.extensions = draft.extensions.without(ExploreSection.class));
   }
 
   private RunResult run(Scenario scenario, RunOutline outline, boolean keepsGoing) {
