@@ -55,7 +55,7 @@ class SemanticsTest {
   @Test
   void aHangThatTheFirstReleaseStoredKeepsItsSemantics(@TempDir Path folder) throws IOException {
     String printed = new ScenarioWriter(protocols).print(read(PLAIN), Optional.empty());
-    String stored = printed.replace("semantics: 7\n", "");
+    String stored = printed.replace("semantics: 8\n", "");
 
     assertThat(load(folder.resolve("scenario.yaml"), stored)).isEqualTo(Semantics.V1);
     assertThat(load(folder.resolve("scenario.yaml"), printed)).isEqualTo(Semantics.CURRENT);
@@ -78,8 +78,8 @@ class SemanticsTest {
 
   @Test
   void anUnknownNumberIsRefused() {
-    assertThatThrownBy(() -> read(PLAIN + "semantics: 8"))
+    assertThatThrownBy(() -> read(PLAIN + "semantics: 9"))
         .isInstanceOf(ScenarioException.class)
-        .hasMessageContaining("expected a whole number from 1 to 7");
+        .hasMessageContaining("expected a whole number from 1 to 8");
   }
 }

@@ -91,7 +91,7 @@ class RoundTripTest {
             """
             name: least
             about: ""
-            semantics: 7
+            semantics: 8
             seed: 1
             duration: 60s
             system:

@@ -21,10 +21,12 @@ public enum Semantics {
   /** {@code isolate} and {@code slow} reach more systems; the manual lists all changes. */
   V6(6),
   /** Clients, defaults and routing follow the real systems; the manual lists all changes. */
-  V7(7);
+  V7(7),
+  /** Faults and loads have their stated size in the core protocols; see the manual. */
+  V8(8);
 
   /** The version that a run uses unless its scenario selects another. */
-  public static final Semantics CURRENT = V7;
+  public static final Semantics CURRENT = V8;
 
   private final int number;
 
