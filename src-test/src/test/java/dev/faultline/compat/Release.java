@@ -23,7 +23,10 @@ record Release(String commit, Semantics semantics) {
 
   /** Every release, oldest first. */
   static final List<Release> ALL =
-      List.of(new Release("587f5d9e", Semantics.V1), new Release("95fdfa03", Semantics.V5));
+      List.of(
+          new Release("587f5d9e", Semantics.V1),
+          new Release("95fdfa03", Semantics.V5),
+          new Release("b8376b95", Semantics.V7));
 
   static final Release FIRST = ALL.getFirst();
   static final Release LATEST = ALL.getLast();

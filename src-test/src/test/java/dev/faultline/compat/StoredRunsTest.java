@@ -36,6 +36,10 @@ class StoredRunsTest {
     return entriesOf("failures");
   }
 
+  static Stream<Arguments> regressions() {
+    return entriesOf("graveyard");
+  }
+
   static Stream<Arguments> sweeps() {
     return entriesOf("sweep");
   }
@@ -99,9 +103,10 @@ class StoredRunsTest {
     assertThat(LOADER.load(failure, List.of()).semantics()).isEqualTo(release.semantics());
   }
 
-  @Test
-  void aCampaignRerunsTheRegressionCorpusOfARelease() throws IOException {
-    Path entry = Release.LATEST.files("graveyard").getFirst();
+  @ParameterizedTest(name = "{0} {1}")
+  @MethodSource("regressions")
+  void aCampaignRerunsTheRegressionCorpusOfARelease(Release release, Path entry)
+      throws IOException {
     Path copy = folder.resolve("link-calm/fuzz/graveyard").resolve(name(entry));
     copyFiles(entry, copy);
 
@@ -113,6 +118,8 @@ class StoredRunsTest {
     assertThat(campaign.exit()).as(campaign.output()).isEqualTo(1);
     assertThat(InProcess.run("replay", copy.resolve("found.yaml").toString()).output())
         .contains(SAME_RUN);
+    assertThat(LOADER.load(copy.resolve("minimal.yaml"), List.of()).semantics())
+        .isEqualTo(release.semantics());
   }
 
   private static void copyFiles(Path from, Path to) throws IOException {
