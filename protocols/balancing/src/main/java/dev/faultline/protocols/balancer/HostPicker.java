@@ -58,6 +58,17 @@ final class HostPicker implements Pick {
     }
   }
 
+  /**
+   * Picks as Envoy does with the predicate {@code previous_hosts} and its default {@code
+   * host_selection_retry_max_attempts} of 1: the second pick counts, even if it was tried too.
+   */
+  @Nullable Upstream pickTwice(long requestKey, @Nullable RequestAttempt earlier) {
+    Upstream first = pick(requestKey, 0, null);
+    return first != null && earlier != null && earlier.hasTried(first)
+        ? pick(requestKey, 1, null)
+        : first;
+  }
+
   /** Bypasses the policy, which may keep picking a tried host, such as one that fails fast. */
   private Upstream pickUntried(RequestAttempt earlier, Upstream otherwise) {
     int first = random().nextInt(offered.size());

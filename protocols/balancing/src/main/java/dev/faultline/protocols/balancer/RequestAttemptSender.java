@@ -21,7 +21,7 @@ public final class RequestAttemptSender<R> {
 
   private final Context<?> context;
   private final CallSettings calls;
-  private final boolean retriesAnywhere;
+  private final RetryPolicy.Target retryTarget;
   private final Upstreams upstreams;
   private final HostSet hostSet;
   private final Policy policy;
@@ -40,12 +40,10 @@ public final class RequestAttemptSender<R> {
       AttemptTransport<R> transport) {
     this.context = context;
     this.calls = calls;
-    this.retriesAnywhere =
+    this.retryTarget =
         hostSet.isOneAddress()
-            || calls
-                .retries()
-                .filter(retries -> retries.host() == RetryPolicy.Target.ANY)
-                .isPresent();
+            ? RetryPolicy.Target.ANY
+            : calls.retries().map(RetryPolicy::host).orElse(RetryPolicy.Target.UNTRIED);
     this.upstreams = upstreams;
     this.hostSet = hostSet;
     this.policy = policy;
@@ -68,9 +66,13 @@ public final class RequestAttemptSender<R> {
       long leftNanos,
       @Nullable RequestAttempt earlier,
       Consumer<Answer> done) {
-    int before = retriesAnywhere ? 0 : Call.attemptsBefore(number);
+    long key = transport.key(request);
     Upstream upstream =
-        picker.pick(transport.key(request), before, retriesAnywhere ? null : earlier);
+        switch (retryTarget) {
+          case UNTRIED -> picker.pick(key, Call.attemptsBefore(number), earlier);
+          case ANY -> picker.pick(key, 0, null);
+          case PREVIOUS_HOSTS -> picker.pickTwice(key, earlier);
+        };
     if (upstream == null) {
       return null;
     }

@@ -236,8 +236,7 @@ final class MembershipChange {
 
   /**
    * Proposes a configuration once a majority of its voters has answered a heartbeat round.
-   * Otherwise the cluster could be stuck, unable to commit it (etcd, {@code
-   * --strict-reconfig-check}).
+   * Otherwise the cluster could be stuck, unable to commit it.
    */
   private void proposeIfReachable(Configuration next) {
     if (!next.equals(probed)) {

@@ -23,7 +23,7 @@ public record RetryPolicy(
             "How many requests of a node may be retrying at once, including those in backoff; at least 1. Envoy's max_retries, 3 by default there.")
         Capacity maxConcurrent,
     @About(
-            "Where a retry goes: to a host that the request has not tried, or to any that the policy picks, as in Envoy without a host predicate.")
+            "Where a retry goes: to a host that the request has not tried, or to any that the policy picks, as in Envoy without a host predicate. With previous-hosts, as in Envoy, the policy picks once more if its first pick was tried.")
         Target host) {
 
   @Defaults
@@ -36,7 +36,9 @@ public record RetryPolicy(
 
   public enum Target {
     UNTRIED,
-    ANY
+    ANY,
+    /** Envoy's {@code previous_hosts}: one more pick if the first is a tried host. */
+    PREVIOUS_HOSTS
   }
 
   public enum Failure {

@@ -90,6 +90,29 @@ class NamedSystemsTest {
     assertThat(failedShare(result)).isCloseTo(0.04, within(0.012));
   }
 
+  /** Half of the first attempts fail; with previous-hosts, so do a quarter of their retries. */
+  @ParameterizedTest
+  @CsvSource({"untried, 0", "previous-hosts, 0.125", "any, 0.25"})
+  void previousHostsPicksOnceMore(String host, double failed) {
+    String config =
+        "policy: random, errors: { s1: 100% }, balancers: { retries: { attempts: 2, host: "
+            + host
+            + " } }";
+
+    assertThat(failedShare(run("calm", pair(config, "", 30)))).isCloseTo(failed, within(0.02));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"untried, 0", "previous-hosts, 0.25"})
+  void previousHostsStaysInItsPriorityLevel(String host, double failed) {
+    String config =
+        "errors: { s1: 50% }, routing: { priorities: { s2: 1 } }, balancers: { retries: { attempts: 2, host: "
+            + host
+            + " } }";
+
+    assertThat(failedShare(run("calm", pair(config, "", 30)))).isCloseTo(failed, within(0.02));
+  }
+
   @Test
   void withoutPanicEveryServerMayBeEjected() {
     RunResult result =

@@ -115,8 +115,7 @@ record UnusedCallSettingsFinder(
     boolean avoidsPods =
         edge.calls()
             .retries()
-            .filter(
-                retries -> retries.attempts() > 1 && retries.host() == RetryPolicy.Target.UNTRIED)
+            .filter(retries -> retries.attempts() > 1 && retries.host() != RetryPolicy.Target.ANY)
             .isPresent();
     return unless(
         !isOneAddress || !avoidsPods,
