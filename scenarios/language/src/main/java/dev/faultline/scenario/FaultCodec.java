@@ -8,6 +8,7 @@ import dev.faultline.fault.FaultRule.AtRandom;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Schedule;
+import dev.faultline.fault.LinkTargets;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.TriggerKeys.RecurringTrigger;
 import dev.faultline.scenario.fault.FaultDescriptor;
@@ -99,7 +100,7 @@ final class FaultCodec implements Codec<Fault> {
     Value written = keys.get(effect.kind()).orElseThrow();
     rejectUnsupported(effect, written);
     String start = start(keys);
-    if (effect.isAimedAt(new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
+    if (LinkTargets.uses(effect, new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
       throw written.error("the target 'reporter' can be used only with the trigger 'on' or 'each'");
     }
     checkCallTrigger(keys.get(start).orElseThrow().get("call"), effect, written);

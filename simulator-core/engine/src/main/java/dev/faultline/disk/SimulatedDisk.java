@@ -14,6 +14,7 @@ import dev.faultline.random.Sampler;
 import dev.faultline.values.Share;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -91,6 +92,12 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   /** The slowdown factor with which the latest sync began; it keeps it until it ends. */
   private double syncSlowness;
+
+  /** The minimum sync times of the active faults. */
+  private final List<Long> minSyncTimes = new ArrayList<>(0);
+
+  /** The minimum time with which the latest sync began. */
+  private long syncMinNanos;
 
   private long syncsBegun;
   private long syncs;
@@ -218,7 +225,7 @@ public final class SimulatedDisk implements Disk, Receiver {
   private void countWait() {
     if (busy && syncEndTime > engine.now()) {
       host.diskAwaited();
-      if (syncSlowness > slowness()) {
+      if (syncSlowness > slowness() || syncMinNanos > minSyncNanos()) {
         host.diskAwaitedAfterSlowdown();
       }
     }
@@ -226,6 +233,10 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   private double slowness() {
     return slowdown.factor() * host.slowness();
+  }
+
+  private long minSyncNanos() {
+    return minSyncTimes.isEmpty() ? 0 : Collections.max(minSyncTimes);
   }
 
   private void startSync() {
@@ -236,6 +247,7 @@ public final class SimulatedDisk implements Disk, Receiver {
     waiting = currentWaiters;
     currentWaiters = next;
     syncSlowness = slowness();
+    syncMinNanos = minSyncNanos();
     scheduleEnd(engine.now() + drawSyncTime());
     if (isAwaited()) {
       countWait();
@@ -254,7 +266,7 @@ public final class SimulatedDisk implements Disk, Receiver {
 
   private long drawSyncTime() {
     long bits = draw(Decision.SYNC, 0);
-    return Slowdown.stretched(syncTime.sample(bits), slowness());
+    return Math.max(minSyncNanos(), Slowdown.stretched(syncTime.sample(bits), slowness()));
   }
 
   private void scheduleEnd(long time) {
@@ -582,6 +594,15 @@ public final class SimulatedDisk implements Disk, Receiver {
       host.diskAwaited();
     }
     return factor;
+  }
+
+  /** Makes new syncs take at least this long until the matching {@link #endMinSyncTime}. */
+  public void startMinSyncTime(long nanos) {
+    minSyncTimes.add(nanos);
+  }
+
+  public void endMinSyncTime(long nanos) {
+    minSyncTimes.remove(Long.valueOf(nanos));
   }
 
   /** Makes syncs fail until the matching {@link #endFailing}; calls nest. */

@@ -1,6 +1,7 @@
 package dev.faultline.fault;
 
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,15 +35,15 @@ public sealed interface Cut {
   /** What {@code from} sends does not reach {@code to}; the other way works. */
   record OneWay(List<NodeId> from, List<NodeId> to) implements Cut {
     public OneWay {
-      from = List.copyOf(from);
-      to = List.copyOf(to);
+      from = RecordExtensions.copyOf(from);
+      to = RecordExtensions.copyOf(to);
     }
   }
 
   /** Single links are cut, both ways. */
   record Links(List<Link> links) implements Cut {
     public Links {
-      links = List.copyOf(links);
+      links = RecordExtensions.copyOf(links);
     }
   }
 

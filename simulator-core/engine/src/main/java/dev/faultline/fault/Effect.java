@@ -106,8 +106,8 @@ public sealed interface Effect {
   /** Holds messages between nodes back and releases them in order at the end. */
   record Clog(List<NodeId> from, List<NodeId> to) implements Effect {
     public Clog {
-      from = List.copyOf(from);
-      to = List.copyOf(to);
+      from = RecordExtensions.copyOf(from);
+      to = RecordExtensions.copyOf(to);
     }
 
     @Override
@@ -561,7 +561,7 @@ public sealed interface Effect {
       implements Effect {
     public Noise {
       from = RecordExtensions.copyOf(from);
-      to = List.copyOf(to);
+      to = RecordExtensions.copyOf(to);
     }
 
     @Override
@@ -612,8 +612,8 @@ public sealed interface Effect {
       Fate fate, List<NodeId> from, List<NodeId> to, Optional<String> message, int count)
       implements Effect {
     public MessageFault {
-      from = List.copyOf(from);
-      to = List.copyOf(to);
+      from = RecordExtensions.copyOf(from);
+      to = RecordExtensions.copyOf(to);
       Require.atLeast(1, "count", count);
     }
 

@@ -293,10 +293,12 @@ public final class FaultInjector {
     Optional<Target> target = action.effect().aim();
     List<NodeId> nodes =
         target.map(found -> targets.resolve(found, action.id(), now)).orElse(List.of());
-    boolean noTarget = target.isPresent() && nodes.isEmpty();
-    if (noTarget && target.get() instanceof Target.Leader && leaderTimeout > 0) {
+    Optional<Effect> linked = targets.withLinks(action.effect(), action.id(), now);
+    boolean lacksLeader =
+        LinkTargets.uses(action.effect(), new Target.Leader()) && cluster.leader() == null;
+    if (lacksLeader && leaderTimeout > 0) {
       awaitLeader(new AwaitingLeader(action, Math.min(end - 1, now + leaderTimeout), over));
-    } else if (noTarget) {
+    } else if (linked.isEmpty() || (target.isPresent() && nodes.isEmpty())) {
       skip(action, "no node matched the target");
       over.run();
     } else if (action.effect() instanceof Effect.RollingRestart rolling) {
@@ -313,7 +315,8 @@ public final class FaultInjector {
       new PartitionNemesisScheduler(this, engine, targets, action, nemesis)
           .begin(Math.min(end, now + durationNanos(action)), over);
     } else {
-      inject(action, nodes, over);
+      inject(
+          new FaultAction(action.id(), action.anchor(), action.lasts(), linked.get()), nodes, over);
     }
   }
 

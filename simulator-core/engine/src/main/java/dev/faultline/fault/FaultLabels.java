@@ -25,7 +25,7 @@ public final class FaultLabels {
     return effect instanceof Effect.Partition ? effect.kind() + " " + label : label;
   }
 
-  private static String describe(Target target) {
+  static String describe(Target target) {
     return switch (target) {
       case Target.Named(List<NodeId> nodes) -> names(nodes);
       case Target.RandomNodes(int count) -> count + " at random";

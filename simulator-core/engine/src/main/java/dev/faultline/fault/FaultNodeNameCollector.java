@@ -15,6 +15,10 @@ final class FaultNodeNameCollector {
   static List<NodeId> of(Effect effect) {
     List<NodeId> named = new ArrayList<>();
     collect(CustomFaultEffect.unwrap(effect), named);
+    for (Target target : LinkTargets.of(effect)) {
+      named.remove(LinkTargets.placeholder(target));
+      collect(target, named);
+    }
     return named;
   }
 

@@ -4,6 +4,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and replaces the {@link Target} of an {@link Effect}, at any depth of its record. */
@@ -32,7 +33,19 @@ final class FaultTargetAccessor {
 
   /** Returns the effect with a {@link Target.Reporter} target replaced by the given node. */
   static Effect atReporter(Effect effect, NodeId reporter) {
-    return effect.isAimedAt(new Target.Reporter()) ? at(effect, List.of(reporter)) : effect;
+    if (!LinkTargets.of(effect).contains(new Target.Reporter())) {
+      return effect.isAimedAt(new Target.Reporter()) ? at(effect, List.of(reporter)) : effect;
+    }
+    UnaryOperator<List<NodeId>> bind =
+        side ->
+            LinkTargets.in(side).targets().contains(new Target.Reporter())
+                ? LinkTargets.side(new Target.Named(List.of(reporter)))
+                : side;
+    return LinkTargets.withEnds(
+            effect,
+            ends ->
+                Optional.of(new LinkTargets.Ends(bind.apply(ends.from()), bind.apply(ends.to()))))
+        .orElseThrow();
   }
 
   /** Returns the effect with its target, if any, replaced by these nodes. */

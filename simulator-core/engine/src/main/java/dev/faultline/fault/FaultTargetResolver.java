@@ -1,5 +1,6 @@
 package dev.faultline.fault;
 
+import dev.faultline.fault.LinkTargets.Ends;
 import dev.faultline.node.Machine;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Decision;
@@ -10,8 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Resolves a target to concrete nodes, based on the current state of the cluster. */
-record FaultTargetResolver(Cluster cluster, Choices choices) {
+/**
+ * Resolves a target to concrete nodes, based on the current state of the cluster.
+ *
+ * @param avoided the nodes that a random choice takes only if no others are left
+ */
+record FaultTargetResolver(Cluster cluster, Choices choices, List<NodeId> avoided) {
+
+  FaultTargetResolver(Cluster cluster, Choices choices) {
+    this(cluster, choices, List.of());
+  }
 
   /**
    * Returns the nodes of a target.
@@ -41,6 +50,36 @@ record FaultTargetResolver(Cluster cluster, Choices choices) {
       case Target.RandomOf(int count, String group) ->
           draw(up(cluster.membersOfGroup(group)), count, action, now);
     };
+  }
+
+  /** Replaces the {@link LinkTargets} of an effect by nodes; empty if that leaves no link. */
+  Optional<Effect> withLinks(Effect effect, String action, long now) {
+    return LinkTargets.of(effect).isEmpty()
+        ? Optional.of(effect)
+        : LinkTargets.withEnds(effect, ends -> resolve(ends, action, now));
+  }
+
+  /** Resolves each end so that a random choice avoids the other, as no link leads to its origin. */
+  private Optional<Ends> resolve(Ends ends, String action, long now) {
+    // The senders are resolved twice, because either end may be the one that has no choice.
+    List<NodeId> to = resolve(ends.to(), resolve(ends.from(), List.of(), action, now), action, now);
+    List<NodeId> from = resolve(ends.from(), to, action, now);
+    boolean isUnmatched =
+        from.isEmpty() != ends.from().isEmpty() || to.isEmpty() != ends.to().isEmpty();
+    return isUnmatched || (from.size() == 1 && from.equals(to))
+        ? Optional.empty()
+        : Optional.of(new Ends(withoutSoleNode(from, to), withoutSoleNode(to, from)));
+  }
+
+  private List<NodeId> resolve(List<NodeId> side, List<NodeId> other, String action, long now) {
+    List<Target> target = LinkTargets.in(side).targets();
+    return target.isEmpty()
+        ? side.stream().distinct().toList()
+        : new FaultTargetResolver(cluster, choices, other).resolve(target.getFirst(), action, now);
+  }
+
+  private static List<NodeId> withoutSoleNode(List<NodeId> side, List<NodeId> other) {
+    return other.size() == 1 ? side.stream().filter(node -> !other.contains(node)).toList() : side;
   }
 
   /** Fills in a random spare if a replace command names none; empty if no spare is up. */
@@ -83,7 +122,9 @@ record FaultTargetResolver(Cluster cluster, Choices choices) {
     List<NodeId> left = new ArrayList<>(candidates);
     List<NodeId> drawn = new ArrayList<>();
     while (drawn.size() < count && !left.isEmpty()) {
-      NodeId next = RandomValues.pick(bits, left, NodeId::key);
+      List<NodeId> preferred =
+          avoided.isEmpty() ? left : left.stream().filter(node -> !avoided.contains(node)).toList();
+      NodeId next = RandomValues.pick(bits, preferred.isEmpty() ? left : preferred, NodeId::key);
       drawn.add(next);
       left.remove(next);
     }

@@ -7,7 +7,7 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 
 /** Slows machines and disks, and explains a slowdown that delayed nothing. */
 record SlowdownFaultApplier(Effects effects, Cluster cluster) {
@@ -57,27 +57,40 @@ record SlowdownFaultApplier(Effects effects, Cluster cluster) {
   }
 
   Undo slowDisk(List<NodeId> nodes, double factor) {
+    return delaySyncs(
+        nodes,
+        machine -> machine.slowDisk(factor),
+        machine -> machine.endSlowDisk(factor),
+        factor == 1);
+  }
+
+  Undo slowSyncs(List<NodeId> nodes, long nanos) {
+    return delaySyncs(
+        nodes,
+        machine -> machine.disk().startMinSyncTime(nanos),
+        machine -> machine.disk().endMinSyncTime(nanos),
+        /* isFactorOne= */ false);
+  }
+
+  private Undo delaySyncs(
+      List<NodeId> nodes,
+      Consumer<Machine<?>> begin,
+      Consumer<Machine<?>> end,
+      boolean isFactorOne) {
     FaultedNodeActivityCounter waits = new FaultedNodeActivityCounter(NodeActivityKind.DISK_WAIT);
     FaultedNodeActivityCounter lateWaits = lateWaits(nodes);
-    Supplier<Undo> slowed =
-        () ->
-            effects.each(
-                nodes,
-                waits,
-                machine -> machine.slowDisk(factor),
-                (machine, cause) -> machine.endSlowDisk(factor));
     return effects
         .disks()
         .skippedUnless(
             nodes,
             machine -> machine.disk().syncsBegun() + machine.activity(NodeActivityKind.DISK_WAIT),
             "no disk sync began during the fault",
-            slowed)
-        .idleIf(() -> factor == 1, () -> "it needs a factor above 1x")
+            () -> effects.each(nodes, waits, begin, (machine, cause) -> end.accept(machine)))
+        .idleIf(() -> isFactorOne, () -> "it needs a factor above 1x")
         .idleIf(
             () -> waits.isZero() && lateWaits.isZero(),
             () -> "nothing waited for a sync that takes time; see disk.sync")
-        .explainedBy(() -> factor == 1 ? Optional.empty() : backgroundSyncAdvice(nodes));
+        .explainedBy(() -> isFactorOne ? Optional.empty() : backgroundSyncAdvice(nodes));
   }
 
   private Optional<String> backgroundSyncAdvice(List<NodeId> nodes) {

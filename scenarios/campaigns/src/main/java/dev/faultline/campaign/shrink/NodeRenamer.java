@@ -2,6 +2,7 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkTargets;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ final class NodeRenamer {
   private Optional<Object> rewritten(Object value) {
     return switch (value) {
       case NodeId node -> Optional.ofNullable(names.get(node));
+      case List<?> list when !LinkTargets.in(list).targets().isEmpty() -> Optional.of(list);
       case List<?> list -> list(list);
       case Optional<?> given when given.isPresent() -> rewritten(given.get()).map(Optional::of);
       case Record record -> record(record);

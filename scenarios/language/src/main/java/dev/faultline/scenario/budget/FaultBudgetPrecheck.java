@@ -2,6 +2,7 @@ package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkTargets;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.fault.FaultDescriptor;
 import dev.faultline.simulation.ClockAssumption;
@@ -151,7 +152,7 @@ public final class FaultBudgetPrecheck {
 
   private void checkLeaderTargets() {
     if (servers.stream().noneMatch(budgets::mayLead)) {
-      first(effect -> effect.aim().orElse(null) instanceof Target.Leader)
+      first(effect -> LinkTargets.uses(effect, new Target.Leader()))
           .ifPresent(window ->
               warnings.add(
                   "the faults target a leader, which "

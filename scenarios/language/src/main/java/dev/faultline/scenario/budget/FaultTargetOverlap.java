@@ -3,6 +3,7 @@ package dev.faultline.scenario.budget;
 import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkTargets;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
@@ -17,6 +18,9 @@ import java.util.function.Function;
  */
 record FaultTargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> groups) {
   boolean with(Effect effect) {
+    if (LinkTargets.of(effect).stream().anyMatch(this::with)) {
+      return true;
+    }
     return switch (effect) {
       case Effect.Partition partition -> with(partition);
       case Effect.Clog(List<NodeId> from, List<NodeId> to) -> with(from, to);

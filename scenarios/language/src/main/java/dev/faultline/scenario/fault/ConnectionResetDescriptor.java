@@ -41,6 +41,8 @@ record ConnectionResetDescriptor() implements FaultDescriptor<Effect> {
   public Codec<Effect> codec(FaultCodecs codecs) {
     return codecs
         .anyBetween(ResetKeys.class)
+        .with("from", codecs.all().nodes())
+        .with("to", codecs.all().nodes())
         .with("port", Codecs.count(1, ConnectionReset.MAX_PORT))
         .as(ResetKeys::effect, ResetKeys::of);
   }

@@ -1,10 +1,12 @@
 package dev.faultline.scenario.fault;
 
+import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.CorruptDisk;
 import dev.faultline.fault.Effect.FailSyncs;
 import dev.faultline.fault.Effect.FullDisk;
 import dev.faultline.fault.Effect.SlowDisk;
+import dev.faultline.fault.SlowSyncs;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
@@ -24,7 +26,7 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
   public Codec<Effect> codec(FaultCodecs codecs) {
     return codecs
         .targeted(EffectKeys.Disk.class)
-        .with("sync", Codecs.FACTOR)
+        .with("sync", new SyncSlowdown.ValueCodec())
         .with("fail", Codecs.TRUE)
         .with("full", Codecs.TRUE)
         .as(EffectKeys.Disk::effect, EffectKeys.Disk::of);
@@ -58,7 +60,7 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
 
   @Override
   public long strangeness(Effect effect) {
-    return effect instanceof SlowDisk || effect instanceof FailSyncs ? 15 : 20;
+    return SlowSyncs.isSlowDisk(effect) || effect instanceof FailSyncs ? 15 : 20;
   }
 
   /** Failing syncs and a full disk stop the node, because a failed sync is fatal. */
@@ -69,13 +71,15 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
 
   @Override
   public boolean isBorne(Effect effect, TimingAssumption assumed) {
-    return !(effect instanceof SlowDisk) || assumed.pause().isEmpty();
+    return !SlowSyncs.isSlowDisk(effect) || assumed.pause().isEmpty();
   }
 
   @Override
   public Duration standstill(Effect effect, Duration duration, Norm baseline) {
-    return effect instanceof SlowDisk slow
-        ? Norm.times(baseline.sync(), slow.factor())
-        : Duration.ZERO;
+    return switch (CustomFaultEffect.unwrap(effect)) {
+      case SlowDisk slow -> Norm.times(baseline.sync(), slow.factor());
+      case SlowSyncs slow -> slow.time();
+      default -> Duration.ZERO;
+    };
   }
 }

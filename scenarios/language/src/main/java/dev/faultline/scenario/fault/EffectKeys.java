@@ -1,5 +1,6 @@
 package dev.faultline.scenario.fault;
 
+import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.ClockDrift;
 import dev.faultline.fault.Effect.ClockJump;
@@ -9,6 +10,7 @@ import dev.faultline.fault.Effect.FailSyncs;
 import dev.faultline.fault.Effect.FullDisk;
 import dev.faultline.fault.Effect.Noise;
 import dev.faultline.fault.Effect.SlowDisk;
+import dev.faultline.fault.SlowSyncs;
 import dev.faultline.fault.Target;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.random.Distribution;
@@ -56,7 +58,8 @@ final class EffectKeys {
   /** The keys of {@code disk}: a target and exactly one failure mode. */
   record Disk(
       @About("The servers whose disks are affected.") Target target,
-      @About("The slowdown factor for syncs, such as 20x.") Optional<Double> sync,
+      @About("The slowdown factor for syncs, such as 20x, or the time that each takes, such as 7s.")
+          Optional<SyncSlowdown> sync,
       @About("Makes every sync fail.") Optional<Boolean> fail,
       @About("Makes the disk reject writes because it is full.") Optional<Boolean> full,
       @About("Share of durable records that are corrupted.") Optional<Share> corrupt) {
@@ -65,8 +68,11 @@ final class EffectKeys {
     }
 
     static Disk of(Effect effect) {
-      return switch (effect) {
-        case SlowDisk slow -> disk(slow.target(), Optional.of(slow.factor()), false, false);
+      return switch (CustomFaultEffect.unwrap(effect)) {
+        case SlowDisk(Target target, double factor) ->
+            disk(target, Optional.of(new SyncSlowdown.Factor(factor)), false, false);
+        case SlowSyncs(Target target, Duration time) ->
+            disk(target, Optional.of(new SyncSlowdown.Time(time)), false, false);
         case FailSyncs fail -> disk(fail.target(), Optional.empty(), true, false);
         case FullDisk full -> disk(full.target(), Optional.empty(), false, true);
         case CorruptDisk(Target target, Share share) ->
@@ -76,12 +82,13 @@ final class EffectKeys {
       };
     }
 
-    private static Disk disk(Target target, Optional<Double> sync, boolean fail, boolean full) {
+    private static Disk disk(
+        Target target, Optional<SyncSlowdown> sync, boolean fail, boolean full) {
       return new Disk(target, sync, only(fail), only(full), Optional.empty());
     }
 
     Effect effect() {
-      return sync.<Effect>map(factor -> new SlowDisk(target, factor))
+      return sync.map(slowdown -> slowdown.on(target))
           .or(() -> corrupt.map(share -> new CorruptDisk(target, share)))
           .orElseGet(() -> full.isPresent() ? new FullDisk(target) : new FailSyncs(target));
     }
@@ -114,8 +121,10 @@ final class EffectKeys {
   }
 
   record ClogKeys(
-      @About("The senders whose messages are held back, a node or a list.") List<NodeId> from,
-      @About("The receivers whose messages are held back, a node or a list.") List<NodeId> to) {
+      @About("The senders whose messages are held back: nodes, or a target such as leader.")
+          List<NodeId> from,
+      @About("The receivers whose messages are held back: nodes, or a target such as leader.")
+          List<NodeId> to) {
     static ClogKeys of(Clog effect) {
       return new ClogKeys(effect.from(), effect.to());
     }
@@ -127,8 +136,8 @@ final class EffectKeys {
 
   /** The keys of {@code network}: the links, and at least one setting that overrides theirs. */
   record Links(
-      @About("The senders, a node or a list; all if omitted.") List<NodeId> from,
-      @About("The receivers, a node or a list; all if omitted.") List<NodeId> to,
+      @About("The senders: nodes, or a target such as leader; all if omitted.") List<NodeId> from,
+      @About("The receivers: nodes, or a target such as leader; all if omitted.") List<NodeId> to,
       @About("The one-way message latency.") Optional<Distribution> latency,
       @About("Share of messages lost.") Optional<Share> loss,
       @About("Share of messages delivered twice.") Optional<Share> duplicate,

@@ -47,9 +47,9 @@ record FaultCodecs(
     return all.record(keys).with("target", servers);
   }
 
-  /** Returns the codec for a record whose {@code from} and {@code to} are nodes. */
+  /** Returns the codec for a record whose {@code from} and {@code to} are nodes or targets. */
   <K extends Record> RecordCodec<K> between(Class<K> keys) {
-    return all.record(keys).with("from", all.nodes()).with("to", all.nodes());
+    return all.record(keys).with("from", new LinkEndCodec(all)).with("to", new LinkEndCodec(all));
   }
 
   /** Like {@link #between}, but an omitted side means all nodes. */

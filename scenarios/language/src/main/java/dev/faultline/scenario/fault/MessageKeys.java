@@ -17,8 +17,10 @@ final class MessageKeys {
 
   /** The keys of {@code drop} and {@code corrupt}. */
   record Selected(
-      @About("The senders to match, a node or a list; all if omitted.") List<NodeId> from,
-      @About("The receivers to match, a node or a list; all if omitted.") List<NodeId> to,
+      @About("The senders to match: nodes, or a target such as leader; all if omitted.")
+          List<NodeId> from,
+      @About("The receivers to match: nodes, or a target such as leader; all if omitted.")
+          List<NodeId> to,
       @About("The message type to match, such as AppendEntries; all if omitted.")
           Optional<String> message,
       @About("The number of messages affected.") int count) {
@@ -36,8 +38,10 @@ final class MessageKeys {
   }
 
   record Delayed(
-      @About("The senders to match, a node or a list; all if omitted.") List<NodeId> from,
-      @About("The receivers to match, a node or a list; all if omitted.") List<NodeId> to,
+      @About("The senders to match: nodes, or a target such as leader; all if omitted.")
+          List<NodeId> from,
+      @About("The receivers to match: nodes, or a target such as leader; all if omitted.")
+          List<NodeId> to,
       @About("The message type to match, such as AppendEntries; all if omitted.")
           Optional<String> message,
       @About("The number of messages affected.") int count,
@@ -53,8 +57,10 @@ final class MessageKeys {
   }
 
   record Duplicated(
-      @About("The senders to match, a node or a list; all if omitted.") List<NodeId> from,
-      @About("The receivers to match, a node or a list; all if omitted.") List<NodeId> to,
+      @About("The senders to match: nodes, or a target such as leader; all if omitted.")
+          List<NodeId> from,
+      @About("The receivers to match: nodes, or a target such as leader; all if omitted.")
+          List<NodeId> to,
       @About("The message type to match, such as AppendEntries; all if omitted.")
           Optional<String> message,
       @About("The number of messages affected.") int count,

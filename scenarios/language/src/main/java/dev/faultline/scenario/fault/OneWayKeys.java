@@ -7,8 +7,10 @@ import java.util.List;
 
 /** The YAML keys of a one-way partition. */
 record OneWayKeys(
-    @About("The senders whose messages are dropped, a node or a list.") List<NodeId> from,
-    @About("The receivers that these messages do not reach, a node or a list.") List<NodeId> to) {
+    @About("The senders whose messages are dropped: nodes, or a target such as leader.")
+        List<NodeId> from,
+    @About("The receivers that these messages do not reach: nodes, or a target such as leader.")
+        List<NodeId> to) {
   static OneWayKeys of(Cut.OneWay cut) {
     return new OneWayKeys(cut.from(), cut.to());
   }

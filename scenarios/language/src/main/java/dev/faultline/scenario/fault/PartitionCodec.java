@@ -9,6 +9,7 @@ import dev.faultline.fault.Cut.Links;
 import dev.faultline.fault.Cut.OneWay;
 import dev.faultline.fault.Cut.Ring;
 import dev.faultline.fault.Cut.Split;
+import dev.faultline.fault.LinkTargets;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -52,8 +53,8 @@ final class PartitionCodec implements Codec<Cut> {
                 OneWay.class,
                 codecs
                     .record(OneWayKeys.class)
-                    .with("from", codecs.nodes())
-                    .with("to", codecs.nodes())
+                    .with("from", new LinkEndCodec(codecs))
+                    .with("to", new LinkEndCodec(codecs))
                     .as(OneWayKeys::cut, OneWayKeys::of))
             .or(
                 "links",
@@ -168,24 +169,43 @@ final class PartitionCodec implements Codec<Cut> {
     @Override
     public Links read(Value value) {
       List<Link> links = new ArrayList<>();
+      List<Target> targets = new ArrayList<>();
       for (Value link : value.items(this)) {
-        List<NodeId> ends =
-            NodeListReader.distinct(link, this, codecs.node().as(List::of, List::getFirst));
+        List<List<NodeId>> ends = link.items(this).stream().map(this::end).toList();
+        List<Target> own =
+            ends.stream().flatMap(end -> LinkTargets.in(end).targets().stream()).toList();
+        // Two random choices, such as two followers, are different nodes.
+        if (own.isEmpty()) {
+          NodeListReader.distinct(link, this, new LinkEndCodec(codecs));
+        }
         if (ends.size() != 2) {
           throw link.error("expected the two ends of a link, got " + ends.size());
         }
-        links.add(new Link(ends.getFirst(), ends.getLast()));
+        links.add(new Link(ends.getFirst().getFirst(), ends.getLast().getFirst()));
+        targets.addAll(own);
       }
       if (links.isEmpty()) {
         throw value.expected(what());
       }
-      return new Links(links);
+      return new Links(new LinkTargets(targets).storedIn(links));
+    }
+
+    private List<NodeId> end(Value value) {
+      List<NodeId> end = new LinkEndCodec(codecs).read(value);
+      if (end.size() != 1 || !LinkTargets.in(end).targets().stream().allMatch(Target::isOne)) {
+        throw value.expected("one node: its name, leader, follower, reporter or { random: 1 }");
+      }
+      return end;
     }
 
     @Override
     public Tree write(Links value) {
+      LinkTargets targets = LinkTargets.in(value.links());
       return pairs()
-          .write(value.links().stream().map(link -> List.of(link.a(), link.b())).toList());
+          .write(
+              value.links().stream()
+                  .map(link -> List.of(targets.sideOf(link.a()), targets.sideOf(link.b())))
+                  .toList());
     }
 
     @Override
@@ -193,8 +213,8 @@ final class PartitionCodec implements Codec<Cut> {
       return pairs().schema(schemas);
     }
 
-    private Codec<List<List<NodeId>>> pairs() {
-      return Codecs.list(Codecs.list(codecs.node(), "the two ends of a link"), what());
+    private Codec<List<List<List<NodeId>>>> pairs() {
+      return Codecs.list(Codecs.list(new LinkEndCodec(codecs), "the two ends of a link"), what());
     }
   }
 }

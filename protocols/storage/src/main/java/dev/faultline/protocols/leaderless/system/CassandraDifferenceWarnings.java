@@ -3,6 +3,7 @@ package dev.faultline.protocols.leaderless.system;
 import static dev.faultline.simulation.Misfit.warningIf;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.SlowSyncs;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.invariants.ConfiguredQuorumGuarantees;
 import dev.faultline.protocols.leaderless.service.QuorumKvService;
@@ -75,7 +76,7 @@ final class CassandraDifferenceWarnings {
                 "internode_timeout",
                 "not simulated; Cassandra drops writes from a server whose clock is behind by more than write_request_timeout, so more of them time out"),
             warningIf(
-                run.effects().anyMatch(Effect.SlowDisk.class::isInstance),
+                run.effects().anyMatch(SlowSyncs::isSlowDisk),
                 "faults",
                 "a slow disk delays only the commit log; Cassandra's reads, flushes and compactions would be slower too"),
             warningIf(

@@ -4,6 +4,7 @@ import static dev.faultline.simulation.Misfit.warningIf;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.SlowSyncs;
 import dev.faultline.fault.Target;
 import dev.faultline.network.Placement;
 import dev.faultline.network.RoundTrips;
@@ -171,7 +172,7 @@ record CockroachDifferenceWarnings(ShardedConfig config, RunSettings run) {
     boolean delays =
         effect instanceof Effect.Pause
             || effect instanceof Effect.Slow
-            || effect instanceof Effect.SlowDisk
+            || SlowSyncs.isSlowDisk(effect)
             || effect instanceof Effect.FullDisk
             || effect instanceof Effect.FailSyncs
             || effect instanceof Effect.Partition
