@@ -24,6 +24,7 @@ import java.util.Set;
  * @param guaranteeShortfall what the system guarantees and what not, if the checks demand more
  * @param timeoutWarning says so if {@code workload.timeout} ended operations too early
  * @param invariants the names of the checks that are invariants
+ * @param retransmits whether the network retransmits the messages that its links lose
  */
 public record CompletedRun(
     Scenario scenario,
@@ -34,7 +35,8 @@ public record CompletedRun(
     NodeNames names,
     Optional<String> guaranteeShortfall,
     Optional<String> timeoutWarning,
-    Set<String> invariants) {
+    Set<String> invariants,
+    boolean retransmits) {
   public CompletedRun {
     checkpoints = List.copyOf(checkpoints);
     invariants = Set.copyOf(invariants);
@@ -56,7 +58,8 @@ public record CompletedRun(
         NodeNames.NONE,
         Optional.empty(),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        scenario.network().tcp().isPresent());
   }
 
   /** Returns whether the run ended as the scenario expects. */

@@ -6,6 +6,7 @@ import dev.faultline.recording.Recording;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.LossRetransmission;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
@@ -291,7 +292,8 @@ public final class Execution {
             ConsistencyGuaranteeWarnings.of(scenario, prepared.deployment(), protocols)
                 .flatMap(ConsistencyGuaranteeWarnings::shortfall),
             WorkloadTimeoutWarning.of(scenario, prepared.deployment(), protocols, result),
-            prepared.invariants().stream().map(Invariant::name).collect(Collectors.toSet()));
+            prepared.invariants().stream().map(Invariant::name).collect(Collectors.toSet()),
+            LossRetransmission.occursIn(prepared.settings()));
     return Optional.of(new PreparedResult(run, prepared));
   }
 

@@ -232,6 +232,7 @@ class PartialFailureTest {
                 CLIENTS_CUT_OFF,
                 "faults=[]",
                 "network.loss=0.5%",
+                "network.tcp=false",
                 "workload.timeout=2s",
                 "checks=[{ availability: { atLeast: 95% } }]"))
         .startsWith("UNDECIDED");

@@ -204,6 +204,7 @@ class RecoveryGateTest extends GateScenarios {
                 "system.nodes.servers=5",
                 "system.config={ workers: 8, errors: { s1..s5: 2% } }",
                 "workload={ clients: 10, rate: 200/s, work: 10ms, timeout: 1s }",
+                "network.tcp=false",
                 "faults=[{ at: 10s, for: 20s, network: { to: s1, loss: 10% } }]",
                 "checks=[{ timeToRecover: \"< 10s\" }]"))
         .startsWith("VIOLATION")

@@ -16,6 +16,8 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.RecordShape;
 import dev.faultline.values.Require;
 import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code network} section: the links between all nodes, including clients. */
 @API(status = API.Status.STABLE)
@@ -60,7 +63,7 @@ public record NetworkSection(
     @About("The bandwidth shared by all links of a node, in each direction.")
         Optional<Bandwidth> nodeBandwidth,
     @About(
-            "Models links as TCP connections: ordered and lossless until they break; packet loss appears as delay.")
+            "Models links as TCP connections: ordered and lossless until they break; packet loss appears as delay. If omitted, balancer retransmits each lost message by itself.")
         Optional<TcpSettings> tcp,
     @About(
             "Delays for some types of messages, added to latency; they also apply to a node's messages to itself.")
@@ -86,7 +89,7 @@ public record NetworkSection(
     zones = List.copyOf(zones);
     racks = List.copyOf(racks);
     matrix = List.copyOf(matrix);
-    delays = List.copyOf(delays);
+    delays = tcp.isPresent() ? List.copyOf(delays) : RecordExtensions.copyOf(delays);
     requireOneDelayPerType(delays);
     zoneRoundTrip.ifPresent(time -> Require.withinADay("zoneRoundTrip", time));
     Domains nested = domains(regions, zones, racks);
@@ -417,6 +420,32 @@ public record NetworkSection(
               fifo.orElse(usual.fifo()),
               bandwidth.or(usual::bandwidth)));
     }
+  }
+
+  /** The extension for {@code tcp: false}, where that is not the system's default. */
+  record Datagrams() {}
+
+  /** Returns whether neither TCP nor datagrams were asked for, so that the system decides. */
+  boolean leavesTransportOpen() {
+    return tcp.isEmpty() && RecordExtensions.in(delays).get(Datagrams.class).isEmpty();
+  }
+
+  /** Returns a copy that asks for datagrams, unless it has TCP. */
+  NetworkSection withStatedTransport() {
+    RecordShape shape = RecordShape.of(NetworkSection.class);
+    List<MessageDelay> marked = RecordExtensions.NONE.with(new Datagrams()).storedIn(delays);
+    return (NetworkSection) shape.with(this, shape.size() - 1, marked).orElseThrow();
+  }
+
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof NetworkSection that
+        && RecordExtensions.areEqual(this, that, NetworkSection::delays);
+  }
+
+  @Override
+  public final int hashCode() {
+    return RecordExtensions.hash(this);
   }
 
   /** Returns this network, with TCP if the system needs it. */

@@ -14,6 +14,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.LayeredDeployment;
+import dev.faultline.simulation.LossRetransmission;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunDependentDeployment;
@@ -167,27 +168,32 @@ final class PreparedRunBuilder {
         case Fault.Repeated repeated -> rules.add(repeated.rule());
       }
     }
-    return new RunSettings(
-        scenario.seed(),
-        scenario.chance().orElse(Chance.PLAIN),
-        scenario.duration(),
-        scenario.system().nodes(),
-        scenario.system().spares(),
-        upgrade,
-        scenario.network().asRequiredBy(deployment, scenario.semantics()).settings(),
-        scenario.disk(),
-        scenario.clocks(),
-        scenario.system().serviceTime(),
-        actions,
-        scenario.recorded().isPresent() ? List.of() : rules,
-        scenario.workload(),
-        scenario.operations(),
-        scenario.replaysOperations(),
-        scenario.recovery(),
-        scenario.bounds(),
-        scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO),
-        scenario.retention(),
-        scenario.semantics());
+    RunSettings settings =
+        new RunSettings(
+            scenario.seed(),
+            scenario.chance().orElse(Chance.PLAIN),
+            scenario.duration(),
+            scenario.system().nodes(),
+            scenario.system().spares(),
+            upgrade,
+            scenario.network().asRequiredBy(deployment, scenario.semantics()).settings(),
+            scenario.disk(),
+            scenario.clocks(),
+            scenario.system().serviceTime(),
+            actions,
+            scenario.recorded().isPresent() ? List.of() : rules,
+            scenario.workload(),
+            scenario.operations(),
+            scenario.replaysOperations(),
+            scenario.recovery(),
+            scenario.bounds(),
+            scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO),
+            scenario.retention(),
+            scenario.semantics());
+    return scenario.network().leavesTransportOpen()
+            && LossRetransmission.isDefaultOf(deployment, scenario.semantics())
+        ? settings.with(settings.extensions().with(new LossRetransmission()))
+        : settings;
   }
 
   private static List<Validation> validations(

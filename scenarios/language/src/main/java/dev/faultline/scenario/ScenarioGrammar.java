@@ -21,6 +21,7 @@ import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.DefaultLatencies;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.LossRetransmission;
 import dev.faultline.simulation.PartitionedTopics;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Protocol;
@@ -50,6 +51,7 @@ record ScenarioGrammar(
     SystemCodec system,
     WorkloadCodec workload,
     NetworkSection defaultNetwork,
+    boolean retransmitsByDefault,
     List<Service> services,
     AvailableChecks available,
     Vocabulary vocabulary,
@@ -130,6 +132,7 @@ record ScenarioGrammar(
             .capability(DefaultLatencies.class)
             .map(own -> NetworkSection.calm(own.serverLatency()))
             .orElse(NetworkSection.CALM),
+        LossRetransmission.isDefaultOf(deployment, semantics),
         service.stream().toList(),
         AvailableChecks.of(protocol.name(), deployment, service),
         Vocabulary.of(deployment),
@@ -177,6 +180,7 @@ record ScenarioGrammar(
         new SystemCodec(protocols, codecs),
         new WorkloadCodec(services, true, 1, codecs, Semantics.CURRENT),
         NetworkSection.CALM,
+        /* retransmitsByDefault= */ false,
         services,
         new AvailableChecks("", List.of(), List.of(), true, true),
         Vocabulary.ANY,
@@ -217,7 +221,7 @@ record ScenarioGrammar(
         .with("duration", Codecs.LENGTH)
         .orElse("duration", schedule.map(Schedule::duration).orElse(DEFAULT_DURATION))
         .with("system", system)
-        .with("network", network())
+        .with("network", retransmitsByDefault ? new OpenTransportCodec(network()) : network())
         .orElse("network", defaultNetwork)
         .with("disk", disk())
         .orElse("disk", DiskSettings.DEFAULT)

@@ -69,6 +69,9 @@ public final class Network implements Receiver {
   /** Null unless a schedule delivers the messages. */
   private @Nullable HeldMessages heldMessages;
 
+  /** Null unless lost messages are retransmitted one by one. */
+  private @Nullable Retransmissions retransmissions;
+
   private long sent;
   private long lastQueuedArrival;
   private boolean hasLimitedTransfer;
@@ -301,6 +304,11 @@ public final class Network implements Receiver {
     return containerPeers != null && (one.host() == other || other.host() == one);
   }
 
+  /** Retransmits each message that a link loses at random, also without {@code tcp}. */
+  public void retransmitLosses() {
+    retransmissions = new Retransmissions(choices, bursts);
+  }
+
   /** Sends a message whose sender or receiver is an additional session of a client. */
   public void sendAs(Endpoint from, NodeId sender, NodeId to, Object message) {
     addresses = new Addresses(from.id(), sender, to);
@@ -321,7 +329,11 @@ public final class Network implements Receiver {
     watchNoises(from, to, link, who, ordinal, connections == null);
     if (connections != null) {
       connections.socket(from, to).send(segment(from, to, message, route, who, ordinal));
-    } else if (!link.isPlain || route.isBandwidthLimited() || !rules.isEmpty() || delays != null) {
+    } else if (!link.isPlain
+        || route.isBandwidthLimited()
+        || !rules.isEmpty()
+        || delays != null
+        || (retransmissions != null && link.loss > 0)) {
       transmitWithFaults(from, to, message, route, who, ordinal);
     } else if (drawChance(link.loss, Decision.LOSS, who, now, ordinal)) {
       lost(from.id(), to.id(), message, "lost", sent);
@@ -411,7 +423,8 @@ public final class Network implements Receiver {
       lost(from.id(), to.id(), message, "dropped", sent);
       return;
     }
-    if (isLost(link, who, now, ordinal)) {
+    long resent = retransmissionDelay(route, who, ordinal);
+    if (resent == Retransmissions.NEVER) {
       lost(from.id(), to.id(), message, "lost", sent);
       return;
     }
@@ -421,10 +434,13 @@ public final class Network implements Receiver {
       lost(from.id(), to.id(), message, "overflow", sent);
       return;
     }
-    long earliest = departure + route.distanceNanos() + delayOfType(from, to, message);
+    if (resent > 0) {
+      held(sent, Tape.RETRANSMITTED);
+    }
+    long earliest = departure + resent + route.distanceNanos() + delayOfType(from, to, message);
     boolean corrupt =
         (forced.isPresent() && forced.get().corrupt())
-            || drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
+            || (resent == 0 && drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal));
     boolean isForcedCopy = forced.isPresent() && forced.get().copyAfterNanos() >= 0;
     boolean isCopied = drawChance(link.duplicate, Decision.DUPLICATE, who, now, ordinal);
     byte state = corrupt ? CORRUPT : isForcedCopy || isCopied ? NEVER_REFUSED : INTACT;
@@ -448,6 +464,23 @@ public final class Network implements Receiver {
       long again = arrival(link, who, incarnations, earliest + latency);
       dispatchCopy(from, to, message, again, state, incarnations);
     }
+  }
+
+  /** Returns how long loss delays a message: 0, or {@link Retransmissions#NEVER} if it is lost. */
+  private long retransmissionDelay(Route route, long who, int ordinal) {
+    Link link = route.link();
+    long now = engine.now();
+    boolean isLost = isLost(link, who, now, ordinal);
+    if (retransmissions == null) {
+      return isLost ? Retransmissions.NEVER : 0;
+    }
+    double discarded = settings.checksums() ? link.corrupt : 0;
+    if (!isLost && !drawChance(discarded, Decision.CORRUPTION, who, now, ordinal)) {
+      return 0;
+    }
+    long roundTrip = 2 * (route.distanceNanos() + delay(link, who, now, ordinal));
+    double loss = 1 - (1 - link.loss) * (1 - discarded);
+    return retransmissions.delay(link, loss, roundTrip, who, now, ordinal);
   }
 
   private void dispatchCopy(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TcpSocket implements Receiver {
   /** Linux's {@code TCP_RTO_MIN}, which is added to the round trip in a retransmission timeout. */
-  private static final long MIN_RTO = 200_000_000;
+  static final long MIN_RTO = 200_000_000;
 
   /** Linux's {@code TCP_RTO_MAX}. */
   private static final long MAX_RTO = 120_000_000_000L;

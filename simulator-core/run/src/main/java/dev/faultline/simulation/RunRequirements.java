@@ -24,6 +24,15 @@ public interface RunRequirements {
     return Semantics.V1;
   }
 
+  /**
+   * Returns whether each request has a TCP connection of its own. Unless the scenario states {@code
+   * network.tcp}, a lost message is then retransmitted without holding up others.
+   */
+  @API(status = API.Status.INTERNAL)
+  default boolean hasConnectionPerRequest() {
+    return false;
+  }
+
   /** Returns whether invariants or metrics need the fact {@link HandlerStarted}. */
   default boolean needsHandlerFacts() {
     return false;

@@ -144,6 +144,9 @@ final class SimulationAssembler {
                 .orElse(settings.network()));
     Placement placement = settings.placement();
     this.network = new Network(engine, recorder, choices, ordinals, links, placement);
+    if (settings.extensions().get(LossRetransmission.class).isPresent()) {
+      network.retransmitLosses();
+    }
     this.world =
         new World(
             engine,

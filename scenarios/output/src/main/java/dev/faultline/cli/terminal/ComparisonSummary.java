@@ -38,6 +38,7 @@ public final class ComparisonSummary {
         WorkloadMismatchFormatter.of(sides).stream()
             .flatMap(text -> Rows.wrap(text, Rows.VALUE_WIDTH).stream());
     rows.row("not the same", Stream.concat(work, notes.stream()).toList());
+    rows.row("network", NetworkLossFormatter.of(sides));
     new InjectedFaultPrinter(rows, first, Side.commonNames(sides)).write();
     if (sides.stream().anyMatch(side -> side.longestOutage().isPartial())) {
       rows.row("outage", OutageExtent.LEGEND);

@@ -73,6 +73,7 @@ public final class CounterfactualSummary {
         rows, List.of(RECORDED, MODIFIED), List.of(recorded, modified));
     fingerprints();
     parting.ifPresent(this::parting);
+    rows.row("network", NetworkLossFormatter.of(recorded));
     new InjectedFaultPrinter(rows, recorded.result(), recorded.names()).write();
   }
 

@@ -150,6 +150,7 @@ public final class RunSummaryFormatter {
               + " has the current behaviour");
     }
     rows.row("places", FailureDomainPrinter.of(run));
+    rows.row("network", NetworkLossFormatter.of(run));
     new InjectedFaultPrinter(rows, result, run.names()).write();
     familyRows(Position.AFTER_FAULTS);
     FaultImpactTable.write(rows, result, run.names(), ink);

@@ -13,6 +13,7 @@ import dev.faultline.protocols.balancer.health.CheckSettings;
 import dev.faultline.protocols.balancer.health.HealthSettings;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.LossRetransmission;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
@@ -220,7 +221,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
   }
 
   private boolean mayGoUnanswered() {
-    return !run.network().link().loss().isNone()
+    return (!run.network().link().loss().isNone() && !LossRetransmission.occursIn(run))
         || Stream.concat(
                 run.actions().stream().map(FaultAction::effect),
                 run.rules().stream().map(FaultRule::effect))

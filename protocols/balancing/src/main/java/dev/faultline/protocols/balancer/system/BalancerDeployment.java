@@ -21,6 +21,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunRequirements;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 
 /** The servers, any balancers in front of them, and the route to the servers. */
 record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route route)
-    implements Deployment<BalancerMessage>, ServerTraits {
+    implements Deployment<BalancerMessage>, ServerTraits, RunRequirements {
   private static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(5);
 
   /** The recovery time allowed for load reports, latency averages and breakers, in periods. */
@@ -61,6 +62,11 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
   @Override
   public boolean spreadsWork() {
     return !route.policy().goesByKey();
+  }
+
+  @Override
+  public boolean hasConnectionPerRequest() {
+    return true;
   }
 
   @Override

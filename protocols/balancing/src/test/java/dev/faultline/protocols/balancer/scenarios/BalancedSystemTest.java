@@ -37,7 +37,7 @@ class BalancedSystemTest {
               "system.config={ reportPeriod: 50ms, decay: 500ms }",
               policy(policy.word()),
               "workload={ clients: 2, rate: 60/s, timeout: 300ms }",
-              "network={ latency: 1ms..5ms, loss: 5%, duplicate: 20% }",
+              "network={ latency: 1ms..5ms, loss: 5%, duplicate: 20%, tcp: false }",
               "clocks={ drift: 5% }",
               "faults=[{ at: 1s, for: 1s, crash: { target: all } }, { at: 3s, for: 2s, crash: { target: s1 } },"
                   + " { at: 3s, for: 1s, pause: { target: s2 } }, { at: 4s, for: 1ms, crash: { target: c1 } }]",

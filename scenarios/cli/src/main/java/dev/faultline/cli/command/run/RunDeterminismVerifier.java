@@ -45,7 +45,8 @@ public final class RunDeterminismVerifier {
             NodeNames.NONE,
             run.guaranteeShortfall(),
             Optional.empty(),
-            Set.of());
+            Set.of(),
+            run.retransmits());
     return ResultJson.of(timeless, "", "");
   }
 
