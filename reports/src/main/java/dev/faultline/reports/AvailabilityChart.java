@@ -52,8 +52,7 @@ final class AvailabilityChart {
     this.timeline = ChartTimeWindows.of(List.of(result), scale);
     this.counts = timeline.counts(result);
     this.good = timeline.withoutSlow(result, counts);
-    this.outages =
-        MeasuredOutages.of(result.traffic().serviceLevels(), result.readings().period().from());
+    this.outages = MeasuredOutages.of(result.traffic().serviceLevels());
     this.outcomes = TransactionOutcomeSeries.of(result.traffic());
   }
 

@@ -37,7 +37,7 @@ public final class DominantDip {
   /** Like {@link #inWords}, and adds how many operations were lost outside the period. */
   public static Optional<String> withOtherLosses(RunResult result) {
     ServiceLevels levels = result.traffic().serviceLevels();
-    long all = levels.lost(result.readings().period().from(), Long.MAX_VALUE);
+    long all = levels.lost(levels.measuredFrom(), Long.MAX_VALUE);
     return find(result)
         .map(span -> {
           long others = all - levels.lost(span.from(), span.to());
@@ -48,16 +48,18 @@ public final class DominantDip {
 
   private static Optional<Tally.Span> find(RunResult result) {
     ServiceLevels levels = result.traffic().serviceLevels();
-    long warmUp = result.readings().period().from();
-    long all = levels.lost(warmUp, Long.MAX_VALUE);
+    long measuredFrom = levels.measuredFrom();
+    long all = levels.lost(measuredFrom, Long.MAX_VALUE);
     Stream<Dip> withoutFaults =
-        DegradedPeriod.of(levels, warmUp).stream()
+        DegradedPeriod.of(levels).stream()
             .map(period -> new Dip(period.from(), period.to(), false, 0));
     return Stream.concat(withoutFaults, levels.dips().stream())
-        .filter(dip -> all >= MIN_LOST && dip.to() - Math.max(warmUp, dip.from()) >= MIN_NANOS)
-        .filter(dip -> 2 * lostOutsideOutages(levels, Math.max(warmUp, dip.from()), dip.to()) > all)
+        .filter(
+            dip -> all >= MIN_LOST && dip.to() - Math.max(measuredFrom, dip.from()) >= MIN_NANOS)
+        .filter(dip ->
+            2 * lostOutsideOutages(levels, Math.max(measuredFrom, dip.from()), dip.to()) > all)
         .findFirst()
-        .map(dip -> new Tally.Span(Math.max(warmUp, dip.from()), dip.to()));
+        .map(dip -> new Tally.Span(Math.max(measuredFrom, dip.from()), dip.to()));
   }
 
   private static long lostOutsideOutages(ServiceLevels levels, long from, long to) {

@@ -117,14 +117,19 @@ record RunAnnotations(
     return result.duration() > 0 && result.duration() < end && result.duration() <= scale.end();
   }
 
-  private long warmUp() {
-    return result.readings().period().from();
+  private long measuredFrom() {
+    return result.traffic().serviceLevels().measuredFrom();
+  }
+
+  private String unmeasuredPhase() {
+    return new ServiceLevelFormatter(result).unmeasuredPhase();
   }
 
   List<LegendItem> legend() {
     List<LegendItem> legend = new ArrayList<>();
-    if (warmUp() > 0) {
-      legend.add(ChartLayout.area("warm-up, not in the figures", ChartStyle.WARM_UP_BAR));
+    if (measuredFrom() > 0) {
+      legend.add(
+          ChartLayout.area(unmeasuredPhase() + ", not in the figures", ChartStyle.WARM_UP_BAR));
     }
     if (result.faults().stream().anyMatch(fault -> fault.skipped().isEmpty())) {
       legend.add(ChartLayout.area("fault active", ChartStyle.FAULT_BAR));
@@ -140,8 +145,8 @@ record RunAnnotations(
 
   /** Adds the annotations to a data plot as bands and lines. */
   void mark(XYPlot plot) {
-    if (warmUp() > 0) {
-      behind(plot, area(0, scale.at(warmUp()), ChartStyle.WARM_UP_BAND));
+    if (measuredFrom() > 0) {
+      behind(plot, area(0, scale.at(measuredFrom()), ChartStyle.WARM_UP_BAND));
     }
     for (FaultBands.Band band : FaultBands.of(result.faults(), scale)) {
       behind(
@@ -171,8 +176,8 @@ record RunAnnotations(
   AnnotationLaneLayout lanes() {
     List<Span> spans = new ArrayList<>();
     result.faults().forEach(fault -> spans.add(span(fault)));
-    if (warmUp() > 0) {
-      spans.add(span(SpanType.WARM_UP, "", "warm-up", 0, warmUp()));
+    if (measuredFrom() > 0) {
+      spans.add(span(SpanType.WARM_UP, "", unmeasuredPhase(), 0, measuredFrom()));
     }
     if (hasRecovery()) {
       String label =

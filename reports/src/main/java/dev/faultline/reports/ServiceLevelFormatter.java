@@ -3,6 +3,7 @@ package dev.faultline.reports;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
 import dev.faultline.servicelevel.FailureReason;
@@ -26,12 +27,12 @@ public final class ServiceLevelFormatter {
 
   private final RunResult result;
   private final ServiceLevels levels;
-  private final long warmUp;
+  private final long measuredFrom;
 
   public ServiceLevelFormatter(RunResult result) {
     this.result = result;
     this.levels = result.traffic().serviceLevels();
-    this.warmUp = result.readings().period().from();
+    this.measuredFrom = levels.measuredFrom();
   }
 
   /** Returns the latency objective in nanoseconds; empty if no success can be slow. */
@@ -57,8 +58,8 @@ public final class ServiceLevelFormatter {
   }
 
   /**
-   * Simulates the baseline now if a figure of the summary or the page needs it, so that the caller
-   * can watch that run too.
+   * Simulates the baseline and other reruns now if a figure of the summary or the page needs them,
+   * so that the caller can watch those runs too.
    */
   public void simulateBaselineIfNeeded() {
     // It defines the default objective, and shows whether faults are why a stated one is missed, or
@@ -68,20 +69,43 @@ public final class ServiceLevelFormatter {
         || levels.clientRegions().size() > 1
         || slow() > 0) {
       levels.baseline();
-      return;
     }
     levels.dips();
     for (FaultImpact impact : result.impacts()) {
-      FaultPhases phases = new FaultPhases(impact, result.ending());
-      phases.riseDuring();
-      phases.lastingRise();
+      FaultImpactAnalysis.slow(impact, result.ending());
+      if (levels.objective().isStated()) {
+        FaultPhases phases = new FaultPhases(impact, result.ending());
+        phases.riseDuring();
+        phases.lastingRise();
+      }
     }
   }
 
-  /** Counts the slow successes after the warm-up. */
+  /** Returns the name of the time before the figures count: the start-up, or else the warm-up. */
+  public String unmeasuredPhase() {
+    return levels.startUp().isPresent() ? "start-up" : "warm-up";
+  }
+
+  /** Describes the start-up; empty if the run has none. */
+  public Optional<String> startUp() {
+    return levels
+        .startUp()
+        .map(startUp ->
+            NumberFormats.duration(startUp.until())
+                + (startUp.until() == levels.faults().first()
+                    ? " until the first fault"
+                    : " until the first success")
+                + " · the figures leave out its "
+                + NumberFormats.count(startUp.operations(), "operation")
+                + (startUp.lost() == 0
+                    ? ""
+                    : ", " + NumberFormats.count(startUp.lost()) + " of them lost"));
+  }
+
+  /** Counts the slow successes after the warm-up and the start-up. */
   public long slow() {
     // An estimate from a sample may exceed the exact count of successes.
-    return Math.min(result.availability().succeeded(), levels.slow(warmUp, Long.MAX_VALUE));
+    return Math.min(result.availability().succeeded(), levels.slow(measuredFrom, Long.MAX_VALUE));
   }
 
   /** Returns {@code slow (over 100 ms)}. */
@@ -106,26 +130,26 @@ public final class ServiceLevelFormatter {
   /** Warns if a closed loop sent notably fewer or more operations in outages than otherwise. */
   public Optional<String> closedLoop() {
     if (result.readings().ledger().closedLoops() == 0
-        || levels.outages(warmUp, Long.MAX_VALUE).stream()
+        || levels.outages(measuredFrom, Long.MAX_VALUE).stream()
             .noneMatch(outage -> outage.length() >= LONG_OUTAGE)) {
       return Optional.empty();
     }
     long nanos = 0;
     long operations = 0;
     for (Tally.Span span : levels.outageSpans()) {
-      long from = Math.max(warmUp, span.from());
+      long from = Math.max(measuredFrom, span.from());
       long to = Math.min(result.measured(), span.to());
       if (from < to) {
         nanos += to - from;
         operations += scheduled(from, to);
       }
     }
-    long others = scheduled(warmUp, result.measured()) - operations;
+    long others = scheduled(measuredFrom, result.measured()) - operations;
     if (others <= 0) {
       return Optional.empty();
     }
     double atUsualRate =
-        (double) others * (double) nanos / (double) (result.measured() - warmUp - nanos);
+        (double) others * (double) nanos / (double) (result.measured() - measuredFrom - nanos);
     if ((double) operations > NOTABLE_RATE_CHANGE * atUsualRate) {
       return Optional.of(
           "a closed loop sends more when errors are quick, so the share overstates outages");

@@ -50,7 +50,7 @@ public final class ThroughputFormatter {
         PhaseFigures.of(
             result.traffic().serviceLevels(),
             Optional.empty(),
-            result.readings().period().from(),
+            result.traffic().serviceLevels().measuredFrom(),
             result.measured());
     return Stream.concat(
             Stream.of("throughput " + rate(measured.throughput())),

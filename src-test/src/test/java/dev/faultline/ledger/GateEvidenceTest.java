@@ -6,16 +6,18 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.reports.problems.UncheckedProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A gate passes if it holds in the worst case, and is undecided if its sample cannot show it. */
+/** A gate passes if it holds in the worst case, and warns if its sample is weak evidence. */
 @Tag("system")
 class GateEvidenceTest {
   /** About 600 operations, 180 of them during the fault; none is lost. */
@@ -55,20 +57,20 @@ class GateEvidenceTest {
           """
           availability: { atLeast: 99.5% }                  | PASS      | 100% of
           availability: { atLeast: 100% }                   | PASS      | 100% of
-          availability: { atLeast: 99.9% }                  | UNDECIDED | needs 1 000 operations
-          availability: { atLeast: 99.8%, of: get }         | UNDECIDED | needs 500 operations
+          availability: { atLeast: 99.9% }                  | PASS      | needs 1 000 operations
+          availability: { atLeast: 99.8%, of: get }         | PASS      | needs 500 operations
           availability: { atLeast: 99%, window: 2s }        | PASS      | 100% of
-          availability: { atLeast: 99.5%, window: 2s }      | UNDECIDED | needs 200 operations in an average window
+          availability: { atLeast: 99.5%, window: 2s }      | PASS      | needs 200 operations in an average window
           availability: { atLeast: 99%, during: faults }    | PASS      | 100% of
-          availability: { atLeast: 99.7%, during: faults }  | UNDECIDED | needs 334 operations during the faults
+          availability: { atLeast: 99.7%, during: faults }  | PASS      | needs 334 operations during the faults
           latency: { p99: '< 1s' }                          | PASS      | p99 of
-          latency: { p99: '< 1s', window: 1s }              | UNDECIDED | raise workload.rate or window
+          latency: { p99: '< 1s', window: 1s }              | PASS      | raise workload.rate or window
           latency: { p99: '< 1us', window: 1s }             | VIOLATION | expected < 1us
           latency: { max: '< 1s', window: 1s }              | PASS      | max of
           outcomes: { failed: '< 1%' }                      | PASS      | failed 0
-          outcomes: { failed: '< 0.01%' }                   | UNDECIDED | needs 10 000 operations
+          outcomes: { failed: '< 0.01%' }                   | PASS      | needs 10 000 operations
           staleness: { share: '< 1%' }                      | PASS      | reads were stale
-          staleness: { share: '< 0.1%' }                    | UNDECIDED | needs 1 000 reads
+          staleness: { share: '< 0.1%' }                    | PASS      | needs 1 000 reads
           """)
   void aShareOrQuantileNeedsASampleThatCanShowIt(String gate, Verdict verdict, String why) {
     assertGate(run(HEALTHY, gate), verdict, why);
@@ -78,9 +80,9 @@ class GateEvidenceTest {
   void aLongerRunIsSuggestedOnlyIfItDilutesNoFault() {
     String gate = "checks: [{ availability: { atLeast: 99.99% } }]\n";
 
-    assertGate(Run.of(HEALTHY + gate), Verdict.UNDECIDED, "raise workload.rate (a longer run");
+    assertGate(Run.of(HEALTHY + gate), Verdict.PASS, "raise workload.rate (a longer run");
     assertGate(
-        Run.of(HEALTHY + gate, "faults=[]"), Verdict.UNDECIDED, "raise workload.rate or duration");
+        Run.of(HEALTHY + gate, "faults=[]"), Verdict.PASS, "raise workload.rate or duration");
   }
 
   @Test
@@ -96,9 +98,7 @@ class GateEvidenceTest {
 
     assertGate(run(mqtt, "figure: { deliveredShare: '>= 99%' }"), Verdict.PASS, "100 %");
     assertGate(
-        run(mqtt, "figure: { deliveredShare: '>= 99.9%' }"),
-        Verdict.UNDECIDED,
-        "needs 1 000 samples");
+        run(mqtt, "figure: { deliveredShare: '>= 99.9%' }"), Verdict.PASS, "needs 1 000 samples");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -137,9 +137,9 @@ class GateEvidenceTest {
       delimiter = '|',
       textBlock =
           """
-          edge: { from: web, to: store, availability: '>= 99%' }  | UNDECIDED | fewer calls than expected were made
+          edge: { from: web, to: store, availability: '>= 99%' }  | PASS      | fewer calls than expected were made
           edge: { from: web, to: store, availability: '>= 50%' }  | PASS      | is 100%
-          service: { name: store, p99: '< 1s' }                   | UNDECIDED | fewer calls than expected were made
+          service: { name: store, p99: '< 1s' }                   | PASS      | fewer calls than expected were made
           service: { name: store, p99: '< 1us' }                  | VIOLATION | expected < 1us
           service: { name: store, restarts: '<= 0' }              | PASS      | is 0
           """)
@@ -154,7 +154,7 @@ class GateEvidenceTest {
     String scenario = CALL_GRAPH + "faults: [{ at: 5s, for: 15s, kill: { target: web } }]\n";
     String gate = "edge: { from: web, to: store, availability: '>= 99%' }";
 
-    assertGate(run(scenario, gate), Verdict.UNDECIDED, "fewer calls than expected were made");
+    assertGate(run(scenario, gate), Verdict.PASS, "fewer calls than expected were made");
     assertGate(run(scenario + "measure: { from: 40s }\n", gate), Verdict.PASS, "is 100%");
   }
 
@@ -176,10 +176,10 @@ class GateEvidenceTest {
         "latency: { p50: '< 1s', window: 10s }",
         "service: { name: web, p50: '< 1s' }"
       })
-  void fastErrorsDoNotMeetALatencyGate(String gate) {
+  void aLatencyGateWarnsOfFastErrors(String gate) {
     String scenario = CALL_GRAPH + "faults: [{ at: 3s, kill: { target: store } }]\n";
 
-    assertGate(run(scenario, gate), Verdict.UNDECIDED, "succeeded, and a latency limit needs");
+    assertGate(run(scenario, gate), Verdict.PASS, "succeeded, and a latency limit needs");
   }
 
   /** These are the gates of release 587f5d9e. */
@@ -218,6 +218,13 @@ class GateEvidenceTest {
     return RunSummaryFormatter.of(run.completed(), Ink.PLAIN).replaceAll("\\s+", " ");
   }
 
+  private static Stream<String> warnings(Run run) {
+    return run.completed().uncheckedProblems().all().stream()
+        .filter(problem -> problem.kind().equals(UncheckedProblem.WEAK_EVIDENCE))
+        .map(UncheckedProblem::sentence);
+  }
+
+  /** Expects a text in the gate's warning, or in its result if it has no warning. */
   private static void assertGate(Run run, Verdict verdict, String why) {
     List<CheckResult> gates =
         run.completed().result().checks().stream()
@@ -227,7 +234,10 @@ class GateEvidenceTest {
     assertThat(gates)
         .singleElement()
         .satisfies(gate -> {
-          assertThat(gate.why().orElseThrow()).contains(why);
+          assertThat(Stream.concat(gate.why().stream(), warnings(run)).toList())
+              .last()
+              .asString()
+              .contains(why);
           assertThat(gate.verdict()).as(gate.why().orElseThrow()).isEqualTo(verdict);
         });
   }

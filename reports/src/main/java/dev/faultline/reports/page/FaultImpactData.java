@@ -6,6 +6,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.Phase;
 import dev.faultline.metrics.OutageExtent;
@@ -59,7 +60,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
             .toList();
     Map<FaultSpan, FaultImpactData> data = new HashMap<>();
     for (FaultImpact impact : worstFirst) {
-      List<String> lines = new ArrayList<>(figures(impact, levels, lost).stream().toList());
+      List<String> lines = new ArrayList<>(figures(impact, result, lost).stream().toList());
       budget.flatMap(all -> budgetUse(all, impact)).ifPresent(lines::add);
       List<PhaseTable> tables = List.of();
       boolean omitsPhases = data.size() >= MAX_WITH_PHASES;
@@ -73,7 +74,8 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
     return data;
   }
 
-  private static Optional<String> figures(FaultImpact impact, ServiceLevels levels, String lost) {
+  private static Optional<String> figures(FaultImpact impact, RunResult result, String lost) {
+    ServiceLevels levels = result.traffic().serviceLevels();
     return impact
         .share()
         .map(share ->
@@ -84,7 +86,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
                         outage(impact, levels),
                         time("detected", impact.detect()),
                         recovery(impact, levels),
-                        count(levels.slow(impact.fault().from(), impact.until()), "slow"),
+                        count(FaultImpactAnalysis.slow(impact, result.ending()), "slow"),
                         NumberFormats.count(impact.lost()) + " " + lost,
                         impact
                             .executedTwice()
@@ -151,7 +153,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
     return impact
         .recoveryRange(levels)
         .map(range -> "recovered after " + range.inWords())
-        .orElseGet(() -> impact.sharesDip() ? "" : time("recovered", impact.recover()));
+        .orElseGet(() -> time("recovered", impact.recover()));
   }
 
   private static String time(String done, TimeTo time) {

@@ -69,7 +69,7 @@ record ServiceLevelData(
     private final RunResult result;
     private final Availability availability;
     private final ServiceLevels levels;
-    private final long warmUp;
+    private final long measuredFrom;
     private final MeasuredOutages outages;
     private final List<OutageGroup> groups;
     private final ServiceLevelFormatter texts;
@@ -81,12 +81,12 @@ record ServiceLevelData(
       this.result = result;
       this.availability = result.availability();
       this.levels = result.traffic().serviceLevels();
-      this.warmUp = result.readings().period().from();
-      this.outages = MeasuredOutages.of(levels, warmUp);
+      this.measuredFrom = levels.measuredFrom();
+      this.outages = MeasuredOutages.of(levels);
       this.groups = OutageGroup.of(outages.all());
       this.texts = new ServiceLevelFormatter(result);
       this.objective = texts.objective().map(NumberFormats::duration);
-      this.failures = levels.failures(warmUp, Long.MAX_VALUE);
+      this.failures = levels.failures(measuredFrom, Long.MAX_VALUE);
       this.openAtEnd =
           failures.stream()
               .filter(each -> each.reason().type() == OperationClass.OPEN_AT_END)
@@ -119,7 +119,7 @@ record ServiceLevelData(
           list("Closed loop", texts.closedLoop().stream().toList()),
           list(
               "Degraded",
-              DegradedPeriod.of(levels, warmUp)
+              DegradedPeriod.of(levels)
                   .map(period ->
                       period.inWords(
                           result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)))

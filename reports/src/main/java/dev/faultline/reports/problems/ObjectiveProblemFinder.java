@@ -97,7 +97,7 @@ final class ObjectiveProblemFinder {
   }
 
   private boolean areLossesOpen() {
-    return levels.failures(result.readings().period().from(), Long.MAX_VALUE).stream()
+    return levels.failures(levels.measuredFrom(), Long.MAX_VALUE).stream()
         .map(count -> count.reason().type())
         .distinct()
         .toList()
@@ -162,14 +162,14 @@ final class ObjectiveProblemFinder {
 
   private boolean isNotable(long bad) {
     double share = (double) bad / (double) availability.due();
-    double nanos = share * (double) (result.measured() - warmUp());
+    double nanos = share * (double) (result.measured() - measuredFrom());
     return share > MOST || (share > NOTABLE_SHARE && bad >= MIN_BAD && nanos > BRIEF_NANOS);
   }
 
   /** Leaves out the start-up, which does not recur. */
   private boolean missesWithoutFaults(ToLongFunction<PhaseFigures> bad) {
     ServiceLevels baseline = levels.baseline();
-    long from = Math.max(warmUp(), baseline.firstSuccessFrom(0).orElse(0L));
+    long from = Math.max(measuredFrom(), baseline.firstSuccessFrom(0).orElse(0L));
     long to = baseline.faults().first();
     if (from >= to) {
       return false;
@@ -178,7 +178,7 @@ final class ObjectiveProblemFinder {
     return misses(bad.applyAsLong(usual), usual.succeeded() + usual.lost());
   }
 
-  private long warmUp() {
-    return result.readings().period().from();
+  private long measuredFrom() {
+    return levels.measuredFrom();
   }
 }

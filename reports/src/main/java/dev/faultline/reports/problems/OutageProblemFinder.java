@@ -38,7 +38,7 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
       return Stream.empty();
     }
     List<FaultImpact> impacts = result.impacts();
-    MeasuredOutages outages = MeasuredOutages.of(levels(), warmUp());
+    MeasuredOutages outages = MeasuredOutages.of(levels());
     Optional<OutageGroup> partial = worstIfLong(outages.partial());
     // A partial outage that lasts until the end says more exactly what did not recover.
     boolean endsInPartialOutage =
@@ -58,8 +58,8 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
     return result.traffic().serviceLevels();
   }
 
-  private long warmUp() {
-    return result.readings().period().from();
+  private long measuredFrom() {
+    return levels().measuredFrom();
   }
 
   private boolean isClosedLoop() {
@@ -67,7 +67,7 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
   }
 
   private long measuredNanos() {
-    return result.measured() - warmUp();
+    return result.measured() - measuredFrom();
   }
 
   private Optional<UncheckedProblem> neverRecovered(List<FaultImpact> impacts) {
@@ -127,7 +127,7 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
 
   private boolean isLong(OutageGroup group) {
     SubjectOutage longest = group.outages().getFirst();
-    long nanos = longest.to() - Math.max(warmUp(), longest.from());
+    long nanos = longest.to() - Math.max(measuredFrom(), longest.from());
     return isOver(group)
         ? nanos > LONG_NANOS || ProblemThresholds.isNotable(nanos, measuredNanos())
         : nanos > BRIEF_NANOS;

@@ -5,8 +5,7 @@ import java.util.Optional;
 /**
  * Something that went wrong in a run, but that no check of its scenario covers.
  *
- * @param kind the name of the check that would report it, {@link #IDLE_FAULTS} or {@link
- *     #FAILED_COMMANDS}
+ * @param kind the name of the check that would report it, or one of the constants of this class
  * @param summary a short clause for the first line: {@code 93 % of operations were lost}
  * @param cause a sentence with details
  * @param precedingFault the fault that it followed: {@code the crash fault at 10 s}
@@ -23,6 +22,12 @@ public record UncheckedProblem(
 
   /** The kind for admin commands that were refused or given up. No gate applies either. */
   static final String FAILED_COMMANDS = "failedCommands";
+
+  /** The kind for gates that passed with a warning. */
+  public static final String WEAK_EVIDENCE = "weakEvidence";
+
+  /** The kind for a start-up that leaves much of the run unmeasured. */
+  static final String LONG_START_UP = "longStartUp";
 
   UncheckedProblem(String kind, String summary, Optional<String> cause, Optional<String> gate) {
     this(kind, summary, cause, Optional.empty(), gate);

@@ -9,11 +9,15 @@ import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.Problem;
 import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.Gate;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -62,6 +66,8 @@ public final class UncheckedProblemFinder {
                     symptoms.executedTwice(),
                     "request",
                     "executed twice")),
+            weakEvidence(),
+            longStartUp(),
             failedCommands(),
             idleFaults())
         .flatMap(problems -> problems)
@@ -111,6 +117,47 @@ public final class UncheckedProblemFinder {
             NumberFormats.countWithVerb(total, noun) + " " + fate,
             Optional.empty(),
             Optional.of("{ " + check + ": \"<= 0\" }")));
+  }
+
+  /** Returns each warning of the gates that passed, once. */
+  private Stream<UncheckedProblem> weakEvidence() {
+    Map<String, List<String>> gatesByWarning = new LinkedHashMap<>();
+    for (Validation check : gates.gates()) {
+      if (check instanceof Gate gate && hasPassed(gate)) {
+        gate.warning(result.ending())
+            .ifPresent(why ->
+                gatesByWarning.computeIfAbsent(why, any -> new ArrayList<>()).add(gate.name()));
+      }
+    }
+    return gatesByWarning.entrySet().stream()
+        .map(each ->
+            new UncheckedProblem(
+                UncheckedProblem.WEAK_EVIDENCE,
+                String.join(" and ", each.getValue().stream().distinct().toList())
+                    + " held on weak evidence",
+                Optional.of(names.in(each.getKey())),
+                Optional.empty()));
+  }
+
+  private boolean hasPassed(Gate gate) {
+    return result.checks().stream()
+        .filter(check -> check.name().equals(gate.name()))
+        .map(check -> check.verdict() == Verdict.PASS)
+        .reduce(Boolean::logicalAnd)
+        .orElse(false);
+  }
+
+  private Stream<UncheckedProblem> longStartUp() {
+    return result.traffic().serviceLevels().startUp().stream()
+        .filter(startUp -> startUp.until() > result.measured() / 4)
+        .map(startUp ->
+            new UncheckedProblem(
+                UncheckedProblem.LONG_START_UP,
+                "the start-up took "
+                    + NumberFormats.duration(startUp.until())
+                    + " and is not measured",
+                Optional.empty(),
+                Optional.empty()));
   }
 
   private Stream<UncheckedProblem> failedCommands() {

@@ -70,7 +70,7 @@ public record Account(
   }
 
   MeasuredOutages outages() {
-    return MeasuredOutages.of(result.traffic().serviceLevels(), result.readings().period().from());
+    return MeasuredOutages.of(result.traffic().serviceLevels());
   }
 
   /** Returns the outage that held up the most load for the longest. */

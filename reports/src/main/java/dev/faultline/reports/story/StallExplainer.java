@@ -98,7 +98,8 @@ final class StallExplainer {
   /** Returns the slowest success, ignoring the warm-up and the recovery phase. */
   private Optional<Operation> slowest() {
     return account.result().history().stream()
-        .filter(operation -> operation.intended() >= account.result().readings().period().from())
+        .filter(operation ->
+            operation.intended() >= account.result().traffic().serviceLevels().measuredFrom())
         .filter(operation -> operation.intended() < account.result().duration())
         .filter(Operation::succeeded)
         .max(Comparator.comparingLong(operation -> operation.completed() - operation.intended()));

@@ -78,7 +78,7 @@ class FaultDescriberTest {
     CallSite site = new CallSite(CallSite.Call.SYNC, CallSite.Point.BEFORE, List.of("Log.add:7"));
     FaultLabelDetails details =
         new FaultLabelDetails(
-            List.of(), List.of(), "", Optional.of(new CodeProfile.Visit(site, node, 0)));
+            List.of(), List.of(), "", Optional.of(new CodeProfile.Visit(site, node, 0)), List.of());
     List<NodeId> nodes = RecordExtensions.NONE.with(details).storedIn(List.of(node));
 
     for (String kind : List.of("crash", "kill", "stop", "wipe", "pause", "stall", "upgrade")) {

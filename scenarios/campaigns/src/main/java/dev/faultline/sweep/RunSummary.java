@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param why the reason for the first failure or for being undecided; empty if all checks pass
  * @param due the number of scheduled operations that count for availability
  * @param neverStarted how many of the scheduled operations never started
- * @param measured the time from the end of the warm-up to the end of the fault phase
+ * @param measured the time from the end of the warm-up and the start-up to the end of the fault
+ *     phase
  * @param latency of the operations that succeeded
  * @param tail the latency of all scheduled operations at each of the {@link #PERCENTILES}; it ends
  *     before the first percentile that falls on an unsuccessful operation
@@ -234,7 +235,7 @@ public record RunSummary(
         availability.due(),
         availability.succeeded(),
         neverStarted,
-        Math.max(0, result.measured() - result.readings().period().from()),
+        Math.max(0, result.measured() - result.traffic().serviceLevels().measuredFrom()),
         Optional.of(latencies).filter(all -> all.count() > 0).map(Successes::of),
         tail(latencies, availability.due()),
         outages.getSum(),

@@ -83,7 +83,7 @@ public record Series(String name, List<PointResult> points) {
     return values.and(isUntested ? PointResult.UNTESTED : "");
   }
 
-  /** A low load is often undecided because its sample is too small, which is not a failure. */
+  /** A low load can leave a gate with nothing to judge, which is not a failure. */
   private Answer holdingLoads(Axis along, String setting) {
     int end = highestHolding().map(along.values()::indexOf).orElse(points.size());
     List<PointResult> undecided = points.stream().limit(end).filter(Series::isUndecided).toList();

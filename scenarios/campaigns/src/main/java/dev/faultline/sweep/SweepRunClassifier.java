@@ -3,7 +3,7 @@ package dev.faultline.sweep;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.metrics.WorstCaseThreshold;
+import dev.faultline.metrics.Gate;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.values.NumberFormats;
@@ -49,7 +49,7 @@ final class SweepRunClassifier {
   private static boolean toleratesUnstarted(CompletedRun run) {
     return run.result().verdict() == Verdict.PASS
         && run.scenario().thresholds().stream()
-            .anyMatch(check -> check instanceof WorstCaseThreshold gate && gate.countsUnstarted());
+            .anyMatch(check -> check instanceof Gate gate && gate.countsUnstarted());
   }
 
   private boolean isOfThreshold(Violation violation) {

@@ -10,10 +10,12 @@ import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
-import dev.faultline.check.Verdict;
+import dev.faultline.check.Ending;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.ErrorBudget;
+import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
+import dev.faultline.metrics.Threshold;
 import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -148,14 +150,11 @@ class BaselineRunTest {
   }
 
   @Test
-  void fewOperationsThatHangBeyondTheLimitLeaveTheTimeToRecoverUndecided() {
-    assertThat(verdictOfRecovery("< 2s")).isEqualTo(Verdict.UNDECIDED);
-    assertThat(verdictOfRecovery("< 11s")).isEqualTo(Verdict.PASS);
-  }
+  void fewOperationsThatHangBeyondTheLimitCauseAWarning() {
+    Ending ending = simulation(ONE_OF_MANY).run().ending();
 
-  private static Verdict verdictOfRecovery(String limit) {
-    String checks = "checks=[{ timeToRecover: '" + limit + "' }]";
-    return simulation(ONE_OF_MANY, checks).run().verdict();
+    assertThat(new TimeToRecover(Threshold.parse("< 2s")).warning(ending)).isPresent();
+    assertThat(new TimeToRecover(Threshold.parse("< 11s")).warning(ending)).isEmpty();
   }
 
   @Test

@@ -25,7 +25,7 @@ class DetectionGateTest extends GateScenarios {
                 "faults=[{ at: 5s, for: 10s, crash: { target: [s1, s2] } }]",
                 setting,
                 "checks=[{ timeToDetect: \"< 3s\" }]"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("only 1 of the 2 nodes");
   }
 
@@ -109,7 +109,7 @@ class DetectionGateTest extends GateScenarios {
                 "workload={ clients: 2, rate: 200/s, work: 10ms, timeout: 300ms }",
                 "faults=[{ at: 3s, for: 25s, partition: [[s1, s2, s3], [b1]] }]",
                 "checks=[{ timeToDetect: \"< 2s\" }]"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("was suspected only after");
   }
 }

@@ -25,7 +25,7 @@ class DuringFaultsGateTest extends GateScenarios {
       "checks=[" + check + "]"
     };
 
-    assertThat(run(PAIR, failover)).startsWith("UNDECIDED").contains("lasts to the end");
+    assertThat(run(PAIR, failover)).is(Verdicts.WEAK_PASS).contains("lasts to the end");
     failover[3] = "faults=[{ at: 3s, for: 35s, crash: { target: n1 } }]";
     assertThat(run(PAIR, failover)).startsWith("PASS");
   }
@@ -53,7 +53,7 @@ class DuringFaultsGateTest extends GateScenarios {
                 "faults=[{ at: 2s, for: 2s, crash: { target: b1 } },"
                     + " { at: 15s, for: 2s, clock: { target: s1, jump: 1ms } }]",
                 "checks=[{ availability: { atLeast: 99%, during: faults } }]"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("in the warm-up");
   }
 
@@ -100,12 +100,12 @@ class DuringFaultsGateTest extends GateScenarios {
 
     assertThat(
             withLongRequests(kill, "refused", "{ availability: { atLeast: 99%, during: faults } }"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("open at the fault's start");
     assertThat(
             withLongRequests(
                 kill, "refused, reset", "{ latency: { max: '< 1.2s', during: faults } }"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("open at the fault's start");
   }
 
@@ -116,7 +116,7 @@ class DuringFaultsGateTest extends GateScenarios {
                 "{ at: 10s, for: 3s, kill: { target: s1 } }",
                 "refused",
                 "{ latency: { max: '< 8s', during: faults } }"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("open at the fault's start");
   }
 

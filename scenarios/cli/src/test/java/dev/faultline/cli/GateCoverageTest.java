@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A gate does not pass on a part of the run that it did not see. */
+/** A gate warns of a part of the run that it did not see. */
 @Tag("system")
 class GateCoverageTest extends GateScenarios {
   @ParameterizedTest
@@ -18,9 +18,9 @@ class GateCoverageTest extends GateScenarios {
         "{ requestsLost: \"< 300\" }",
         "{ availability: { atLeast: 40%, during: faults } }"
       })
-  void lossesThatBelongToNoFaultAreReportedAndDecideNothing(String check) {
+  void lossesThatBelongToNoFaultAreReported(String check) {
     assertThat(run(LATE_READMISSION, "checks=[" + check + "]"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("perhaps a late effect", "attributed to no fault");
   }
 
@@ -28,7 +28,7 @@ class GateCoverageTest extends GateScenarios {
   void requestsLostHoldsIfItDoesWithTheLossesThatBelongToNoFault() {
     assertThat(run(LATE_READMISSION, "checks=[{ requestsLost: \"< 3000\" }]"))
         .startsWith("PASS")
-        .contains("requestsLost held in the worst case");
+        .isNot(Verdicts.WEAK_PASS);
   }
 
   @ParameterizedTest
@@ -41,7 +41,7 @@ class GateCoverageTest extends GateScenarios {
       })
   void aBusinessThatOnlyRefusesTestsNothing(String check) {
     assertThat(run(SOLD_OUT, "checks=[" + check + "]"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("none succeeded");
   }
 
@@ -67,8 +67,8 @@ class GateCoverageTest extends GateScenarios {
                 "faults=[{ at: 5s, for: 3s, pause: { target: b1 } },"
                     + " { every: 2s, from: 9s, for: 20ms, pause: { target: s1 } }]",
                 "checks=[{ requestsLost: \"< 2000\" }]"))
-        .startsWith("UNDECIDED")
-        .contains("did not recover between faults");
+        .startsWith("VIOLATION")
+        .contains("requests lost to the pause fault at 5s");
   }
 
   @Test
@@ -80,7 +80,7 @@ class GateCoverageTest extends GateScenarios {
                 "system.config={ errors: { s1: 4% }, errorTime: 900ms }",
                 "workload={ clients: 2, work: 2ms }",
                 "checks=[{ availability: { atLeast: 98% } }]"))
-        .startsWith("UNDECIDED");
+        .is(Verdicts.WEAK_PASS);
   }
 
   @Test
@@ -91,7 +91,7 @@ class GateCoverageTest extends GateScenarios {
                 "workload={ clients: 2, work: 10ms }",
                 "faults=[{ at: 10s, for: 8s, slow: { target: all, factor: 10x } }]",
                 "checks=[{ latency: { p95: \"< 100ms\" } }]"))
-        .startsWith("UNDECIDED");
+        .is(Verdicts.WEAK_PASS);
   }
 
   @ParameterizedTest
@@ -124,8 +124,8 @@ class GateCoverageTest extends GateScenarios {
                 "workload={ service: kv, clients: 2, rate: 100/s, mix: { put: 100% }, timeout: 20s }",
                 "faults=[{ at: 3s, for: 5s, slow: { target: all, by: 5ms } }]",
                 "checks=[{ " + gate + ": \"< 2s\" }]"))
-        .startsWith("UNDECIDED")
-        .contains("operations took over 100ms");
+        .startsWith("VIOLATION")
+        .contains("the slow fault at 3s");
   }
 
   @ParameterizedTest
@@ -142,7 +142,7 @@ class GateCoverageTest extends GateScenarios {
                 "workload={ clients: 4, work: 1ms }",
                 "faults=[{ at: 4s, for: 4s, kill: { target: [s1, s2] } }]",
                 "checks=[" + check + "]"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("more of their time on errors");
   }
 
@@ -194,7 +194,7 @@ class GateCoverageTest extends GateScenarios {
                 "system.config={ errors: { s1: 2% }, errorTime: 80ms, workers: 4 }",
                 "workload={ clients: 2, work: 1ms }",
                 "checks=[{ availability: { atLeast: 98% } }]"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("more of their time on errors");
   }
 }

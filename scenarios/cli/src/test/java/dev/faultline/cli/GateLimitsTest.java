@@ -28,7 +28,7 @@ class GateLimitsTest {
   }
 
   private String verdict(String... settings) {
-    return result(ONE_SERVER, settings).get("verdict").asString();
+    return Verdicts.of(result(ONE_SERVER, settings));
   }
 
   @ParameterizedTest
@@ -47,7 +47,7 @@ class GateLimitsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1%, undecided", "60%, pass"})
+  @CsvSource({"1%, weak", "60%, pass"})
   void theStrictestShareDecidesWhetherAClosedLoopHidesAnOutage(String share, String verdict) {
     assertThat(
             verdict(
@@ -83,12 +83,12 @@ class GateLimitsTest {
   }
 
   @Test
-  void oneUndecidedWindowOutweighsThoseThatPass() {
+  void oneWeakWindowCausesAWarning() {
     assertThat(
             verdict(
                 "faults=[{ at: 5s, for: 1500ms, crash: { target: c1 } }]",
                 "checks=[{ availability: { atLeast: 99%, window: 2s } }]"))
-        .isEqualTo("undecided");
+        .isEqualTo("weak");
   }
 
   @ParameterizedTest

@@ -58,6 +58,9 @@ abstract class GateScenarios {
   @TempDir Path folder;
 
   final String run(String scenario, String... settings) {
-    return Shell.in(folder).runText(scenario, List.of(), settings).out();
+    return Shell.in(folder)
+        .runText(scenario, List.of(), settings)
+        .out()
+        .replaceAll("\\n {18}", " ");
   }
 }

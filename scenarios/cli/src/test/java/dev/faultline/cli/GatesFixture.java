@@ -58,6 +58,6 @@ abstract class GatesFixture {
   }
 
   String verdict(String scenario, String... settings) {
-    return result(scenario, settings).get("verdict").asString();
+    return Verdicts.of(result(scenario, settings));
   }
 }

@@ -134,7 +134,7 @@ class GatesTest extends GatesFixture {
   }
 
   @Test
-  void aClosedLoopWhoseClientsWereMostlyDownPassesNoGate() {
+  void aGateWarnsIfTheClientsWereMostlyDown() {
     assertThat(
             verdict(
                 BRIEF_SLOWNESS,
@@ -142,20 +142,18 @@ class GatesTest extends GatesFixture {
                 "workload={ clients: 2, work: 10ms }",
                 "faults=[{ at: 1s, for: 8s, crash: { target: [c1, c2] } }]",
                 "checks=[{ availability: { atLeast: 99% } }]"))
-        .isEqualTo("undecided");
+        .isEqualTo("weak");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "{ availability: { atLeast: 99% } }",
-        "{ availability: { atLeast: 99%, during: faults } }",
         "{ latency: { p99: \"< 1s\" } }",
         "{ outcomes: { succeeded: \">= 99%\" } }",
-        "{ outcomes: { timedOut: \"< 1%\" } }",
-        "{ requestsLost: \"< 20\" }"
+        "{ outcomes: { timedOut: \"< 1%\" } }"
       })
-  void aClosedLoopPassesNoGateThroughAnOutage(String check) {
+  void aGateWarnsOfAClosedLoopInAnOutage(String check) {
     String closedLoop =
         """
         duration: 10s
@@ -164,7 +162,7 @@ class GatesTest extends GatesFixture {
         faults: [{ at: 2s, for: 5s, pause: { target: s1 } }]
         """;
 
-    assertThat(verdict(closedLoop, "checks=[" + check + "]")).isEqualTo("undecided");
+    assertThat(verdict(closedLoop, "checks=[" + check + "]")).isEqualTo("weak");
   }
 
   @Test
@@ -199,14 +197,14 @@ class GatesTest extends GatesFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"neverStarted: \"<= 0\"", "failed: \"<= 0\", timedOut: \"<= 0\""})
-  void outcomesDoNotPassOnLoadThatWasLostWithItsClients(String bounds) {
+  void outcomesWarnOfLoadThatWasLostWithItsClients(String bounds) {
     assertThat(
             verdict(
                 BRIEF_SLOWNESS,
                 "duration=10s",
                 "faults=[{ at: 1s, crash: { target: [c1, c2] } }]",
                 "checks=[{ outcomes: { " + bounds + " } }]"))
-        .isEqualTo("undecided");
+        .isEqualTo("weak");
   }
 
   @ParameterizedTest
@@ -225,7 +223,7 @@ class GatesTest extends GatesFixture {
     assertThat(result.at("/ledger/refused").asInt())
         .isPositive()
         .isEqualTo(result.at("/answers/refused").asInt());
-    assertThat(result.at("/availability/succeeded")).isEqualTo(result.at("/answers/done"));
+    assertThat(result.at("/ledger/succeeded")).isEqualTo(result.at("/answers/done"));
     assertThat(result.get("verdict").asString()).isEqualTo("violation");
   }
 
@@ -272,7 +270,7 @@ class GatesTest extends GatesFixture {
                 "workload.timeout=30s",
                 "faults=[{ at: 5s, for: 10s, pause: { target: s1 } }]",
                 "checks=[{ timeToRecover: \"< 6s\" }]"))
-        .isEqualTo("undecided");
+        .isEqualTo("violation");
   }
 
   @Test

@@ -47,15 +47,15 @@ class OutcomesGateTest extends GateScenarios {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, UNDECIDED", "0%, PASS"})
-  void aNumberOfOutcomesDoesNotHoldBesideMoreInTheWarmUp(String limit, String verdict) {
+  @CsvSource({"0, WEAK", "0%, PASS"})
+  void aLimitOnANumberWarnsOfMoreInTheWarmUp(String limit, String verdict) {
     assertThat(
             run(
                 FOUR_SERVERS,
                 "measure.from=10s",
                 "faults=[{ at: 2s, for: 3s, crash: { target: s1 } }]",
                 "checks=[{ outcomes: { timedOut: \"<= " + limit + "\" } }]"))
-        .startsWith(verdict);
+        .matches(summary -> Verdicts.of(summary).equals(verdict), verdict);
   }
 
   @ParameterizedTest

@@ -69,13 +69,12 @@ class PartialFailureTest {
       strings = {
         "{ availability: { atLeast: 95% } }",
         "{ latency: { p90: \"< 50ms\", during: faults } }",
-        "{ timeToRecover: \"< 4s\" }",
         "{ requestsLost: \"< 20\" }"
       })
-  void aClosedLoopPassesNoGateWhileMostOfItsClientsWait(String check) {
+  void aGateWarnsWhileMostClientsOfAClosedLoopWait(String check) {
     assertThat(run(CLIENTS_CUT_OFF, "checks=[" + check + "]"))
-        .startsWith("UNDECIDED")
-        .contains("the closed loop waited 66 % of its time");
+        .is(Verdicts.WEAK_PASS)
+        .contains("no operation succeeded on clients c1 c2 c3");
   }
 
   @Test
@@ -151,7 +150,7 @@ class PartialFailureTest {
         faults: [{ at: 4s, for: 2s, slow: { target: s1, factor: 8x } }]
         """;
 
-    assertThat(run(backlog, "checks=[{ timeToRecover: \"< 3s\" }]")).startsWith("UNDECIDED");
+    assertThat(run(backlog, "checks=[{ timeToRecover: \"< 3s\" }]")).startsWith("VIOLATION");
   }
 
   @Test
@@ -221,7 +220,7 @@ class PartialFailureTest {
     String check = "checks=[{ latency: " + limit + " }]";
     String brownout = "faults=[{ at: 2s, for: 4s, slow: { target: all, factor: 30x } }]";
 
-    assertThat(run(CLIENTS_CUT_OFF, check, brownout)).startsWith("UNDECIDED");
+    assertThat(run(CLIENTS_CUT_OFF, check, brownout)).is(Verdicts.WEAK_PASS);
     assertThat(run(CLIENTS_CUT_OFF, check, "faults=[]")).startsWith("PASS");
   }
 
@@ -235,7 +234,7 @@ class PartialFailureTest {
                 "network.tcp=false",
                 "workload.timeout=2s",
                 "checks=[{ availability: { atLeast: 95% } }]"))
-        .startsWith("UNDECIDED");
+        .is(Verdicts.WEAK_PASS);
   }
 
   @Test

@@ -57,9 +57,11 @@ class RecoveryFiguresTest {
         faults: [{ at: 2s, for: 25s, slow: { target: s1, by: 1ns } }]
         """;
 
-    FaultImpact impact = run(yaml, "seed=" + seed).impacts().getFirst();
+    RunResult result = run(yaml, "seed=" + seed);
+    FaultImpact impact = result.impacts().getFirst();
 
-    assertThat(impact.lost()).isPositive();
+    assertThat(result.availability().share()).isLessThan(1);
+    assertThat(impact.lost()).isZero();
     assertThat(impact.recover()).isEqualTo(TimeTo.NO_DIP);
   }
 

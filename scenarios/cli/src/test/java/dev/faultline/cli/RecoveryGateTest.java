@@ -76,7 +76,7 @@ class RecoveryGateTest extends GateScenarios {
                 "faults=[{ at: 5500ms, for: 9s, crash: { target: all } }]",
                 "checks=[{ timeToRecover: \"< 2s\" }]"))
         .startsWith("UNDECIDED")
-        .contains("no operation succeeded within the time limit");
+        .contains("no operation was sent around the time limit");
   }
 
   @Test
@@ -93,15 +93,15 @@ class RecoveryGateTest extends GateScenarios {
   }
 
   @ParameterizedTest
-  @CsvSource({"5s, UNDECIDED", "12s, PASS"})
-  void serviceIsNotBackWhileItStaysSlow(String limit, String verdict) {
+  @CsvSource({"5s, WEAK", "12s, PASS"})
+  void aGateWarnsWhileServiceStaysSlow(String limit, String verdict) {
     assertThat(
             run(
                 FOUR_SERVERS,
                 "system.config.workers=50",
                 "faults=[{ at: 5s, for: 10s, slow: { target: all, factor: 30x } }]",
                 "checks=[{ timeToRecover: \"< " + limit + "\" }]"))
-        .startsWith(verdict);
+        .matches(summary -> Verdicts.of(summary).equals(verdict), verdict);
   }
 
   @ParameterizedTest
@@ -173,7 +173,7 @@ class RecoveryGateTest extends GateScenarios {
                 "workload={ clients: 4, work: 5ms }",
                 "faults=[{ at: 3s, network: { from: [c1, c2, c3], to: b1, latency: 500ms } }]",
                 "checks=[{ timeToRecover: \"< 2s\" }]"))
-        .startsWith("UNDECIDED")
+        .is(Verdicts.WEAK_PASS)
         .contains("operations took over 100ms");
   }
 

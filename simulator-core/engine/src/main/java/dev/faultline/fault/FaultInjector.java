@@ -370,7 +370,8 @@ public final class FaultInjector {
             FaultLabels.domains(effect, nodes, network.sites()),
             FaultSideEffectDescriber.connected(effect, nodes, cluster),
             FaultSideEffectDescriber.of(effect, nodes, cluster),
-            site);
+            site,
+            FaultSideEffectDescriber.sides(effect, nodes));
     FaultSpan span =
         new FaultSpan(
             action.id(),

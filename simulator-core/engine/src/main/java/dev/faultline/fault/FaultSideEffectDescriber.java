@@ -44,6 +44,15 @@ final class FaultSideEffectDescriber {
         : List.of();
   }
 
+  /** Returns the groups of nodes that a partition keeps together; none for another fault. */
+  static List<List<NodeId>> sides(Effect effect, List<NodeId> nodes) {
+    return switch (effect) {
+      case Effect.Partition(Cut.Groups(List<List<NodeId>> groups)) -> groups;
+      case Effect.Partition other -> List.of(nodes.isEmpty() ? other.named() : nodes);
+      default -> List.of();
+    };
+  }
+
   private static List<NodeId> serversWithClients(List<NodeId> nodes, Cluster cluster) {
     return !cluster.distinguishesStandalone() || cluster.clients().isEmpty()
         ? List.of()

@@ -19,13 +19,12 @@ import java.util.Optional;
 
 /**
  * A gate that requires at least this share of the fault phase's operations to succeed. Those that
- * never started count as lost. A pass needs a {@linkplain RequiredSampleSize large enough sample}.
+ * never started count as lost.
  *
  * @param of only operations of the kind with this name count
  */
 @About("The minimum share of operations that must succeed.")
-public record AvailabilityThreshold(Share atLeast, Optional<String> of)
-    implements WorstCaseThreshold {
+public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements Gate {
   public AvailabilityThreshold(Share atLeast) {
     this(atLeast, Optional.empty());
   }
@@ -55,8 +54,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
   public Judgement judge(Ending ending) {
     Traffic traffic = Traffic.of(ending);
     OperationStats stats = traffic.measured();
-    Optional<Tally.Served> served =
-        of.isEmpty() ? served(stats) : Optional.ofNullable(traffic.byKind().get(of.get()));
+    Optional<Tally.Served> served = served(traffic);
     if (served.isEmpty()) {
       return ThresholdResultBuilder.undecided(
           "no operation"
@@ -72,36 +70,37 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
     if (of.isEmpty() && reading.verdict() == Verdict.VIOLATION) {
       reading = reading.withText(reading.words() + longestOutage(traffic, ending));
     }
-    reading = reading.onAppliedLoad(stats, ending.readings());
-    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-    reading = byTime(omitted.limit(reading, tolerated()), omitted, omitted.measured());
-    Judgement judgement =
-        PassVerdictDowngrader.ifOnlyRefusals(reading.judgement(name(), expected(), ending), ending);
-    return PassVerdictDowngrader.downgradeIf(
-        judgement, () -> sample().shortfall(served.get().due(), "operations", ending));
+    return reading.withUnstarted(stats, ending.readings()).judgement(name(), expected(), ending);
   }
 
-  /**
-   * Turns a pass into undecided if closed-loop clients spent too much of their time on errors and
-   * waits. A gate on one kind of operation is left as it is, because that time is not tracked by
-   * kind.
-   */
-  private SloGateMeasurement byTime(
-      SloGateMeasurement reading, CoordinatedOmission omitted, Span span) {
-    return of.isEmpty() ? omitted.limitLosses(reading, tolerated(), span) : reading;
+  @Override
+  public Optional<String> warning(Ending ending) {
+    Traffic traffic = Traffic.of(ending);
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
+    return warning(traffic.measured(), omitted.measured(), omitted)
+        .or(() -> GateWarnings.onlyRefusals(ending))
+        .or(() ->
+            served(traffic).flatMap(all -> sample().shortfall(all.due(), "operations", ending)));
+  }
+
+  /** The time that closed-loop clients spend on errors is not tracked by kind of operation. */
+  private Optional<String> warning(OperationStats stats, Span span, CoordinatedOmission omitted) {
+    return GateWarnings.clientsDown(stats)
+        .or(() -> omitted.ofWaits(tolerated(), span))
+        .or(() -> of.isEmpty() ? omitted.ofErrors(tolerated(), span) : Optional.empty());
   }
 
   /** Returns this limit in a form that can be evaluated on any time interval of a run. */
   SloGate gate(Readings readings, CoordinatedOmission omitted) {
     return new SloGate(
         expected(),
-        tolerated(),
         sample(),
         entry -> covers(entry, readings),
-        (stats, span) ->
+        stats ->
             served(stats)
-                .map(served -> read(served, stats, omitted.levels()).onAppliedLoad(stats, readings))
-                .map(reading -> byTime(reading, omitted, span)));
+                .map(
+                    served -> read(served, stats, omitted.levels()).withUnstarted(stats, readings)),
+        (stats, span) -> warning(stats, span, omitted));
   }
 
   private boolean covers(LedgerEntry entry, Readings readings) {
@@ -157,6 +156,12 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
 
   private String ofKind() {
     return of.map(kind -> " of kind " + kind).orElse("");
+  }
+
+  private Optional<Tally.Served> served(Traffic traffic) {
+    return of.isEmpty()
+        ? served(traffic.measured())
+        : Optional.ofNullable(traffic.byKind().get(of.get()));
   }
 
   private static Optional<Tally.Served> served(OperationStats stats) {

@@ -1,9 +1,9 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.check.Verdict;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.ServiceLevels;
+import java.util.Optional;
 
 /**
  * Measures coordinated omission: the time in which closed-loop clients sent almost nothing because
@@ -11,7 +11,7 @@ import dev.faultline.servicelevel.ServiceLevels;
  * none.
  *
  * @param loops the number of closed-loop senders; 0 for an open loop
- * @param measured the part of the run after the warm-up
+ * @param measured the part of the run after the warm-up and the start-up
  */
 record CoordinatedOmission(ServiceLevels levels, int loops, Span measured) {
 
@@ -19,10 +19,11 @@ record CoordinatedOmission(ServiceLevels levels, int loops, Span measured) {
       "without workload.rate a client that waits sends nothing else (coordinated omission)";
 
   static CoordinatedOmission of(Ending ending) {
+    ServiceLevels levels = Traffic.of(ending).serviceLevels();
     return new CoordinatedOmission(
-        Traffic.of(ending).serviceLevels(),
+        levels,
         ending.readings().ledger().closedLoops(),
-        new Span(ending.readings().period().from(), ending.duration()));
+        new Span(levels.measuredFrom(), ending.duration()));
   }
 
   /** Returns whether closed-loop clients waited for more than this share of a time interval. */
@@ -34,29 +35,22 @@ record CoordinatedOmission(ServiceLevels levels, int loops, Span measured) {
     return levels.blockedClients().time().share(span, loops);
   }
 
-  /** Turns a pass into undecided if closed-loop clients waited for too much of a time interval. */
-  SloGateMeasurement limit(SloGateMeasurement reading, double tolerated, Span span) {
-    return reading.verdict() == Verdict.PASS && exceeds(tolerated, span)
-        ? reading.undecided(WHY)
-        : reading;
+  /** Returns a warning if closed-loop clients waited for too much of a time interval. */
+  Optional<String> ofWaits(double tolerated, Span span) {
+    return exceeds(tolerated, span) ? Optional.of(WHY) : Optional.empty();
   }
 
-  /** Turns a pass into undecided if quick errors and waits took too much of the clients' time. */
-  SloGateMeasurement limitLosses(SloGateMeasurement reading, double tolerated, Span span) {
-    if (loops == 0 || span.to() <= span.from() || reading.verdict() != Verdict.PASS) {
-      return reading;
+  /** Returns a warning if quick errors and waits took too much of the clients' time. */
+  Optional<String> ofErrors(double tolerated, Span span) {
+    if (loops == 0 || span.to() <= span.from()) {
+      return Optional.empty();
     }
     double briefErrorNanos = levels.blockedClients().briefErrorNanos(span);
     double brief = briefErrorNanos / loops / (double) (span.to() - span.from());
     return brief > 0 && brief + blockedShare(span) > tolerated
-        ? reading.undecided(
+        ? Optional.of(
             "clients spent more of their time on errors and waiting than the limit allows, and "
                 + WHY)
-        : reading;
-  }
-
-  /** Like {@link #limit(SloGateMeasurement, double, Span)}, for the whole run after the warm-up. */
-  SloGateMeasurement limit(SloGateMeasurement reading, double tolerated) {
-    return limit(reading, tolerated, measured);
+        : Optional.empty();
   }
 }

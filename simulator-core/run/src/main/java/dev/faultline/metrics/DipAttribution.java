@@ -8,29 +8,41 @@ import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Assigns the dips of a run to its faults, which are given by index, and times their recovery. */
 final class DipAttribution {
-  /** A dip that begins this soon after a fault's start or end is caused by it. */
-  private static final long NEAR = 1_000_000_000;
+  /** Service that is normal for less than this has not shown that it recovered. */
+  private static final long BRIEF = 1_000_000_000;
+
+  /** A fault did not cause a dip if the run without it has this share of the dip too. */
+  private static final double SAME_DIP = 0.8;
 
   private final List<FaultSpan> faults;
   private final ServiceLevels levels;
+  private final EarlierFaults earlier;
+  private final Function<ServiceLevels, List<Dip>> dipsOfRun;
   private final FaultTimeline timeline;
   private final long planned;
   private final NavigableMap<Long, List<Integer>> byStart = new TreeMap<>();
   private final NavigableMap<Long, List<Integer>> byEnd = new TreeMap<>();
   private final List<List<Dip>> dipsByFault = new ArrayList<>();
-  private final List<Dip> unexplained = new ArrayList<>();
+  private final List<Dip> unowned = new ArrayList<>();
+
+  /** The starts of faults that added nothing to the dip in which they began. */
+  private final Set<Long> harmlessStarts = new HashSet<>();
 
   /** The faults that are active at {@link #now}, the start of the dip that is being assigned. */
   private final NavigableSet<Integer> active = new TreeSet<>();
@@ -38,13 +50,21 @@ final class DipAttribution {
   private long now = -1;
 
   /**
-   * Assigns dips, given in time order.
+   * Assigns the dips of a run.
    *
+   * @param dipsOfRun returns the dips of this or another run, in time order
    * @param planned the planned end of the fault phase
    */
-  DipAttribution(List<FaultSpan> faults, List<Dip> dips, ServiceLevels levels, long planned) {
+  DipAttribution(
+      List<FaultSpan> faults,
+      ServiceLevels levels,
+      EarlierFaults earlier,
+      Function<ServiceLevels, List<Dip>> dipsOfRun,
+      long planned) {
     this.faults = faults;
     this.levels = levels;
+    this.earlier = earlier;
+    this.dipsOfRun = dipsOfRun;
     this.timeline = levels.faults();
     this.planned = planned;
     for (int i = 0; i < faults.size(); i++) {
@@ -53,70 +73,110 @@ final class DipAttribution {
       dipsByFault.add(new ArrayList<>());
     }
     long lastEnd = 0;
-    for (Dip dip : dips) {
-      advanceTo(dip.from());
-      List<Integer> causes = causes(dip, lastEnd);
-      Set<Integer> owners = new LinkedHashSet<>(causes);
-      byStart.subMap(dip.from(), false, dip.to(), false).values().forEach(owners::addAll);
-      boolean isNear = dip.from() - timeline.changeUpTo(dip.from()) < NEAR;
-      boolean isShared = outlasts(dip, owners) || (!causes.isEmpty() && !isNear);
-      if (!owners.isEmpty()) {
-        active.stream()
-            .filter(fault -> !dipsOf(fault).isEmpty() && (isShared || resumes(dip, fault)))
-            .forEach(owners::add);
-      }
-      owners.forEach(fault -> dipsByFault.get(fault).add(dip));
-      if (!owners.isEmpty()) {
+    for (Dip dip : dipsOfRun.apply(levels)) {
+      advanceTo(start(dip));
+      if (assign(dip, candidates(dip, lastEnd))) {
+        resume(dip);
         lastEnd = dip.to();
-      } else if (!dip.hasOutage()) {
-        unexplained.add(dip);
+      } else {
+        unowned.add(dip);
       }
     }
   }
 
-  /** Returns the faults that a dip follows; it also belongs to those that start during it. */
-  private List<Integer> causes(Dip dip, long previousDip) {
-    long change = timeline.changeUpTo(dip.from());
+  /** A fault also hits the operations in progress, so its dip may begin just before it. */
+  private long start(Dip dip) {
     long next = timeline.startAfter(dip.from());
-    // A fault also hits the operations in progress, so its dip may begin just before it.
     boolean precedesItsFault =
         next < Math.min(dip.to(), timeline.until())
             && next - dip.from() < dip.from() - timeline.startUpTo(dip.from())
             && !levels.objective().isMissedBy(next - dip.from());
-    if (dip.from() < timeline.first() || precedesItsFault) {
-      return List.of();
+    return precedesItsFault ? next : dip.from();
+  }
+
+  /** Returns by their start the faults that are active in a dip, or that ended shortly before. */
+  private NavigableMap<Long, List<Integer>> candidates(Dip dip, long previousDip) {
+    Set<Integer> all = new TreeSet<>(active);
+    byStart.subMap(now, false, Math.max(now, dip.to()), false).values().forEach(all::addAll);
+    long change = timeline.changeUpTo(now);
+    for (int fault : byStart.getOrDefault(change, byEnd.getOrDefault(change, List.of()))) {
+      if (now - Math.max(change, previousDip) < Disruptions.QUIET
+          || now < faults.get(fault).settled()
+          || (active.isEmpty() && dip.hasOutage())) {
+        all.add(fault);
+      }
     }
-    if (byStart.containsKey(change) && byStart.get(change).stream().anyMatch(active::contains)) {
-      return byStart.get(change);
-    }
-    List<Integer> latest = byStart.getOrDefault(change, byEnd.getOrDefault(change, List.of()));
-    boolean followsClosely =
-        dip.from() - Math.max(change, previousDip) < Disruptions.QUIET
-            || latest.stream().anyMatch(fault -> dip.from() < faults.get(fault).settled());
-    if (active.isEmpty()) {
-      return followsClosely || dip.hasOutage() ? latest : List.of();
-    }
-    long newest = faults.get(active.getLast()).from();
-    boolean endedIsNewer = latest.stream().anyMatch(fault -> faults.get(fault).from() >= newest);
-    if (followsClosely && endedIsNewer && !outlasts(dip, latest)) {
-      return latest;
-    }
-    return byStart.getOrDefault(newest, List.of()).stream().filter(active::contains).toList();
+    return all.stream()
+        .collect(
+            Collectors.groupingBy(
+                fault -> faults.get(fault).from(), TreeMap::new, Collectors.toList()));
   }
 
   /**
-   * Chance can interrupt the errors of a fault just before another one starts. The operations that
-   * are in progress then show no recovery, because their losses count for that other fault.
+   * Removes the candidates from the run, the newest first, until the dip is gone. It belongs to
+   * those whose removal improves it. Returns whether it belongs to any.
    */
-  private boolean resumes(Dip dip, int fault) {
-    Dip last = dipsOf(fault).getLast();
-    if (dip.from() - last.to() >= NEAR || !levels.outages(last.to() - 1, last.to()).isEmpty()) {
-      return false;
+  private boolean assign(Dip whole, NavigableMap<Long, List<Integer>> candidates) {
+    boolean isOwned = false;
+    ServiceLevels with = levels;
+    Dip dip = whole;
+    for (Map.Entry<Long, List<Integer>> each : candidates.descendingMap().entrySet()) {
+      long start = each.getKey();
+      Optional<ServiceLevels> without = earlier.before(start);
+      long from = Math.max(start, dip.from());
+      if (without.isEmpty() || isWorse(with, without.get(), from, dip.to())) {
+        for (int fault : each.getValue()) {
+          dipsByFault.get(fault).add(dip);
+        }
+        isOwned = true;
+      } else if (start > now) {
+        harmlessStarts.add(start);
+      }
+      with = earlier.isExact(start) ? without.orElse(with) : with;
+      if (start <= now) {
+        List<Dip> rest =
+            without.isEmpty() ? List.of() : within(without.get(), dip.from(), dip.to());
+        if (rest.isEmpty()) {
+          break;
+        }
+        dip =
+            isOwned
+                ? new Dip(rest.getFirst().from(), rest.getLast().to(), dip.hasOutage(), dip.lost())
+                : dip;
+      }
     }
-    long succeeded = levels.succeeded(last.to(), dip.from() - levels.objective().nanos());
-    long all = last.lost() + levels.succeeded(last.from(), last.to());
-    long bad = last.lost() + levels.slow(last.from(), last.to());
-    return succeeded * bad < Significance.CONCLUSIVE * all;
+    return isOwned;
+  }
+
+  /** Without a rerun that tells, an active fault keeps the dips that closely follow its own. */
+  private void resume(Dip dip) {
+    for (int fault : active) {
+      List<Dip> own = dipsOf(fault);
+      if (!earlier.isExact(timeline.startAfter(faults.get(fault).from()))
+          && !own.isEmpty()
+          && own.getLast().to() < dip.from()
+          && dip.from() - own.getLast().to() < BRIEF) {
+        own.add(dip);
+      }
+    }
+  }
+
+  private boolean isWorse(ServiceLevels with, ServiceLevels without, long from, long to) {
+    long end = Math.min(to, timeline.until());
+    ToLongFunction<ServiceLevels> nanos =
+        run -> within(run, from, end).stream().mapToLong(dip -> dip.to() - dip.from()).sum();
+    return (double) nanos.applyAsLong(without) < SAME_DIP * (double) nanos.applyAsLong(with)
+        || Significance.exceeds(with.lost(from, end), without.lost(from, end));
+  }
+
+  /** Returns the parts of a run's dips that lie in a period. */
+  private List<Dip> within(ServiceLevels run, long from, long to) {
+    return dipsOfRun.apply(run).stream()
+        .filter(dip -> dip.from() < to && dip.to() > from)
+        .map(dip ->
+            new Dip(
+                Math.max(from, dip.from()), Math.min(to, dip.to()), dip.hasOutage(), dip.lost()))
+        .toList();
   }
 
   private void advanceTo(long time) {
@@ -125,25 +185,27 @@ final class DipAttribution {
     now = time;
   }
 
-  /** Returns whether a dip goes on long after these faults have ended. */
-  private boolean outlasts(Dip dip, Collection<Integer> some) {
-    long end = Math.min(dip.to(), timeline.until());
-    return some.stream().allMatch(fault -> end - faults.get(fault).spent() >= Disruptions.QUIET);
-  }
-
   List<Dip> dipsOf(int fault) {
     return dipsByFault.get(fault);
   }
 
-  /** Returns the dips without an outage that follow no fault closely enough. */
-  List<Dip> unexplained() {
-    return unexplained;
+  /** Returns the dips that follow no fault closely enough. */
+  List<Dip> unowned() {
+    return unowned;
   }
 
-  /** Returns when the first fault starts after one has ended, or else when the fault phase ends. */
+  /**
+   * Returns when the first fault starts after one has ended, or else when the fault phase ends. A
+   * fault that adds nothing to its dip does not count.
+   */
   long nextFault(int index) {
     FaultSpan fault = faults.get(index);
-    return timeline.startAfter(Math.max(fault.from(), fault.spent() - 1));
+    long next = timeline.startAfter(Math.max(fault.from(), fault.spent() - 1));
+    List<Dip> own = dipsOf(index);
+    while (harmlessStarts.contains(next) && !own.isEmpty() && own.getLast().to() > next) {
+      next = timeline.startAfter(next);
+    }
+    return next;
   }
 
   /** Returns when a fault has ended and its last dip is over, at the latest with the next fault. */
@@ -153,13 +215,17 @@ final class DipAttribution {
     return Math.min(nextFault(fault), Math.max(faults.get(fault).spent(), back));
   }
 
-  /** Returns the longest time from a cause to the end of its dip. */
+  /** Returns the longest time from a cause to the end of its dip, up to the next fault. */
   TimeTo recovery(int fault) {
+    return recovery(fault, nextFault(fault));
+  }
+
+  /** Like {@link #recovery(int)}, but waits until the given time. */
+  TimeTo recovery(int fault, long next) {
     List<Dip> own = dipsOf(fault);
     if (own.isEmpty()) {
       return TimeTo.NO_DIP;
     }
-    long next = nextFault(fault);
     long longest =
         IntStream.range(0, own.size())
             .mapToLong(i -> Math.min(own.get(i).to(), next) - cause(faults.get(fault), own, i))
@@ -183,6 +249,6 @@ final class DipAttribution {
     }
     long change = timeline.changeUpTo(dip.from());
     long normalSince = Math.max(change, index == 0 ? 0 : own.get(index - 1).to());
-    return dip.lost() == 0 && dip.from() - normalSince >= NEAR ? dip.from() : change;
+    return dip.lost() == 0 && dip.from() - normalSince >= BRIEF ? dip.from() : change;
   }
 }

@@ -12,9 +12,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,16 +57,16 @@ public final class ErrorBudget {
     this.ending = ending;
     this.levels = levels;
     this.objective = objective;
-    long measured = ending.duration() - warmUp(ending);
+    long measured = ending.duration() - measuredFrom(ending);
     this.operations =
         allowedShare() * scheduled(ending) * (double) window().toNanos() / (double) measured;
-    NavigableMap<Long, Long> coveredByStart = new TreeMap<>();
-    long covered = 0;
     for (FaultImpact impact : FaultImpact.of(ending)) {
-      coveredByStart.putIfAbsent(impact.fault().from(), covered);
-      covered = Math.max(covered, impact.until());
       if (impact.share().isPresent()) {
-        long bad = impact.lost() + slow(impact, coveredByStart.lastEntry().getValue());
+        long bad =
+            impact.lost()
+                + (levels.objective().isStated()
+                    ? FaultImpactAnalysis.of(ending).orElseThrow().slowOrDelayed(impact)
+                    : 0);
         usages.put(impact, new Usage(bad, (double) bad / operations, isUnfinished(impact)));
       }
     }
@@ -94,7 +92,7 @@ public final class ErrorBudget {
     if (ending.readings().ledger().closedLoops() > 0) {
       return Optional.of(CLOSED_LOOP);
     }
-    return scheduled(ending) == 0 || ending.duration() <= warmUp(ending)
+    return scheduled(ending) == 0 || ending.duration() <= measuredFrom(ending)
         ? Optional.of("no operations were measured")
         : Optional.empty();
   }
@@ -103,27 +101,13 @@ public final class ErrorBudget {
     return Traffic.of(ending).measured().counts().counted();
   }
 
-  private static long warmUp(Ending ending) {
-    return ending.readings().period().from();
+  private static long measuredFrom(Ending ending) {
+    return Traffic.of(ending).serviceLevels().measuredFrom();
   }
 
   private double allowedShare() {
     // In binary, 1 - 0.999 is not 0.001, and a fault could miss a limit that it meets exactly.
     return BigDecimal.ONE.subtract(BigDecimal.valueOf(objective.value())).doubleValue();
-  }
-
-  /**
-   * Counts the slow successes of a fault, with those that it delayed while they were in progress.
-   *
-   * @param covered until when operations count for earlier faults
-   */
-  private long slow(FaultImpact impact, long covered) {
-    if (!levels.objective().isStated()) {
-      return 0;
-    }
-    long start = impact.fault().from();
-    long from = Math.min(start, Math.max(covered, start - levels.objective().nanos()));
-    return levels.slow(from, impact.until());
   }
 
   /** Errors that are too rare for a dip still show in the last quarter of the impact period. */
@@ -185,7 +169,7 @@ public final class ErrorBudget {
 
   private double baselineBurnRate() {
     ServiceLevels baseline = levels.baseline();
-    long from = Math.max(warmUp(ending), baseline.firstSuccessFrom(0).orElse(0L));
+    long from = Math.max(measuredFrom(ending), baseline.firstSuccessFrom(0).orElse(0L));
     long to = baseline.faults().first();
     long all = baseline.succeeded(from, to) + baseline.lost(from, to);
     return all == 0 ? 0 : (double) bad(baseline, from, to) / (double) all / allowedShare();

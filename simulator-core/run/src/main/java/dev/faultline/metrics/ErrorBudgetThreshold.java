@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** A gate on the share of the {@link ErrorBudget} that each fault uses. */
 @About("A limit on the share of the SLO's error budget that a fault uses; applies to each fault.")
-public record ErrorBudgetThreshold(Threshold threshold) implements WorstCaseThreshold {
+public record ErrorBudgetThreshold(Threshold threshold) implements Gate {
   public static final String KEY = "errorBudget";
 
   private record Measured(FaultImpact impact, Usage usage) {}
@@ -31,8 +31,15 @@ public record ErrorBudgetThreshold(Threshold threshold) implements WorstCaseThre
   }
 
   @Override
-  public Optional<String> assumption(Ending ending) {
-    return FaultImpactAnalysis.assumption(ending);
+  public Optional<String> warning(Ending ending) {
+    long unattributed =
+        FaultImpactAnalysis.of(ending).map(FaultImpactAnalysis::unattributedLosses).orElse(0L);
+    ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
+    long worstCase = budget.worst().orElseThrow().operations() + unattributed;
+    return GateWarnings.onlyRefusals(ending)
+        .or(() ->
+            GateWarnings.unattributedLosses(ending)
+                .filter(why -> !threshold.admits((double) worstCase / budget.operations())));
   }
 
   @Override
@@ -45,9 +52,9 @@ public record ErrorBudgetThreshold(Threshold threshold) implements WorstCaseThre
   }
 
   private Judgement judge(ErrorBudget budget, Ending ending) {
-    Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
+
     List<Measured> faults =
-        FaultImpactAnalysis.perFault(analysis).stream()
+        FaultImpact.of(ending).stream()
             .flatMap(
                 impact -> budget.usedBy(impact).map(usage -> new Measured(impact, usage)).stream())
             .toList();
@@ -71,14 +78,8 @@ public record ErrorBudgetThreshold(Threshold threshold) implements WorstCaseThre
       return ThresholdResultBuilder.undecided(
           words + "; its errors had not stopped when the run ended or the next fault began");
     }
-    Judgement judgement =
-        ThresholdResultBuilder.judgement(
-            name(), !misses(usage), faults.size(), words, threshold.toString(), ending);
-    long worstCase =
-        usage.operations() + analysis.map(FaultImpactAnalysis::unattributedLosses).orElse(0L);
-    return threshold.admits((double) worstCase / budget.operations())
-        ? PassVerdictDowngrader.ifOnlyRefusals(judgement, ending)
-        : PassVerdictDowngrader.ifUnattributedLosses(judgement, analysis, ending);
+    return ThresholdResultBuilder.judgement(
+        name(), !misses(usage), faults.size(), words, threshold.toString(), ending);
   }
 
   /** Returns whether more errors could change the verdict. */

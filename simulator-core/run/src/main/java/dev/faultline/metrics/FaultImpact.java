@@ -14,12 +14,13 @@ import org.apiguardian.api.API;
  *
  * @param until the end of its impact period: the fault is over and service is back, or the next
  *     fault begins, or the fault phase ends
- * @param overlaps whether another fault was active at the same time; effects then count for both
+ * @param overlaps whether another fault was active at the same time
  * @param served the operations of the impact period that succeeded
- * @param lost those that did not, including those that were open when the fault was injected
+ * @param lost those that did not, including those that were open when the fault was injected, less
+ *     those that the same seed loses without it and later faults
  * @param outages the outages, clipped to the impact period
- * @param executedTwice duplicate executions until the next fault; empty if the system does not
- *     report them
+ * @param executedTwice duplicate executions until the next fault, likewise; empty if the system
+ *     does not report them
  * @param writesLost lost writes until the next fault; empty if the system does not report them
  */
 @API(status = API.Status.STABLE)
@@ -53,9 +54,7 @@ public record FaultImpact(
     return outages.stream().mapToLong(outage -> outage.to() - outage.from()).sum();
   }
 
-  /**
-   * Returns whether the fault has no dip of its own, but counts the losses of one that it overlaps.
-   */
+  /** Returns whether the fault overlaps another, and has losses but no dip. */
   public boolean sharesDip() {
     return overlaps && lost > 0 && recover.equals(TimeTo.NO_DIP);
   }

@@ -11,18 +11,23 @@ import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Measures the impact period of each fault of a run. Times are virtual nanoseconds. */
-final class FaultImpactAnalysis {
+public final class FaultImpactAnalysis {
   private static final long SECOND = 1_000_000_000;
 
   private final List<FaultSpan> faults;
@@ -30,11 +35,19 @@ final class FaultImpactAnalysis {
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
   private final Symptoms symptoms;
   private final ServiceLevels levels;
+  private final boolean isClosedLoop;
   private final long measured;
   private final long planned;
   private final List<Tally.Span> outages;
+  private final EarlierFaults earlier;
   private final DipAttribution dips;
+  private final long[] periodEnds;
+
   private final List<FaultImpact> perFault;
+  private final Map<FaultSpan, Integer> indexes = new HashMap<>();
+
+  /** For each start of a fault, since when the operations that are open then count for it. */
+  private final Map<Long, Long> openSince = new HashMap<>();
 
   /** Returns the analysis of a run, which is computed once; empty if no fault had an effect. */
   static Optional<FaultImpactAnalysis> of(Ending ending) {
@@ -52,10 +65,14 @@ final class FaultImpactAnalysis {
     symptoms = ending.readings().symptoms();
     suspicions = suspicionsByTime(ending);
     levels = Traffic.of(ending).serviceLevels();
+    isClosedLoop = ending.readings().ledger().closedLoops() > 0;
     measured = ending.duration();
     planned = Math.max(measured, ending.readings().period().until());
     outages = levels.outageSpans();
-    dips = new DipAttribution(faults, levels.dips(), levels, planned);
+    earlier = new EarlierFaults(faults, levels);
+    dips = new DipAttribution(faults, levels, earlier, ServiceLevels::dips, planned);
+    periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
+    findOpenSince();
     perFault = List.copyOf(measureAll());
   }
 
@@ -70,50 +87,162 @@ final class FaultImpactAnalysis {
     return analysis.map(found -> found.perFault).orElse(List.of());
   }
 
+  /** Returns the slow successes that a fault caused. */
+  public static long slow(FaultImpact impact, Ending ending) {
+    return of(ending).orElseThrow().slow(impact, 0);
+  }
+
+  /** Counts also the successes that became slow because the fault began while they were open. */
+  long slowOrDelayed(FaultImpact impact) {
+    long from = impact.fault().from();
+    return slow(impact, Math.min(levels.objective().nanos(), from - openSince(from)));
+  }
+
+  private long slow(FaultImpact impact, long lead) {
+    long start = impact.fault().from();
+    return caused(
+        indexOf(impact),
+        impact.until(),
+        (run, from, to) -> levels.slowIn(run, from == start ? from - lead : from, to));
+  }
+
+  /**
+   * Returns the time to recover from a fault, even if later faults began before service was back.
+   */
+  static TimeTo untilServiceIsBack(FaultImpact impact, Ending ending) {
+    FaultImpactAnalysis all = of(ending).orElseThrow();
+    return impact.recover().kind() == TimeTo.Kind.CUT_SHORT
+        ? all.dips.recovery(all.indexOf(impact), all.measured)
+        : impact.recover();
+  }
+
+  private int indexOf(FaultImpact impact) {
+    return Objects.requireNonNull(indexes.get(impact.fault()));
+  }
+
+  /**
+   * An operation stays with an earlier fault if it began in its dip or in a period that is over, or
+   * if it was already late.
+   */
+  private void findOpenSince() {
+    NavigableSet<Long> periodsOver = new TreeSet<>(List.of(-1L));
+    NavigableMap<Long, Long> dipEnds = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+    for (int i = 0; i < faults.size(); i++) {
+      long from = faults.get(i).from();
+      long dipEnd = Math.min(from, dipEnds.lowerEntry(from).getValue());
+      long since = Math.max(dipEnd, Objects.requireNonNull(periodsOver.lower(from)));
+      if (periodsOver.last() >= from && levels.lostWhileOpenAt(since, from) > 0) {
+        since = Math.max(since, from - (levels.measuresOutages() ? levels.objective().nanos() : 0));
+      }
+      openSince.putIfAbsent(from, since);
+      periodsOver.add(periodEnds[i]);
+      dips.dipsOf(i).forEach(dip -> dipEnds.put(dip.from(), dip.to()));
+    }
+  }
+
+  private long openSince(long time) {
+    return openSince.getOrDefault(time, time);
+  }
+
+  /** A loss that is open when a fault starts counts from that start. */
+  private long lost(ServiceLevels run, long from, long to) {
+    return run.lost(from, to)
+        + run.lostWhileOpenAt(openSince(from), from)
+        - run.lostWhileOpenAt(openSince(to), to);
+  }
+
+  /** Counts something in a period of a run. */
+  private interface Counter {
+    long count(ServiceLevels run, long from, long to);
+  }
+
+  /**
+   * Returns how much of a count a fault caused until a time. Outside its dips, only a significant
+   * difference counts.
+   */
+  private long caused(int fault, long until, Counter counter) {
+    long from = faults.get(fault).from();
+    List<Dip> own = dips.dipsOf(fault);
+    long back = own.isEmpty() ? from : Math.clamp(own.getLast().to(), from, until);
+    return excess(from, from, back, counter, (count, usual) -> count > usual)
+        + excess(from, back, until, counter, Significance::exceeds);
+  }
+
+  /** Compares the runs with and without the fault that has a start, both without later faults. */
+  private long excess(
+      long start, long from, long to, Counter counter, BiPredicate<Long, Long> exceeds) {
+    long count = from < to ? counter.count(levels, from, to) : 0;
+    long next = levels.faults().startAfter(start);
+    if (next < to && earlier.isExact(next) && counter.count(levels, Math.max(from, next), to) > 0) {
+      count = Math.min(count, counter.count(earlier.before(next).orElse(levels), from, to));
+    }
+    if (count <= 0) {
+      return 0;
+    }
+    ServiceLevels without = earlier.before(start).orElseGet(levels::baseline);
+    // A run that cannot be repeated is its own baseline.
+    long usual = without == levels ? 0 : counter.count(without, from, to);
+    if (isClosedLoop && operations(without, from, to) > operations(levels, from, to)) {
+      // Blocked clients send less, so fewer of their operations would have been bad anyway.
+      usual = usual * operations(levels, from, to) / operations(without, from, to);
+    }
+    return exceeds.test(count, usual) ? count - usual : 0;
+  }
+
+  private static long operations(ServiceLevels run, long from, long to) {
+    return run.succeeded(from, to) + run.lost(from, to);
+  }
+
   private List<FaultImpact> measureAll() {
     List<FaultImpact> impacts = new ArrayList<>();
     long lastEnd = 0;
-    long covered = 0;
-    long coveredByEarlier = 0;
     for (int i = 0; i < faults.size(); i++) {
       FaultSpan fault = faults.get(i);
-      if (i > 0 && faults.get(i - 1).from() < fault.from()) {
-        coveredByEarlier = covered;
-      }
       boolean overlaps =
           lastEnd > fault.from()
               || (i + 1 < faults.size() && faults.get(i + 1).from() < fault.spent());
-      FaultImpact impact = measure(i, overlaps, coveredByEarlier);
-      impacts.add(impact);
+      impacts.add(measure(i, overlaps));
+      indexes.put(fault, i);
       lastEnd = Math.max(lastEnd, fault.spent());
-      covered = Math.max(covered, impact.until());
     }
     return impacts;
   }
 
-  /** Measures one fault; operations scheduled before {@code covered} count for earlier faults. */
-  private FaultImpact measure(int index, boolean overlaps, long covered) {
+  private FaultImpact measure(int index, boolean overlaps) {
     FaultSpan fault = faults.get(index);
-    long from = fault.from();
-    long next = dips.nextFault(index);
-    long until =
-        Math.min(
-            measured,
-            levels.measuresOutages() ? withLateLosses(fault, periodEnd(index), next) : next);
-    long served = levels.succeeded(from, until);
+    long until = periodEnds[index];
+    long served = levels.succeeded(fault.from(), until);
     boolean isUnknown = !levels.measuresOutages() || (served == 0 && dips.dipsOf(index).isEmpty());
     TimeTo recovery = isUnknown ? TimeTo.UNTOLD : dips.recovery(index);
+    // Duplicates and lost writes can show long after the impact period.
+    long next = dips.nextFault(index) == measured ? Long.MAX_VALUE : dips.nextFault(index);
     return new FaultImpact(
         fault,
         until,
         overlaps,
         served,
-        levels.lostWhileOpenAt(covered, from) + levels.lost(from, until),
-        outagesIn(dips.dipsOf(index), from, until),
+        caused(index, Math.max(until, fault.from() + 1), this::lost),
+        outagesIn(dips.dipsOf(index), fault.from(), until),
         detection(fault, until, recovery),
         recovery,
-        symptoms.executedTwice().map(counts -> count(counts, from, next)),
-        symptoms.writesLost().map(counts -> count(counts, from, next)));
+        symptoms
+            .executedTwice()
+            .map(counts ->
+                caused(
+                    index,
+                    next,
+                    (run, from, to) ->
+                        (run == levels ? counts : run.duplicates()).between(from, to))),
+        symptoms.writesLost().map(counts -> counts.between(fault.from(), next)));
+  }
+
+  private long impactPeriodEnd(int index) {
+    long next = dips.nextFault(index);
+    return Math.min(
+        measured,
+        levels.measuresOutages()
+            ? withLateLosses(faults.get(index), periodEnd(index), next)
+            : next);
   }
 
   /**
@@ -142,10 +271,6 @@ final class FaultImpactAnalysis {
     return until;
   }
 
-  private long count(Symptoms.Counts counts, long from, long next) {
-    return counts.between(from, next == measured ? Long.MAX_VALUE : next);
-  }
-
   private List<Availability.Outage> outagesIn(List<Dip> own, long from, long to) {
     List<Availability.Outage> found = new ArrayList<>();
     for (Dip dip : own) {
@@ -168,7 +293,8 @@ final class FaultImpactAnalysis {
    */
   Map<FaultSpan, TimeTo> recoveryFromSlowdowns(boolean includesQueueing) {
     DipAttribution all =
-        new DipAttribution(faults, levels.dipsAndSlowdowns(includesQueueing), levels, planned);
+        new DipAttribution(
+            faults, levels, earlier, run -> run.dipsAndSlowdowns(includesQueueing), planned);
     Map<FaultSpan, TimeTo> times = new LinkedHashMap<>();
     for (int i = 0; i < faults.size(); i++) {
       times.put(faults.get(i), all.recovery(i));
@@ -176,9 +302,13 @@ final class FaultImpactAnalysis {
     return times;
   }
 
+  List<Dip> unowned() {
+    return dips.unowned();
+  }
+
   List<UnexplainedLoss> unexplained() {
-    return dips.unexplained().stream()
-        .filter(dip -> dip.lost() >= UnexplainedLoss.MIN_LOST)
+    return unowned().stream()
+        .filter(dip -> !dip.hasOutage() && dip.lost() >= UnexplainedLoss.MIN_LOST)
         .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), dip.lost()))
         .toList();
   }
@@ -199,16 +329,6 @@ final class FaultImpactAnalysis {
             && excess > Significance.Z_SCORE * StrictMath.sqrt((double) (lost + normal));
     return Math.max(
         isSignificant ? excess : 0, unexplained().stream().mapToLong(UnexplainedLoss::lost).sum());
-  }
-
-  /** Returns the assumption under which a gate on the worst fault holds, if it needs one. */
-  static Optional<String> assumption(Ending ending) {
-    return of(ending)
-        .map(FaultImpactAnalysis::unattributedLosses)
-        .filter(lost -> lost > 0)
-        .map(lost ->
-            NumberFormats.count(lost)
-                + " lost operations that no fault explains were attributed to the worst fault");
   }
 
   private long lostOutsidePeriods(ServiceLevels run) {

@@ -13,8 +13,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The figures before, during and after one fault. Each phase is bounded by the warm-up and the end
- * of the fault phase; the first and last also by the nearest start or end of another fault.
+ * The figures before, during and after one fault. Each phase is bounded by the start of the
+ * measurement and the end of the fault phase; the first and last also by the nearest start or end
+ * of another fault.
  */
 public final class FaultPhases {
   /** The median of fewer operations can double by chance. */
@@ -33,7 +34,6 @@ public final class FaultPhases {
 
   private final FaultImpact impact;
   private final ServiceLevels levels;
-  private final long warmUp;
 
   /** A part of the run, relative to a fault. */
   public enum Phase {
@@ -56,7 +56,6 @@ public final class FaultPhases {
   public FaultPhases(FaultImpact impact, Ending ending) {
     this.impact = impact;
     this.levels = Traffic.of(ending).serviceLevels();
-    this.warmUp = ending.readings().period().from();
   }
 
   private Span span(Phase phase) {
@@ -69,7 +68,7 @@ public final class FaultPhases {
           case DURING -> new Span(from, end);
           case AFTER -> new Span(end, faults.changeAfter(end));
         };
-    return new Span(Math.max(warmUp, whole.from()), whole.to());
+    return new Span(Math.max(levels.measuredFrom(), whole.from()), whole.to());
   }
 
   /** Returns the figures of all operations; empty if the phase has none. */

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 
 /**
  * Selects the time intervals on which a per-fault SLO gate ({@code during: faults}) is evaluated,
- * and finds reasons why a pass on them is inconclusive.
+ * and finds reasons why a pass on them is weak evidence.
  */
 record FaultSloIntervalSelector(
     Validation gate, SloGateIntervalEvaluator reader, List<FaultImpact> impacts, Ending ending) {
   /** The shortest interval to evaluate, in nanoseconds; less has too few operations for a ratio. */
   private static final long MIN_INTERVAL = 1_000_000_000;
 
-  private long warmUp() {
-    return ending.readings().period().from();
+  private long measuredFrom() {
+    return Traffic.of(ending).serviceLevels().measuredFrom();
   }
 
   Stream<Span> spans() {
@@ -38,8 +38,9 @@ record FaultSloIntervalSelector(
   private Stream<Span> spans(FaultImpact impact, long until, long next) {
     return LongStream.of(until, slowUntil(until, next))
         .distinct()
-        .mapToObj(
-            to -> new Span(Math.max(warmUp(), impact.fault().from()), Math.max(warmUp(), to)));
+        .mapToObj(to ->
+            new Span(
+                Math.max(measuredFrom(), impact.fault().from()), Math.max(measuredFrom(), to)));
   }
 
   /** Extends a latency gate's interval while responses stay slow, which alone is no service dip. */
@@ -62,12 +63,13 @@ record FaultSloIntervalSelector(
   private Stream<Span> duringFault(FaultImpact impact) {
     long from = impact.fault().from();
     Span span =
-        new Span(Math.max(warmUp(), from), Math.max(impact.fault().spent(), from + MIN_INTERVAL));
+        new Span(
+            Math.max(measuredFrom(), from), Math.max(impact.fault().spent(), from + MIN_INTERVAL));
     return span.from() < span.to() && span.to() < impact.until() ? Stream.of(span) : Stream.empty();
   }
 
-  /** Returns the first reason why a pass is inconclusive. */
-  Optional<String> caveat(RequiredSampleSize sample) {
+  /** Returns the first reason why a pass is weak evidence. */
+  Optional<String> warning(RequiredSampleSize sample) {
     return faultInWarmUp()
         .or(this::interrupted)
         .or(this::dilution)
@@ -90,15 +92,15 @@ record FaultSloIntervalSelector(
 
   private Optional<String> faultInWarmUp() {
     return impacts.stream()
-        .filter(impact -> impact.until() <= warmUp() && impact.lost() > 0)
+        .filter(impact -> impact.until() <= measuredFrom() && impact.lost() > 0)
         .findFirst()
         .map(impact -> impact.inWords() + " lost operations in the warm-up, which is not measured");
   }
 
   /**
-   * Returns a reason for an undecided verdict if the gate does not pass once the operations that
-   * were open at a fault's start are included. They cannot cause a violation, because operations
-   * that hang for other reasons are over-represented among them.
+   * Returns a warning if the gate does not pass once the operations that were open at a fault's
+   * start are included. They cannot cause a violation, because operations that hang for other
+   * reasons are over-represented among them.
    */
   private Optional<String> interrupted() {
     return withOpen(spans())
@@ -109,8 +111,8 @@ record FaultSloIntervalSelector(
   }
 
   /**
-   * Returns why the verdict is undecided if a fault lasts to the end of the run and the threshold
-   * is missed before the service recovers. The healthy time after that would hide the miss.
+   * Returns a warning if a fault lasts to the end of the run and the threshold is missed before the
+   * service recovers. The healthy time after that would hide the miss.
    */
   private Optional<String> dilution() {
     return impacts.stream()

@@ -16,9 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Finds reasons why a run cannot show that its faults met a limit on the time to detect or recover.
- */
+/** Finds the warnings of the gates on the time to detect or recover. */
 final class FaultTimeCaveatFinder {
   private static final long MILLISECOND = 1_000_000;
   private static final long SECOND = 1_000_000_000;
@@ -77,9 +75,6 @@ final class FaultTimeCaveatFinder {
 
   private Optional<String> ofRecovery(FaultImpact impact) {
     long deadline = impact.fault().from() + limit;
-    if (isIdleAfterLimit(impact, limit, levels) && levels.isIdle(deadline, ending.duration())) {
-      return Optional.of("service was not back when the load ended, before the time limit");
-    }
     // The next fault also holds up the operations that are in progress when it begins.
     long next = levels.faults().startAfter(impact.fault().from());
     long undisturbed = next == ending.duration() ? next : next - levels.objective().nanos();
@@ -103,16 +98,19 @@ final class FaultTimeCaveatFinder {
       return Optional.of(
           "no operation succeeded within the time limit; raise workload.rate to see when service was back");
     }
-    return isUnobserved(impact, limit, levels)
+    return unobserved(impact, limit, levels);
+  }
+
+  /** Returns why no operation shows whether service came back in time, if none does. */
+  static Optional<String> unobserved(FaultImpact impact, long limit, ServiceLevels levels) {
+    boolean isIdle = isIdleAfterLimit(impact, limit, levels);
+    if (isIdle && levels.isIdle(impact.fault().from() + limit, levels.faults().until())) {
+      return Optional.of("service was not back when the load ended, before the time limit");
+    }
+    return isIdle || impact.recoveryRange(levels).filter(range -> range.contains(limit)).isPresent()
         ? Optional.of(
             "no operation was sent around the time limit; a steady and higher workload.rate would show when service was back")
         : Optional.empty();
-  }
-
-  /** Returns whether service may have come back in time while no operation could show it. */
-  static boolean isUnobserved(FaultImpact impact, long limit, ServiceLevels levels) {
-    return isIdleAfterLimit(impact, limit, levels)
-        || impact.recoveryRange(levels).filter(range -> range.contains(limit)).isPresent();
   }
 
   /** Returns whether a dip lasts beyond the limit only because no operation followed. */

@@ -29,10 +29,6 @@ record HistoryBasedTrafficStats(
         .map(readings.ledger()::entryOf);
   }
 
-  private Stream<LedgerEntry> afterWarmUp() {
-    return entries().filter(entry -> entry.operation().intended() >= readings.period().from());
-  }
-
   /** Returns the totals counted during the run, or else computes them from the history. */
   @Override
   public Tally.Breakdown breakdown() {
@@ -44,7 +40,7 @@ record HistoryBasedTrafficStats(
     long first = injected.stream().mapToLong(FaultSpan::from).min().orElse(until);
     OperationStatsAccumulator totals =
         new OperationStatsAccumulator(new Period(readings.period().from(), planned, 1));
-    totals.useBaseline(() ->
+    totals.use(() ->
         OperationStatsAccumulator.serviceLevels(
             count(entries().filter(entry -> entry.operation().completed() < first), List.of())));
     entries
@@ -63,7 +59,8 @@ record HistoryBasedTrafficStats(
   @Override
   public SortedMap<String, Tally.Served> byKind() {
     OperationKindCounter kinds = new OperationKindCounter();
-    afterWarmUp().forEach(kinds::add);
+    long from = serviceLevels().measuredFrom();
+    entries().filter(entry -> entry.operation().intended() >= from).forEach(kinds::add);
     return OperationKindCounter.named(kinds.counts(), readings);
   }
 

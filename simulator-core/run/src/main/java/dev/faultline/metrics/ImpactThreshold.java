@@ -1,10 +1,6 @@
 package dev.faultline.metrics;
 
-import static dev.faultline.metrics.PassVerdictDowngrader.downgradeIf;
-import static dev.faultline.metrics.PassVerdictDowngrader.ifUnattributedLosses;
-
 import dev.faultline.check.Ending;
-import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.figures.LazyMeasurements;
@@ -12,15 +8,14 @@ import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.About;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A gate on one metric of {@link FaultImpact}; it is undecided if the metric is unavailable. */
-public sealed interface ImpactThreshold extends Validation {
+public sealed interface ImpactThreshold extends Gate {
   Threshold threshold();
 
   @Override
@@ -42,24 +37,39 @@ public sealed interface ImpactThreshold extends Validation {
 
     @Override
     public Judgement judge(Ending ending) {
-      List<FaultImpact> impacts = FaultImpact.of(ending);
       FaultTimeCaveatFinder caveats = new FaultTimeCaveatFinder(threshold, ending);
-      Function<FaultImpact, TimeTo> figure =
-          impact -> caveats.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
-      return downgradeIf(times(this, ending, impacts, figure, "detection"), caveats::ofDetection);
+      return Wait.judge(
+          this,
+          FaultImpact.of(ending).stream()
+              .map(impact ->
+                  new Wait(
+                      impact.inWords(),
+                      caveats.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending))),
+          "detection",
+          ending);
+    }
+
+    @Override
+    public Optional<String> warning(Ending ending) {
+      return new FaultTimeCaveatFinder(threshold, ending).ofDetection();
     }
 
     /** Returns the time to detect; none if service recovered in time or was never affected. */
     private TimeTo needed(FaultImpact impact, Ending ending) {
       boolean isBackInTime =
           impact.recover().equals(TimeTo.UNTOLD)
-              ? impact.until() < ending.duration() && !misses(threshold, impact.detect())
-              : impact.recover().measured().isPresent() && !misses(threshold, impact.recover());
+              ? impact.until() < ending.duration()
+                  && threshold.admits((double) impact.detect().nanos())
+              : impact.recover().measured().isPresent()
+                  && threshold.admits((double) impact.recover().nanos());
       return impact.detect().stayedOut() && isBackInTime ? TimeTo.UNTOLD : impact.neededToDetect();
     }
   }
 
-  /** A gate on the time from the start of each fault until service is back. */
+  /**
+   * A gate on the time from the start of each fault until service is back. An upper limit also
+   * applies to what no fault caused, such as an outage after a spike of load.
+   */
   @About("A limit on the time from a fault's start until service recovers; applies to each fault.")
   record TimeToRecover(Threshold threshold) implements ImpactThreshold {
 
@@ -77,32 +87,58 @@ public sealed interface ImpactThreshold extends Validation {
       if (!measuresDips(ending)) {
         return ThresholdResultBuilder.undecided(ThresholdResultBuilder.NO_RECOVERY_TIME);
       }
-      Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
-      List<FaultImpact> impacts = FaultImpactAnalysis.perFault(analysis);
       ServiceLevels levels = Traffic.of(ending).serviceLevels();
-      // Such a fault violates nothing, and its caveat leaves the gate undecided.
-      Function<FaultImpact, TimeTo> figure =
-          impact ->
-              threshold.admits(0)
-                      && FaultTimeCaveatFinder.isUnobserved(
-                          impact, (long) threshold.limit(), levels)
-                  ? TimeTo.NO_DIP
-                  : impact.recover();
-      Judgement measured = times(this, ending, impacts, figure, "recovery");
-      Judgement judgement = ifUnattributedLosses(measured, analysis, ending);
-      if (judgement.verdict() != Verdict.PASS || !threshold.admits(0)) {
-        return judgement;
+      List<Wait> waits = new ArrayList<>();
+      Optional<String> unobserved = Optional.empty();
+      for (FaultImpact impact : FaultImpact.of(ending)) {
+        Optional<String> why =
+            threshold.admits(0)
+                ? FaultTimeCaveatFinder.unobserved(impact, (long) threshold.limit(), levels)
+                : Optional.empty();
+        if (why.isEmpty()) {
+          waits.add(
+              new Wait(impact.inWords(), FaultImpactAnalysis.untilServiceIsBack(impact, ending)));
+        } else if (unobserved.isEmpty()) {
+          unobserved = Optional.of(impact.inWords() + ": " + why.get());
+        }
       }
-      return new FaultTimeCaveatFinder(threshold, ending)
-          .ofRecovery(impact -> true)
-          .map(ThresholdResultBuilder::undecided)
-          .orElse(judgement);
+      if (threshold.admits(0)) {
+        waits.addAll(Wait.withoutFault(ending));
+      }
+      Judgement judgement = Wait.judge(this, waits.stream(), "recovery", ending);
+      return judgement.verdict() == Verdict.VIOLATION
+          ? judgement
+          : unobserved.map(ThresholdResultBuilder::undecided).orElse(judgement);
+    }
+
+    @Override
+    public Optional<String> warning(Ending ending) {
+      if (!threshold.admits(0)) {
+        return Optional.empty();
+      }
+      return GateWarnings.onlyRefusals(ending)
+          .or(() -> GateWarnings.unattributedLosses(ending))
+          .or(() -> new FaultTimeCaveatFinder(threshold, ending).ofRecovery(impact -> true))
+          .or(() -> stillActive(ending));
+    }
+
+    /** A lease or a buffer can hide a fault for longer than the run lasts. */
+    private static Optional<String> stillActive(Ending ending) {
+      return FaultImpact.of(ending).stream()
+          .filter(impact -> impact.recover().equals(TimeTo.NO_DIP) && !impact.fault().isOrder())
+          .filter(impact -> impact.fault().spent() >= ending.duration())
+          .findFirst()
+          .map(impact ->
+              impact.inWords()
+                  + " was still active when the run ended "
+                  + ThresholdResultBuilder.time(ending.duration() - impact.fault().from())
+                  + " later; a longer run would show a late effect, such as a lease that expires");
     }
   }
 
   /** A gate on the number of operations that did not succeed because of the worst fault. */
   @About("A limit on the number of operations lost to the worst fault.")
-  record RequestsLost(Threshold threshold) implements ImpactThreshold, WorstCaseThreshold {
+  record RequestsLost(Threshold threshold) implements ImpactThreshold {
     public RequestsLost {
       threshold.require(Threshold.Unit.NUMBER);
     }
@@ -118,30 +154,26 @@ public sealed interface ImpactThreshold extends Validation {
     }
 
     @Override
-    public Optional<String> assumption(Ending ending) {
-      return FaultImpactAnalysis.assumption(ending);
+    public Judgement judge(Ending ending) {
+      return worst(FaultImpact.of(ending), ending);
     }
 
     @Override
-    public Judgement judge(Ending ending) {
+    public Optional<String> warning(Ending ending) {
       CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-      Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
-      List<FaultImpact> impacts = FaultImpactAnalysis.perFault(analysis);
-      Judgement judgement = downgradeIf(worst(impacts, ending), () -> carriedOver(impacts, 0));
-      long unattributed = analysis.map(FaultImpactAnalysis::unattributedLosses).orElse(0L);
-      boolean holdsAnyway = carriedOver(impacts, unattributed).isEmpty();
-      return downgradeIf(
-          holdsAnyway
-              ? PassVerdictDowngrader.ifOnlyRefusals(judgement, ending)
-              : ifUnattributedLosses(judgement, analysis, ending),
-          () ->
-              Optional.of(CoordinatedOmission.WHY)
-                  .filter(why -> omitted.exceeds(0, omitted.measured())));
+      List<FaultImpact> impacts = FaultImpact.of(ending);
+      long unattributed = FaultImpactAnalysis.of(ending).orElseThrow().unattributedLosses();
+      return carriedOver(impacts, 0)
+          .or(() -> GateWarnings.onlyRefusals(ending))
+          .or(() ->
+              GateWarnings.unattributedLosses(ending)
+                  .filter(why -> carriedOver(impacts, unattributed).isPresent()))
+          .or(() -> omitted.ofWaits(0, omitted.measured()));
     }
 
     /**
-     * Returns a reason for an undecided verdict if consecutive faults together lost more operations
-     * than the limit allows, and service was not back between them.
+     * Returns a warning if consecutive faults together lost more operations than the limit allows,
+     * and service was not back between them.
      *
      * @param more further losses, which may be due to any of the faults
      */
@@ -149,7 +181,7 @@ public sealed interface ImpactThreshold extends Validation {
       long lost = 0;
       for (FaultImpact impact : impacts) {
         lost += impact.lost();
-        if (!threshold.admits((double) (lost + more))) {
+        if (threshold.admits(0) && !threshold.admits((double) (lost + more))) {
           return Optional.of(
               "service did not recover between faults, which lost "
                   + lost
@@ -254,55 +286,8 @@ public sealed interface ImpactThreshold extends Validation {
     }
   }
 
-  /**
-   * Checks the worst time to detect or to recover among all faults against the limit. The verdict
-   * is undecided if the detection or recovery did not happen, but was awaited for less than the
-   * limit.
-   */
-  private static Judgement times(
-      ImpactThreshold check,
-      Ending ending,
-      List<FaultImpact> all,
-      Function<FaultImpact, TimeTo> figure,
-      String what) {
-    List<FaultImpact> impacts =
-        all.stream().filter(impact -> !figure.apply(impact).equals(TimeTo.UNTOLD)).toList();
-    if (impacts.isEmpty()) {
-      return ThresholdResultBuilder.undecided(
-          "the time to " + what + " could not be measured for any fault");
-    }
-    Threshold limit = check.threshold();
-    Comparator<TimeTo> severity =
-        Comparator.comparing((TimeTo time) -> misses(limit, time))
-            .thenComparing(TimeTo::stayedOut)
-            .thenComparingLong(TimeTo::nanos);
-    FaultImpact worst = Collections.max(impacts, Comparator.comparing(figure, severity));
-    TimeTo time = figure.apply(worst);
-    String words =
-        worst.inWords()
-            + ": "
-            + (time.stayedOut() ? "no " + what + " within " : what + " after ")
-            + ThresholdResultBuilder.time(time.nanos());
-    if (time.stayedOut()
-        && limit.admits((double) time.nanos()) != limit.admits(Double.POSITIVE_INFINITY)) {
-      return ThresholdResultBuilder.undecided(
-          words + "; it was not observed for long enough to decide");
-    }
-    return ThresholdResultBuilder.judgement(
-        check.name(),
-        !misses(limit, time),
-        impacts.size(),
-        time.equals(TimeTo.NO_DIP) ? worst.inWords() + ": no dip" : words,
-        limit.toString(),
-        ending);
-  }
-
   private static boolean measuresDips(Ending ending) {
     return Traffic.of(ending).serviceLevels().measuresOutages();
-  }
-
-  private static boolean misses(Threshold limit, TimeTo time) {
-    return !limit.admits((double) time.nanos());
   }
 
   private static Optional<WriteMetrics> writes(Ending ending) {

@@ -15,15 +15,13 @@ import java.util.Optional;
 /**
  * A gate on a latency quantile of the fault phase's operations. An unanswered operation counts with
  * the time that it waited, so that dropping slow requests does not help. The gate is undecided if
- * the verdict depends on the unanswered ones, or if {@linkplain RequiredSampleSize too few}
- * succeeded.
+ * the verdict depends on the unanswered ones.
  *
  * @param quantile the quantile to check
  * @param threshold the limit, a duration
  */
 @About("A limit on a latency quantile or on the mean latency.")
-public record LatencyThreshold(Quantile quantile, Threshold threshold)
-    implements WorstCaseThreshold {
+public record LatencyThreshold(Quantile quantile, Threshold threshold) implements Gate {
   /** The latency statistics that can be gated: quantiles and the mean. */
   public enum Quantile {
     P50,
@@ -84,27 +82,51 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
 
   @Override
   public Judgement judge(Ending ending) {
-    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-    return read(Traffic.of(ending).measured(), omitted.measured(), ending.readings())
-        .map(reading -> omitted.limit(reading, tolerated()))
+    return read(Traffic.of(ending).measured(), ending.readings())
         .map(reading -> reading.judgement(name(), threshold.toString(), ending))
-        .map(judgement -> PassVerdictDowngrader.ifOnlyRefusals(judgement, ending))
-        .map(judgement ->
-            PassVerdictDowngrader.downgradeIf(
-                judgement, () -> sample().shortfall(judgement.evaluations(), "operations", ending)))
         .orElseGet(() ->
             ThresholdResultBuilder.undecided(
                 "no operation succeeded" + ThresholdResultBuilder.afterWarmUp(ending)));
   }
 
+  @Override
+  public Optional<String> warning(Ending ending) {
+    OperationStats stats = Traffic.of(ending).measured();
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
+    return warning(stats, omitted.measured(), omitted)
+        .or(() -> GateWarnings.onlyRefusals(ending))
+        .or(() -> sample().shortfall(withUnanswered(stats).count(), "operations", ending));
+  }
+
+  private Optional<String> warning(OperationStats stats, Span span, CoordinatedOmission omitted) {
+    ClassCounts counts = stats.counts();
+    long succeeded = counts.of(OperationClass.SUCCEEDED);
+    long answered =
+        succeeded + counts.of(OperationClass.FAILED) + counts.of(OperationClass.REFUSED);
+    double loopNanos = (double) omitted.loops() * (double) (span.to() - span.from());
+    return GateWarnings.clientsDown(stats)
+        .or(() -> RequiredSampleSize.tooFewSuccesses(succeeded, answered, "answered operations"))
+        .or(() ->
+            loopNanos > 0 && isMissedByOmitted(withUnanswered(stats), loopNanos)
+                ? Optional.of(CoordinatedOmission.WHY)
+                : omitted.ofWaits(tolerated(), span));
+  }
+
+  private static Latencies withUnanswered(OperationStats stats) {
+    Latencies all = Latencies.fine();
+    all.addAll(stats.latencies());
+    all.addAll(stats.unanswered());
+    return all;
+  }
+
   /** Returns this limit in a form that can be evaluated on any time interval of a run. */
-  SloGate gate(Readings readings) {
+  SloGate gate(Readings readings, CoordinatedOmission omitted) {
     return new SloGate(
         threshold.toString(),
-        tolerated(),
         sample(),
         entry -> true,
-        (stats, span) -> read(stats, span, readings));
+        stats -> read(stats, readings),
+        (stats, span) -> warning(stats, span, omitted));
   }
 
   /** Returns the share of operations that may exceed the limit: 1 % for p99, and for the mean. */
@@ -119,19 +141,10 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
   }
 
   /** Evaluates the latency limit on a set of operations; empty if they say nothing about it. */
-  private Optional<SloGateMeasurement> read(OperationStats stats, Span span, Readings readings) {
-    Latencies all = Latencies.fine();
-    all.addAll(stats.latencies());
-    all.addAll(stats.unanswered());
-    ClassCounts counts = stats.counts();
-    long succeeded = counts.of(OperationClass.SUCCEEDED);
-    Optional<String> tooFew =
-        RequiredSampleSize.tooFewSuccesses(
-            succeeded,
-            succeeded + counts.of(OperationClass.FAILED) + counts.of(OperationClass.REFUSED),
-            "answered operations");
+  private Optional<SloGateMeasurement> read(OperationStats stats, Readings readings) {
+    Latencies all = withUnanswered(stats);
     if (all.count() == 0) {
-      return tooFew.map(why -> new SloGateMeasurement(Verdict.UNDECIDED, 0, why));
+      return Optional.empty();
     }
     long nanos = quantile.of(all);
     long unanswered = stats.unanswered().count();
@@ -147,16 +160,9 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
       verdict = Verdict.UNDECIDED;
     }
     double severity = threshold.admits(0) ? (double) nanos : (double) -nanos;
-    SloGateMeasurement reading =
-        new SloGateMeasurement(verdict, all.count(), (double) nanos, severity, words, isLowerBound)
-            .onAppliedLoad(stats, readings)
-            .undecidedIf(tooFew);
-    double loopNanos =
-        (double) readings.ledger().closedLoops() * (double) (span.to() - span.from());
     return Optional.of(
-        reading.verdict() == Verdict.PASS && loopNanos > 0 && isMissedByOmitted(all, loopNanos)
-            ? reading.undecided(CoordinatedOmission.WHY)
-            : reading);
+        new SloGateMeasurement(verdict, all.count(), (double) nanos, severity, words, isLowerBound)
+            .withUnstarted(stats, readings));
   }
 
   /**

@@ -29,7 +29,7 @@ public record MetricThreshold(
     List<String> subject,
     String key,
     List<MetricLimit> limits)
-    implements WorstCaseThreshold {
+    implements Gate {
   private static final MathContext SHORT = new MathContext(4);
 
   public MetricThreshold {
@@ -86,13 +86,7 @@ public record MetricThreshold(
 
   @Override
   public Judgement judge(Ending ending) {
-    Judgement judgement =
-        judge(
-            name(),
-            metricName(),
-            limits,
-            ending,
-            () -> alias.flatMap(it -> it.doubt(this, ending)));
+    Judgement judgement = judge(name(), metricName(), limits, ending, Optional::empty);
     if (alias.isEmpty() || judgement.verdict() == Verdict.UNDECIDED) {
       return judgement;
     }
@@ -108,11 +102,31 @@ public record MetricThreshold(
   }
 
   @Override
+  public Optional<String> warning(Ending ending) {
+    return alias
+        .flatMap(it -> it.warning(this, ending))
+        .or(() ->
+            ending
+                .readings()
+                .figures()
+                .flatMap(all -> all.value(metricName()))
+                .flatMap(value ->
+                    value
+                        .sample()
+                        .flatMap(
+                            sample -> shortfall(sample, value.metric().unit(), limits, ending))));
+  }
+
+  @Override
   public Optional<String> assumption(Ending ending) {
     return alias.flatMap(it -> it.assumption(this, ending));
   }
 
-  /** Evaluates limits on the metric with a name, and reports a violation as that of a check. */
+  /**
+   * Evaluates limits on the metric with a name, and reports a violation as that of a check.
+   *
+   * @param doubt why the value is only a lower bound, which leaves an upper limit undecided
+   */
   static Judgement judge(
       String check,
       String metric,
@@ -151,14 +165,12 @@ public record MetricThreshold(
         limits.stream().map(MetricLimit::toString).collect(Collectors.joining(" and "));
     long evaluations =
         value.sample().filter(it -> it.noun().isPresent()).map(MetricValue.Sample::size).orElse(1L);
-    return PassVerdictDowngrader.downgradeIf(
-        ThresholdResultBuilder.judgement(
-            check, missed.isEmpty(), evaluations, words, expected, ending),
-        () ->
-            doubt
-                .get()
-                .or(() ->
-                    value.sample().flatMap(sample -> shortfall(sample, unit, limits, ending))));
+    Optional<String> why =
+        missed.isEmpty() && !holdsForLargerValues(limits, missed) ? doubt.get() : Optional.empty();
+    return why.isPresent()
+        ? ThresholdResultBuilder.undecided(words + ", but " + why.get())
+        : ThresholdResultBuilder.judgement(
+            check, missed.isEmpty(), evaluations, words, expected, ending);
   }
 
   private static String statement(MetricValue value, List<MetricLimit> limits) {

@@ -71,8 +71,8 @@ public interface MetricThresholdAlias {
     return key;
   }
 
-  /** Returns why a pass of this gate is inconclusive, if it is. */
-  default Optional<String> doubt(MetricThreshold gate, Ending ending) {
+  /** See {@link Gate#warning}. */
+  default Optional<String> warning(MetricThreshold gate, Ending ending) {
     return Optional.empty();
   }
 
@@ -81,7 +81,7 @@ public interface MetricThresholdAlias {
     return Optional.empty();
   }
 
-  /** See {@link WorstCaseThreshold#assumption}. */
+  /** See {@link Gate#assumption}. */
   default Optional<String> assumption(MetricThreshold gate, Ending ending) {
     return Optional.empty();
   }

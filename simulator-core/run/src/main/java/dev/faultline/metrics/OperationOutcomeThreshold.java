@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * timed out or compensated. An operation that never started may have ended in any way.
  */
 @About("Limits on the number or share of operations with each outcome.")
-public record OperationOutcomeThreshold(List<Bound> bounds) implements WorstCaseThreshold {
+public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
   /**
    * A limit on the operations that end in one way.
    *
@@ -174,48 +174,48 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements WorstCase
                 "the operations that never started might have counted as '" + bound.key() + "'");
       }
     }
-    reading = withWarmUp(reading, Traffic.of(ending).classes());
-
-    if (!sees(OperationClass.CLIENT_DIED)) {
-      reading = reading.onLiveClients(stats);
-    }
-    double tolerated = bounds.stream().mapToDouble(Bound::tolerated).min().orElseThrow();
-    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-    reading = omitted.limit(reading, tolerated);
-    for (Bound bound : bounds) {
-      double part = bound.partOfLosses(counts);
-      if (part > 0) {
-        reading = omitted.limitLosses(reading, bound.tolerated() / part, omitted.measured());
-      }
-    }
-    for (Bound bound : bounds) {
-      reading =
-          reading.undecidedIf(
-              RequiredSampleSize.tolerating(bound.tolerated())
-                  .shortfall(counts.total(), "operations", ending));
-    }
-    Judgement judgement = reading.judgement(name(), expected, ending);
-    return sees(OperationClass.REFUSED)
-        ? judgement
-        : PassVerdictDowngrader.ifOnlyRefusals(judgement, ending);
+    return reading.judgement(name(), expected, ending);
   }
 
-  /**
-   * Turns a pass into undecided if a limit on a number of operations is missed once the warm-up is
-   * included, because the run's summary shows that total.
-   */
-  private SloGateMeasurement withWarmUp(SloGateMeasurement reading, ClassCounts all) {
+  @Override
+  public Optional<String> warning(Ending ending) {
+    OperationStats stats = Traffic.of(ending).measured();
+    return unmeasured(ending)
+        .or(() -> GateWarnings.clientsDown(stats).filter(why -> !sees(OperationClass.CLIENT_DIED)))
+        .or(() ->
+            bounds.stream()
+                .flatMap(bound -> warning(bound, stats.counts(), ending).stream())
+                .findFirst())
+        .or(() -> GateWarnings.onlyRefusals(ending).filter(why -> !sees(OperationClass.REFUSED)));
+  }
+
+  private static Optional<String> warning(Bound bound, ClassCounts counts, Ending ending) {
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
+    double part = bound.partOfLosses(counts);
+    return omitted
+        .ofWaits(bound.tolerated(), omitted.measured())
+        .or(() ->
+            part > 0
+                ? omitted.ofErrors(bound.tolerated() / part, omitted.measured())
+                : Optional.empty())
+        .or(() ->
+            RequiredSampleSize.tolerating(bound.tolerated())
+                .shortfall(counts.total(), "operations", ending));
+  }
+
+  /** Finds a limit on a number that the total in the run's summary misses. */
+  private Optional<String> unmeasured(Ending ending) {
+    ClassCounts all = Traffic.of(ending).classes();
+    boolean hasStartUp = Traffic.of(ending).serviceLevels().startUp().isPresent();
     return bounds.stream()
-        .filter(bound -> reading.verdict() == Verdict.PASS)
         .filter(bound -> bound.threshold().unit() != Threshold.Unit.SHARE && !bound.holds(all, 0))
         .findFirst()
         .map(bound ->
-            reading.undecided(
-                bound.count(all)
-                    + " were "
-                    + bound.key()
-                    + " including the warm-up; a limit in percent excludes it"))
-        .orElse(reading);
+            bound.count(all)
+                + " were "
+                + bound.key()
+                + " including the "
+                + (hasStartUp ? "start-up" : "warm-up"));
   }
 
   /** Counts the unanswered operations that might break this limit, unless another covers them. */

@@ -11,11 +11,14 @@ import dev.faultline.history.OperationStats;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.FaultTimeline;
+import dev.faultline.servicelevel.LatencyObjective;
 import dev.faultline.servicelevel.OperationDictionary;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.servicelevel.OperationLog;
+import dev.faultline.servicelevel.Reruns;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.StartUp;
 import dev.faultline.work.Period;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 
 /** Accumulates the operation counts and latencies of a run, with or without a history. */
 public final class OperationStatsAccumulator {
@@ -34,7 +37,9 @@ public final class OperationStatsAccumulator {
   private final ClassCounts classes = new ClassCounts();
   private final SortedMap<String, Long> answers = new TreeMap<>();
   private final OperationStats measured = OperationStats.empty();
-  private Optional<Supplier<ServiceLevels>> baseline = Optional.empty();
+  private final StartUpFilter startUp;
+  private Consumer<LedgerEntry> measure = measured::add;
+  private Optional<Reruns> reruns = Optional.empty();
   private long unknown;
   private long queued;
   private long clientBusy;
@@ -54,11 +59,21 @@ public final class OperationStatsAccumulator {
     this.settings = settings;
     this.log = new OperationLog(dictionary);
     this.refusals = new RejectionPeriodFinder(period.until());
+    this.startUp =
+        new StartUpFilter(
+            period.from(),
+            LatencyObjective.shortestOutage(settings.slo().latency()),
+            entry -> measure.accept(entry));
   }
 
-  /** Sets what simulates the same seed without faults, if a figure needs it. */
-  public void useBaseline(Supplier<ServiceLevels> withoutFaults) {
-    baseline = Optional.of(withoutFaults);
+  /** Adds a counter of the operations after the warm-up and the start-up. */
+  void alsoMeasure(Consumer<LedgerEntry> counter) {
+    measure = measure.andThen(counter);
+  }
+
+  /** Sets what simulates the same seed with fewer faults, if a figure needs it. */
+  public void use(Reruns others) {
+    reruns = Optional.of(others);
   }
 
   /** Counts an operation without labels. */
@@ -78,9 +93,7 @@ public final class OperationStatsAccumulator {
       countOutcome(entry);
       refusals.add(entry);
       log.add(entry, wasSent, labels);
-      if (due >= period.from()) {
-        measured.add(entry);
-      }
+      startUp.add(entry);
     }
   }
 
@@ -110,6 +123,7 @@ public final class OperationStatsAccumulator {
     long ok = classes.of(OperationClass.SUCCEEDED) + classes.of(OperationClass.REFUSED);
     long waiting = clientBusy + queued;
     FaultTimeline timeline = new FaultTimeline(faults, Math.min(end, period.until()));
+    Optional<StartUp> unmeasured = startUp.end(timeline.first());
     return Tally.Breakdown.deferred(
         classes,
         new Tally.Outcomes(ok, classes.total() - ok - unknown - waiting, unknown, waiting),
@@ -118,7 +132,7 @@ public final class OperationStatsAccumulator {
         anyAnswered,
         measured,
         business,
-        new ServiceLevels(log, settings, timeline, refusals.first(), baseline));
+        new ServiceLevels(log, settings, timeline, refusals.first(), unmeasured, reruns));
   }
 
   /**

@@ -8,9 +8,9 @@ import java.math.RoundingMode;
 import java.util.Optional;
 
 /**
- * The sample that a limit on a share or a quantile needs to pass. A limit that tolerates one bad
- * operation in n needs n operations, because a smaller sample cannot tell it from a limit of zero.
- * This is the resolution of the measurement, not a confidence level.
+ * The sample that a limit on a share or a quantile needs. A limit that tolerates one bad operation
+ * in n needs n operations, because a smaller sample cannot tell it from a limit of zero. This is
+ * the resolution of the measurement, not a confidence level. A pass on fewer has a warning.
  *
  * @param required the number of operations, at least 1
  */
@@ -19,8 +19,8 @@ public record RequiredSampleSize(long required) {
   static final RequiredSampleSize ANY = new RequiredSampleSize(1);
 
   /**
-   * The part of the required size that suffices. Arrivals are random, so the verdict on a load that
-   * is sized for its limit would otherwise depend on the seed.
+   * The part of the required size that suffices. Arrivals are random, so the warning for a load
+   * that is sized for its limit would otherwise depend on the seed.
    */
   private static final double SUFFICIENT = 0.9;
 

@@ -16,16 +16,17 @@ import java.util.stream.Stream;
 final class SloGateIntervalEvaluator {
   private final NavigableMap<Long, List<LedgerEntry>> byDue;
   private final SloGate gate;
-  private final CoordinatedOmission omitted;
+
   private final long longest;
 
-  SloGateIntervalEvaluator(SloGate gate, CoordinatedOmission omitted, Ending ending) {
+  SloGateIntervalEvaluator(SloGate gate, Ending ending) {
     Readings readings = ending.readings();
     this.gate = gate;
-    this.omitted = omitted;
+    long from = Traffic.of(ending).serviceLevels().measuredFrom();
     this.byDue =
         ending.history().stream()
-            .filter(operation -> readings.period().contains(operation.intended()))
+            .filter(operation ->
+                operation.intended() >= from && readings.period().contains(operation.intended()))
             .collect(
                 Collectors.groupingBy(
                     operation -> operation.intended(),
@@ -34,7 +35,7 @@ final class SloGateIntervalEvaluator {
     this.longest = dueIn(0, Long.MAX_VALUE).mapToLong(LedgerEntry::latency).max().orElse(0);
   }
 
-  /** Returns the operations scheduled in {@code [from, to)} and after the warm-up. */
+  /** Returns the operations scheduled in {@code [from, to)} that are measured. */
   Stream<LedgerEntry> dueIn(long from, long to) {
     return byDue.subMap(from, to).values().stream().flatMap(List::stream);
   }
@@ -52,11 +53,26 @@ final class SloGateIntervalEvaluator {
             .filter(entry -> entry.operation().completed() >= span.from()));
   }
 
+  /** Returns why a pass on the operations of an interval is weak evidence, if it is. */
+  Optional<String> warning(Span span) {
+    return gate.warning()
+        .apply(stats(dueIn(span.from(), span.to())), span)
+        .map(why -> where(span) + why);
+  }
+
   private Optional<SloGateMeasurement> read(Span span, Stream<LedgerEntry> entries) {
+    return gate.reader()
+        .apply(stats(entries))
+        .map(reading -> reading.withText(where(span) + reading.words()));
+  }
+
+  private OperationStats stats(Stream<LedgerEntry> entries) {
     OperationStats stats = OperationStats.empty();
     entries.filter(gate.covers()).forEach(stats::add);
-    String where = "in " + ThresholdResultBuilder.span(span.from(), span.to()) + ", ";
-    return gate.read(stats, span, omitted)
-        .map(reading -> reading.withText(where + reading.words()));
+    return stats;
+  }
+
+  private static String where(Span span) {
+    return "in " + ThresholdResultBuilder.span(span.from(), span.to()) + ", ";
   }
 }

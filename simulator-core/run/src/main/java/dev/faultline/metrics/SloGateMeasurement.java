@@ -6,7 +6,6 @@ import dev.faultline.check.Verdict;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
-import java.util.Optional;
 
 /**
  * The availability or latency that a gate measured on a set of operations.
@@ -40,26 +39,7 @@ record SloGateMeasurement(
         otherVerdict, operations, figure, severity, otherWords, isLowerBound);
   }
 
-  /** Turns a pass into undecided if there is a reason. */
-  SloGateMeasurement undecidedIf(Optional<String> why) {
-    return verdict == Verdict.PASS ? why.map(this::undecided).orElse(this) : this;
-  }
-
-  /**
-   * Mentions the operations that never started, and turns a pass into undecided if most operations
-   * were lost because their clients crashed.
-   */
-  SloGateMeasurement onAppliedLoad(OperationStats stats, Readings readings) {
-    return withUnstarted(stats, readings).onLiveClients(stats);
-  }
-
-  SloGateMeasurement onLiveClients(OperationStats stats) {
-    long died = stats.counts().of(OperationClass.CLIENT_DIED);
-    return verdict == Verdict.PASS && died > stats.counts().counted()
-        ? undecided(died + " more operations could not be judged, because their clients were down")
-        : this;
-  }
-
+  /** Mentions the operations that never started. */
   SloGateMeasurement withUnstarted(OperationStats stats, Readings readings) {
     long neverStarted = stats.counts().of(OperationClass.NEVER_STARTED);
     if (neverStarted == 0) {

@@ -42,6 +42,7 @@ public class StreamingOperationStats implements Counter {
     this.latencyPerWindow =
         Stream.generate(Latencies::coarse).limit(count).toArray(Latencies[]::new);
     this.totals = totals;
+    totals.alsoMeasure(kinds::add);
     this.slots = new Slots(period);
   }
 
@@ -75,9 +76,7 @@ public class StreamingOperationStats implements Counter {
     if (entry.succeeded()) {
       latencyPerWindow[window].add(entry.latency());
     }
-    if (due >= period.from()) {
-      kinds.add(entry);
-    }
+
     slots.add(entry);
   }
 

@@ -214,13 +214,18 @@ public final class SymptomCollector implements LostWritesMetricCollector {
     reportedLosses = Optional.of(new Symptoms.Counts(bySlot));
   }
 
+  /** Returns the requests that took effect again so far; empty if no effect was reported. */
+  public Optional<Symptoms.Counts> executedTwice() {
+    return Optional.ofNullable(executed).map(keys -> new Symptoms.Counts(keys.counts()));
+  }
+
   /** Returns a section with the {@link Symptoms} as its details, from which outputs show them. */
   @Override
   public Measurements measure(long end) {
     Symptoms symptoms =
         new Symptoms(
             detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),
-            Optional.ofNullable(executed).map(keys -> new Symptoms.Counts(keys.counts())),
+            executedTwice(),
             reportedLosses.or(() -> lostWrites.map(counted -> new Symptoms.Counts(writesLost))),
             unsettledWrites(),
             escalations);

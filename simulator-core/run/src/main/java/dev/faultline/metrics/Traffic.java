@@ -21,7 +21,7 @@ import org.apiguardian.api.API;
 
 /**
  * The client-side statistics of the fault phase, with or without a history. Overall latency and
- * availability exclude the warm-up; counts and time series include it.
+ * availability exclude the warm-up and the start-up; counts and time series include them.
  */
 @API(status = API.Status.STABLE)
 public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTrafficStats {
@@ -64,7 +64,7 @@ public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTr
     return breakdown().classes();
   }
 
-  /** Returns the outcome counts and latencies of the operations scheduled after the warm-up. */
+  /** Returns the outcome counts and latencies of the operations after warm-up and start-up. */
   default OperationStats measured() {
     return breakdown().measured();
   }

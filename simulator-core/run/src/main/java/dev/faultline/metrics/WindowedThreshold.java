@@ -1,9 +1,5 @@
 package dev.faultline.metrics;
 
-import static dev.faultline.metrics.PassVerdictDowngrader.downgradeIf;
-import static dev.faultline.metrics.PassVerdictDowngrader.ifOnlyRefusals;
-import static dev.faultline.metrics.PassVerdictDowngrader.ifUnattributedLosses;
-
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
@@ -15,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -26,8 +21,7 @@ import java.util.stream.Stream;
  * @param gate an {@link AvailabilityThreshold} or a {@link LatencyThreshold}
  * @param window the length of the sliding window; empty for the impact period of each fault
  */
-public record WindowedThreshold(Validation gate, Optional<Duration> window)
-    implements WorstCaseThreshold {
+public record WindowedThreshold(Validation gate, Optional<Duration> window) implements Gate {
   /** A window slides by its length in this many steps, so no boundary splits an incident. */
   private static final int STEPS = 10;
 
@@ -57,7 +51,7 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
 
   @Override
   public Optional<String> assumption(Ending ending) {
-    return ((WorstCaseThreshold) gate)
+    return ((Gate) gate)
         .assumption(ending)
         .map(text ->
             window.isPresent() ? text : text + " where a fault's impact period covers them");
@@ -65,40 +59,57 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
 
   @Override
   public boolean countsUnstarted() {
-    return window.isPresent() && ((WorstCaseThreshold) gate).countsUnstarted();
+    return window.isPresent() && ((Gate) gate).countsUnstarted();
   }
 
   @Override
   public Judgement judge(Ending ending) {
+    SloGate limit = limit(ending);
+    SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit, ending);
+    return read(spans(reader, ending), reader).stream()
+        .max(Map.Entry.comparingByValue(SEVERITY))
+        .map(worst -> judgement(worst.getKey(), worst.getValue(), limit, ending))
+        .orElseGet(() ->
+            ThresholdResultBuilder.undecided(
+                window.isPresent()
+                    ? "no window has an operation to check"
+                    : "no fault affected an operation"));
+  }
+
+  @Override
+  public Optional<String> warning(Ending ending) {
+    SloGate limit = limit(ending);
+    SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit, ending);
+    return spans(reader, ending)
+        .flatMap(span -> reader.warning(span).stream())
+        .findFirst()
+        .or(() -> GateWarnings.onlyRefusals(ending))
+        .or(() ->
+            window.isPresent()
+                ? shortfall(limit, read(spans(reader, ending), reader))
+                : GateWarnings.unattributedLosses(ending)
+                    .or(() -> faults(reader, ending).warning(limit.sample())));
+  }
+
+  private SloGate limit(Ending ending) {
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-    SloGate limit =
-        gate instanceof AvailabilityThreshold availability
-            ? availability.gate(ending.readings(), omitted)
-            : ((LatencyThreshold) gate).gate(ending.readings());
-    SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit, omitted, ending);
-    if (window.isPresent()) {
-      List<Map.Entry<Span, SloGateMeasurement>> readings =
-          read(windows(window.get().toNanos(), ending), reader);
-      UnaryOperator<Judgement> downgrade =
-          plain -> downgradeIf(ifOnlyRefusals(plain, ending), () -> shortfall(limit, readings));
-      return worst(readings)
-          .map(worst -> judgement(worst, limit, ending, downgrade))
-          .orElseGet(() -> ThresholdResultBuilder.undecided("no window has an operation to check"));
-    }
-    Optional<FaultImpactAnalysis> analysis = FaultImpactAnalysis.of(ending);
-    FaultSloIntervalSelector faults =
-        new FaultSloIntervalSelector(gate, reader, FaultImpactAnalysis.perFault(analysis), ending);
-    UnaryOperator<Judgement> downgrade =
-        plain ->
-            downgradeIf(
-                ifUnattributedLosses(plain, analysis, ending), () -> faults.caveat(limit.sample()));
-    return worst(read(faults.spans(), reader))
-        .map(worst -> judgement(worst, limit, ending, downgrade))
-        .orElseGet(() -> ThresholdResultBuilder.undecided("no fault affected an operation"));
+    return gate instanceof AvailabilityThreshold availability
+        ? availability.gate(ending.readings(), omitted)
+        : ((LatencyThreshold) gate).gate(ending.readings(), omitted);
+  }
+
+  private Stream<Span> spans(SloGateIntervalEvaluator reader, Ending ending) {
+    return window
+        .map(length -> windows(length.toNanos(), ending))
+        .orElseGet(() -> faults(reader, ending).spans());
+  }
+
+  private FaultSloIntervalSelector faults(SloGateIntervalEvaluator reader, Ending ending) {
+    return new FaultSloIntervalSelector(gate, reader, FaultImpact.of(ending), ending);
   }
 
   private static Stream<Span> windows(long length, Ending ending) {
-    long first = ending.readings().period().from();
+    long first = Traffic.of(ending).serviceLevels().measuredFrom();
     long last = Math.max(first, ending.duration() - length);
     long step = Math.ceilDiv(length, STEPS);
     return LongStream.concat(
@@ -107,7 +118,7 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
         .mapToObj(from -> new Span(from, from + length));
   }
 
-  /** Uses the mean over the windows, so that one quiet window does not make the gate undecided. */
+  /** Uses the mean over the windows, so that one quiet window causes no warning. */
   private static Optional<String> shortfall(
       SloGate limit, List<Map.Entry<Span, SloGateMeasurement>> windows) {
     double mean =
@@ -117,11 +128,6 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
         .shortfall((long) mean, "operations in an average window", "workload.rate or window");
   }
 
-  private static Optional<Map.Entry<Span, SloGateMeasurement>> worst(
-      List<Map.Entry<Span, SloGateMeasurement>> readings) {
-    return readings.stream().max(Map.Entry.comparingByValue(SEVERITY));
-  }
-
   private static List<Map.Entry<Span, SloGateMeasurement>> read(
       Stream<Span> spans, SloGateIntervalEvaluator reader) {
     return spans
@@ -129,17 +135,8 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
         .toList();
   }
 
-  private Judgement judgement(
-      Map.Entry<Span, SloGateMeasurement> worst,
-      SloGate limit,
-      Ending ending,
-      UnaryOperator<Judgement> downgrade) {
-    Span span = worst.getKey();
-    SloGateMeasurement reading = worst.getValue();
-    Judgement judgement = downgrade.apply(reading.judgement(name(), limit.expected(), ending));
-    if (reading.operations() == 0) {
-      return judgement;
-    }
+  private Judgement judgement(Span span, SloGateMeasurement reading, SloGate limit, Ending ending) {
+    Judgement judgement = reading.judgement(name(), limit.expected(), ending);
     WorstSpan.Measure measure =
         gate instanceof AvailabilityThreshold
             ? WorstSpan.Measure.AVAILABILITY

@@ -5,13 +5,16 @@ import dev.faultline.servicelevel.ElevatedRateFinder.Badness;
 import dev.faultline.servicelevel.ElevatedRateFinder.Rule;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Finds the periods in which service was worse than in the baseline. */
-record DipFinder(ServiceLevels levels) {
+/** Finds the periods of degraded service, and tells which of them the baseline has too. */
+final class DipFinder {
   /** A dip needs this much more of the load to be bad: one server in 100, but no stray error. */
   private static final double MIN_EXCESS = 0.005;
 
@@ -23,14 +26,38 @@ record DipFinder(ServiceLevels levels) {
 
   private static final int RECENT_SUCCESSES = 100;
 
+  private final ServiceLevels levels;
+  private final List<Dip> shared = new ArrayList<>();
+  private final List<Dip> dips;
+  private final Map<Boolean, List<Dip>> withSlowdowns = new HashMap<>();
+
+  DipFinder(ServiceLevels levels) {
+    this.levels = levels;
+    List<Dip> own = new ArrayList<>();
+    addOutages(own);
+    own.addAll(elevated(new Rule(this::isBad, MIN_EXCESS, 1)));
+    addBacklogs(own);
+    this.dips = Dip.merged(own);
+  }
+
+  /** Returns the periods in which service was worse than in the baseline. */
   List<Dip> dips() {
-    List<Dip> all = new ArrayList<>();
-    for (SubjectOutage outage : withoutThoseOfBaseline(levels.outages())) {
-      all.add(
-          new Dip(outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
+    return dips;
+  }
+
+  /** Returns the other periods, without the warm-up and the start-up. */
+  List<Dip> ofBaseline() {
+    List<Dip> all = new ArrayList<>(shared);
+    DegradedPeriod.ofLossesInBaseline(levels).ifPresent(all::add);
+    if (all.isEmpty()) {
+      return all;
     }
-    all.addAll(elevated(new Rule(this::isBad, MIN_EXCESS, 1)));
-    return Dip.merged(all);
+    long first = levels.baseline().table().firstSuccess();
+    long from = Math.max(levels.measuredFrom(), first == OperationTable.NEVER ? 0 : first);
+    return Dip.merged(all).stream()
+        .filter(dip -> dip.to() > from)
+        .map(dip -> new Dip(Math.max(from, dip.from()), dip.to(), dip.hasOutage(), dip.lost()))
+        .toList();
   }
 
   private boolean isBad(OperationTable run, int row) {
@@ -39,18 +66,37 @@ record DipFinder(ServiceLevels levels) {
         || (objective.isStated() && objective.isMissedBy(run.latency(row)));
   }
 
-  /** Leaves out the outages that the same seed has without faults, as under overload. */
-  private List<SubjectOutage> withoutThoseOfBaseline(List<SubjectOutage> own) {
-    if (own.isEmpty()) {
-      return own;
+  private void addOutages(List<Dip> own) {
+    if (levels.outages().isEmpty()) {
+      return;
     }
     Map<OperationSubject, List<SubjectOutage>> usual =
         levels.baseline().outages().stream().collect(Collectors.groupingBy(SubjectOutage::subject));
-    return own.stream()
-        .filter(outage ->
-            (double) overlap(outage, usual.getOrDefault(outage.subject(), List.of()))
-                < SAME_OUTAGE * (double) outage.length())
-        .toList();
+    // A fault turns the rest of the start-up into an outage, which the baseline does not report.
+    long startUp = levels.baseline().startUp().map(StartUp::until).orElse(0L);
+    for (SubjectOutage outage : levels.outages()) {
+      long common =
+          overlap(outage, usual.getOrDefault(outage.subject(), List.of()))
+              + Math.max(0, Math.min(startUp, outage.to()) - outage.from());
+      ((double) common < SAME_OUTAGE * (double) outage.length() ? own : shared)
+          .add(
+              new Dip(
+                  outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
+    }
+  }
+
+  private void addBacklogs(List<Dip> own) {
+    long until = levels.faults().until();
+    Backlog backlog = new Backlog(levels.table(), levels.objective(), until);
+    if (backlog.isEmpty()) {
+      return;
+    }
+    Backlog usual = new Backlog(levels.baseline().table(), levels.objective(), until);
+    List<Dip> known = Dip.merged(Stream.concat(own.stream(), shared.stream()).toList());
+    for (Backlog.Growth growth : backlog.growths(usual.usualSize(), known)) {
+      (backlog.sizeAt(growth.peak()) > 2 * usual.sizeAt(growth.peak()) ? own : shared)
+          .add(growth.dip());
+    }
   }
 
   private static long overlap(SubjectOutage outage, List<SubjectOutage> consecutive) {
@@ -61,8 +107,12 @@ record DipFinder(ServiceLevels levels) {
         .sum();
   }
 
-  /** Adds the periods that miss the default objective to dips. */
-  List<Dip> withSlowdowns(List<Dip> dips, boolean includesQueueing) {
+  /** Adds the periods that miss the default objective to the dips. */
+  List<Dip> withSlowdowns(boolean includesQueueing) {
+    return withSlowdowns.computeIfAbsent(includesQueueing, this::addSlowdowns);
+  }
+
+  private List<Dip> addSlowdowns(boolean includesQueueing) {
     Badness slow =
         (run, row) ->
             !run.isLost(row)
@@ -86,12 +136,32 @@ record DipFinder(ServiceLevels levels) {
   private List<Dip> elevated(Rule rule) {
     OperationTable table = levels.table();
     long usual = longestRecentLatency(table);
+    IntPredicate isInProgress =
+        row ->
+            table.wasCutOff(row)
+                && (table.latency(row) <= usual || !levels.objective().isLoss(table, row));
+    int censored = firstCensored(table, isInProgress);
     int[] rows =
         IntStream.range(table.rowAt(levels.faults().first()), table.size())
             .filter(row -> !levels.outageFinder().isUnserved(row) && !isInterrupted(table, row))
-            .filter(row -> !table.wasCutOff(row) || table.latency(row) > usual)
+            .filter(row ->
+                !isInProgress.test(row) && (row < censored || rule.badness().test(table, row)))
             .toArray();
     return ElevatedRateFinder.find(levels, rows, rule);
+  }
+
+  /**
+   * Returns the first of the last operations whose fate the end of the fault phase hid. The quick
+   * successes among them alone are no recovery.
+   */
+  private int firstCensored(OperationTable table, IntPredicate isInProgress) {
+    long until = levels.faults().until();
+    int first = table.rowAt(until - Disruptions.hang(0));
+    int missing = Math.max(first, table.rowAt(table.censoredFrom()));
+    return IntStream.range(first, missing)
+        .filter(row -> isInProgress.test(row) || (table.ended(row) >= until && levels.isSlow(row)))
+        .findFirst()
+        .orElse(missing);
   }
 
   /** Returns how long the last successes took; an operation cut off sooner may only be slow. */

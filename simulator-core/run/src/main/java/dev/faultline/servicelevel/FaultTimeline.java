@@ -13,6 +13,7 @@ import java.util.TreeSet;
 /** When the faults that had an effect started and ended. Either is a <em>change</em>. */
 public final class FaultTimeline {
   private final NavigableSet<Long> changes = new TreeSet<>();
+  private final List<FaultSpan> faults;
   private final long until;
   private long settledAt;
 
@@ -22,7 +23,8 @@ public final class FaultTimeline {
   /** Creates the timeline of faults in a fault phase that ended at {@code until}. */
   public FaultTimeline(List<FaultSpan> faults, long until) {
     this.until = until;
-    for (FaultSpan fault : effective(faults, until)) {
+    this.faults = effective(faults, until);
+    for (FaultSpan fault : this.faults) {
       settledAt = Math.max(settledAt, Math.min(until, fault.settled()));
       changes.add(fault.from());
       changes.add(fault.spent());
@@ -39,6 +41,10 @@ public final class FaultTimeline {
         .filter(fault -> fault.skipped().isEmpty() && fault.from() < until)
         .sorted(Comparator.comparingLong(FaultSpan::from))
         .toList();
+  }
+
+  List<FaultSpan> faults() {
+    return faults;
   }
 
   public boolean isEmpty() {

@@ -77,7 +77,12 @@ public final class LatencyObjective {
 
   /** Returns the length of the shortest outage. */
   long shortestOutage() {
-    return Math.min(lowerBound, MIN_DEFAULT);
+    return shortestOutage(stated);
+  }
+
+  /** Returns the length of the shortest outage under a stated or the default objective. */
+  public static long shortestOutage(Optional<Duration> stated) {
+    return Math.min(stated.map(Duration::toNanos).orElse(MIN_DEFAULT), MIN_DEFAULT);
   }
 
   /** Returns whether an operation was lost, and not only in progress when the run ended. */

@@ -17,7 +17,8 @@ public record MeasuredOutages(List<SubjectOutage> total, List<SubjectOutage> par
     partial = List.copyOf(partial);
   }
 
-  public static MeasuredOutages of(ServiceLevels levels, long warmUp) {
+  public static MeasuredOutages of(ServiceLevels levels) {
+    long warmUp = levels.measuredFrom();
     return new MeasuredOutages(
         levels.outages(warmUp, Long.MAX_VALUE).stream()
             .filter(outage -> outage.subject().isAll())

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Encodes the subjects and the failure of each operation as two numbers. */
 public final class OperationDictionary {
@@ -81,6 +82,17 @@ public final class OperationDictionary {
     }
     List<MetricSubject> admitted = parts.stream().map(this::admitted).toList();
     return encode(new Attributes(kind, client, admitted), attributeCodes, attributes);
+  }
+
+  /** Returns the code of the same attributes with one more part. */
+  int withPart(int code, MetricSubject part) {
+    Attributes known = attributes.get(code);
+    List<MetricSubject> parts = Stream.concat(known.parts().stream(), Stream.of(part)).toList();
+    return encode(new Attributes(known.kind(), known.client(), parts), attributeCodes, attributes);
+  }
+
+  Locality locality(NodeId client) {
+    return localities.apply(client);
   }
 
   private MetricSubject admitted(MetricSubject part) {

@@ -1,5 +1,6 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
@@ -9,13 +10,14 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The operations of a fault phase that count for availability, in columns. Beyond {@link #CAPACITY}
  * it keeps a sample. Successes and losses are sampled separately, so that rare losses are all kept.
  */
 public final class OperationLog {
-  /** The number of operations that are kept, in about 30 MB. */
+  /** The number of operations that are kept, in about 35 MB. */
   public static final int CAPACITY = 1 << 20;
 
   private static final int FIRST_CAPACITY = 128;
@@ -34,13 +36,17 @@ public final class OperationLog {
   private long[] started = new long[FIRST_CAPACITY];
   private long[] ended = new long[FIRST_CAPACITY];
   private int[] attributes = new int[FIRST_CAPACITY];
+  private NodeId[] clients = new NodeId[FIRST_CAPACITY];
   private short[] outcomes = new short[FIRST_CAPACITY];
   private int size;
+
+  /** When the first operation was scheduled that the end of the run left out of the figures. */
+  private long censoredFrom = OperationTable.NEVER;
 
   /** The attributes of the last rows. */
   private final List<Unencoded> unencoded = new ArrayList<>();
 
-  private record Unencoded(Object kind, NodeId client, List<MetricSubject> parts) {}
+  private record Unencoded(Object kind, List<MetricSubject> parts) {}
 
   private static final class Stratum {
     private long added;
@@ -78,6 +84,9 @@ public final class OperationLog {
    */
   public void add(LedgerEntry entry, boolean wasSent, OperationLabels labels) {
     if (!entry.counted()) {
+      if (entry.cutOffAfter().isPresent()) {
+        censoredFrom = Math.min(censoredFrom, entry.operation().intended());
+      }
       return;
     }
     Operation operation = entry.operation();
@@ -89,11 +98,9 @@ public final class OperationLog {
       scheduled[size] = operation.intended();
       started[size] = operation.invoked();
       ended[size] = operation.completed();
+      clients[size] = operation.client();
       unencoded.add(
-          new Unencoded(
-              OperationDictionary.kindKey(operation.operation()),
-              operation.client(),
-              labels.subjects()));
+          new Unencoded(OperationDictionary.kindKey(operation.operation()), labels.subjects()));
       outcomes[size++] =
           (short)
               (entry.succeeded()
@@ -105,7 +112,8 @@ public final class OperationLog {
   private void encodeAttributes() {
     int row = size - unencoded.size();
     for (Unencoded each : unencoded) {
-      attributes[row++] = dictionary.encodeAttributes(each.kind, each.client, each.parts);
+      attributes[row] = dictionary.encodeAttributes(each.kind, clients[row], each.parts);
+      row++;
     }
     unencoded.clear();
   }
@@ -121,6 +129,7 @@ public final class OperationLog {
       started = Arrays.copyOf(started, 2 * size);
       ended = Arrays.copyOf(ended, 2 * size);
       attributes = Arrays.copyOf(attributes, 2 * size);
+      clients = Arrays.copyOf(clients, 2 * size);
       outcomes = Arrays.copyOf(outcomes, 2 * size);
       // Last, because a run still adds its open operations after an OutOfMemoryError in a handler.
       scheduled = Arrays.copyOf(scheduled, 2 * size);
@@ -146,12 +155,15 @@ public final class OperationLog {
     started[to] = started[from];
     ended[to] = ended[from];
     attributes[to] = attributes[from];
+    clients[to] = clients[from];
     outcomes[to] = outcomes[from];
   }
 
   /** Returns a copy of the operations in order of their scheduled time. */
-  OperationTable sorted() {
+  OperationTable sorted(List<FaultSpan> faults) {
     encodeAttributes();
+    Map<NodeId, MetricSubject> sides =
+        ClientSides.of(faults, Arrays.asList(clients).subList(0, size), dictionary::locality);
     long[] times = Arrays.copyOf(scheduled, size);
     Arrays.sort(times);
     int[] targets = new int[size];
@@ -164,7 +176,9 @@ public final class OperationLog {
     int[] sortedAttributes = new int[size];
     short[] sortedOutcomes = new short[size];
     for (int i = 0; i < size; i++) {
-      sortedAttributes[targets[i]] = attributes[i];
+      MetricSubject side = sides.get(clients[i]);
+      sortedAttributes[targets[i]] =
+          side == null ? attributes[i] : dictionary.withPart(attributes[i], side);
       sortedOutcomes[targets[i]] = outcomes[i];
     }
     return new OperationTable(
@@ -175,7 +189,8 @@ public final class OperationLog {
         sortedAttributes,
         sortedOutcomes,
         successes.weight(),
-        losses.weight());
+        losses.weight(),
+        censoredFrom);
   }
 
   private static long[] permuted(long[] column, int[] targets) {

@@ -18,6 +18,7 @@ final class OperationTable {
   private final short[] outcomes;
   private final double successWeight;
   private final double lossWeight;
+  private final long censoredFrom;
 
   /** For each row, and for the end, how many earlier rows were lost. */
   private final int[] lostBefore;
@@ -35,7 +36,8 @@ final class OperationTable {
       int[] attributes,
       short[] outcomes,
       double successWeight,
-      double lossWeight) {
+      double lossWeight,
+      long censoredFrom) {
     this.dictionary = dictionary;
     this.scheduled = scheduled;
     this.started = started;
@@ -44,6 +46,7 @@ final class OperationTable {
     this.outcomes = outcomes;
     this.successWeight = successWeight;
     this.lossWeight = lossWeight;
+    this.censoredFrom = censoredFrom;
     this.lostBefore = new int[size() + 1];
     for (int row = 0; row < size(); row++) {
       lostBefore[row + 1] = lostBefore[row] + (isLost(row) ? 1 : 0);
@@ -166,6 +169,11 @@ final class OperationTable {
         Math.max(since, time - longestLatency),
         time,
         selected.and(row -> isLost(row) && ended[row] >= time));
+  }
+
+  /** Returns from when on operations are missing, because they were in progress at the end. */
+  long censoredFrom() {
+    return censoredFrom;
   }
 
   /** Returns when the first operation succeeded, or {@link #NEVER}. */

@@ -8,7 +8,8 @@ import java.util.function.IntPredicate;
  * The figures of the operations that were scheduled in a period.
  *
  * @param slow those of {@code succeeded} that missed the latency objective
- * @param completed the operations that succeeded in the period, whenever they were scheduled
+ * @param completed the operations that succeeded in the period, whenever they were scheduled after
+ *     the start-up
  * @param latencies of the successes that did not wait for the end of an outage or of the start-up
  */
 public record PhaseFigures(
@@ -24,8 +25,9 @@ public record PhaseFigures(
     Latencies latencies = Latencies.fine();
     double completed = 0;
     int end = table.rowAt(to);
+    long startUp = levels.startUp().map(StartUp::until).orElse(0L);
     for (int row = table.firstOpenAt(from); row < end; row++) {
-      if (isSuccess.test(row)) {
+      if (isSuccess.test(row) && table.scheduled(row) >= Math.min(from, startUp)) {
         completed += table.ended(row) >= from && table.ended(row) < to ? table.weight(row) : 0;
         if (table.scheduled(row) >= from
             && !(levels.measuresOutages() && levels.outageFinder().isUnserved(row))) {

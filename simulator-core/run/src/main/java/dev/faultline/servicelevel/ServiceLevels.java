@@ -1,6 +1,7 @@
 package dev.faultline.servicelevel;
 
 import dev.faultline.history.Disruptions;
+import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.values.BinarySearch;
 import java.util.Comparator;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -19,16 +21,19 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Settings settings;
   private final FaultTimeline faults;
   private final Optional<Tally.Span> onlyRefusals;
+  private final Optional<StartUp> startUp;
   private final LatencyObjective objective;
   private final Lazy<OperationTable> table;
+  private final Optional<Reruns> reruns;
   private final Lazy<ServiceLevels> baseline;
   private final Lazy<OutageFinder> outages = new Lazy<>(this::findOutages);
   private final Lazy<List<Tally.Span>> outageSpans = new Lazy<>(this::mergeOutages);
-  private final Lazy<List<Dip>> dips = new Lazy<>(() -> new DipFinder(this).dips());
+  private final Lazy<DipFinder> dips = new Lazy<>(() -> new DipFinder(this));
   private final Lazy<List<String>> clientRegions = new Lazy<>(this::findClientRegions);
   private final Lazy<BlockedClients> blocked = new Lazy<>(() -> new BlockedClients(this));
   private final Lazy<Disruptions> disruptions =
       new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
+  private Symptoms.Counts duplicates = new Symptoms.Counts(new TreeMap<>());
 
   /**
    * How a run is judged.
@@ -41,20 +46,23 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   /**
    * Creates the service levels of a finished run.
    *
-   * @param withoutFaults simulates the same seed without faults; empty if that is not possible, so
-   *     that the run is its own baseline
+   * @param reruns empty if the run cannot be repeated, so that it is its own baseline
    */
   public ServiceLevels(
       OperationLog log,
       Settings settings,
       FaultTimeline faults,
       Optional<Tally.Span> onlyRefusals,
-      Optional<Supplier<ServiceLevels>> withoutFaults) {
+      Optional<StartUp> startUp,
+      Optional<Reruns> reruns) {
     this.settings = settings;
     this.faults = faults;
     this.onlyRefusals = onlyRefusals;
-    this.table = new Lazy<>(log::sorted);
-    this.baseline = new Lazy<>(withoutFaults.filter(run -> !faults.isEmpty()).orElse(() -> this));
+    this.startUp = startUp;
+    this.table = new Lazy<>(() -> log.sorted(faults.faults()));
+    this.reruns = reruns;
+    this.baseline =
+        new Lazy<>(() -> faults.isEmpty() ? this : reruns.map(Reruns::withoutFaults).orElse(this));
     this.objective =
         new LatencyObjective(settings.slo().latency(), () -> baseline().table(), settings.warmUp());
   }
@@ -66,6 +74,30 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   /** Returns the service levels of the same seed without faults; the first call simulates it. */
   public ServiceLevels baseline() {
     return baseline.get();
+  }
+
+  /** Simulates the same seed with only the faults that start before a time, if that is possible. */
+  public Optional<ServiceLevels> withFaultsBefore(long time) {
+    return reruns.flatMap(all -> all.withFaultsBefore(time, baseline()));
+  }
+
+  /** Sets the requests that took effect twice in a rerun, which has no other readings. */
+  public void useDuplicates(Symptoms.Counts counts) {
+    duplicates = counts;
+  }
+
+  public Symptoms.Counts duplicates() {
+    return duplicates;
+  }
+
+  /** Returns the start-up, if the run has one that outlasts its warm-up. */
+  public Optional<StartUp> startUp() {
+    return startUp;
+  }
+
+  /** Returns the end of the warm-up and the start-up, from which the clients' figures count. */
+  public long measuredFrom() {
+    return startUp.map(StartUp::until).orElse(settings.warmUp());
   }
 
   public ServiceLevelObjective slo() {
@@ -116,13 +148,23 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Counts the successes that missed the latency objective. */
   public long slow(long from, long to) {
-    return table().count(from, to, this::isSlow);
+    return slowIn(this, from, to);
+  }
+
+  /** Counts the successes of a run, such as the baseline, that missed the objective of this one. */
+  public long slowIn(ServiceLevels run, long from, long to) {
+    OperationTable all = run.table();
+    return all.count(from, to, row -> isSlow(all, row));
   }
 
   boolean isSlow(int row) {
-    return !table().isLost(row)
+    return isSlow(table(), row);
+  }
+
+  private boolean isSlow(OperationTable all, int row) {
+    return !all.isLost(row)
         && (measuresOutages() || objective.isStated())
-        && objective.isMissedBy(table().latency(row));
+        && objective.isMissedBy(all.latency(row));
   }
 
   /** Counts the lost operations that were scheduled from {@code since} on and open at a time. */
@@ -216,11 +258,17 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   /**
-   * Returns the outages, and the periods after the first fault with more losses than the baseline.
-   * Slow successes count like losses if the scenario states the latency objective.
+   * Returns the outages, and the periods after the first fault with more losses than the baseline,
+   * or with a growing backlog. Slow successes count like losses if the scenario states the latency
+   * objective.
    */
   public List<Dip> dips() {
-    return measuresOutages() ? dips.get() : List.of();
+    return measuresOutages() ? dips.get().dips() : List.of();
+  }
+
+  /** Returns the dips that the run has without its faults too, as after a spike of load. */
+  public List<Dip> dipsOfBaseline() {
+    return measuresOutages() ? dips.get().ofBaseline() : List.of();
   }
 
   /**
@@ -232,7 +280,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     if (!measuresOutages() || objective.isStated()) {
       return dips();
     }
-    return new DipFinder(this).withSlowdowns(dips(), includesQueueing);
+    return dips.get().withSlowdowns(includesQueueing);
   }
 
   public BlockedClients blockedClients() {

@@ -1,6 +1,9 @@
 package dev.faultline.simulation;
 
+import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.random.Choices;
+import dev.faultline.servicelevel.Reruns;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.workload.Ledger;
 import dev.faultline.workload.PlannedOperation;
@@ -12,11 +15,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts runs of the same seed without faults and checks, to compare a run with. It does not refer
- * to that run, so that a result can keep it.
+ * Starts runs of the same seed without checks, and without some or all of its faults, to compare a
+ * run with. It does not refer to that run, so that a result can keep it.
  */
 final class FaultFreeRuns {
   private final Deployment<?> deployment;
@@ -35,15 +39,15 @@ final class FaultFreeRuns {
 
   /** Returns a new run at time 0. */
   Simulation start() {
-    return start(settings, Retention.SUMMARY);
+    return start(settings, List.of(), Retention.SUMMARY);
   }
 
-  private Simulation start(RunSettings inputs, Retention history) {
+  private Simulation start(RunSettings inputs, List<FaultAction> faults, Retention history) {
     Options unchecked = Options.DEFAULT.checking(Optional.of(List.of()), List.of());
     Simulation run =
         new Simulation(
             deployment,
-            inputs.withFaults(List.of(), List.of()).with(history).withWarmUp(Duration.ZERO),
+            inputs.withFaults(faults, List.of()).with(history).withWarmUp(Duration.ZERO),
             choices.map(unchecked::choosing).orElse(unchecked),
             () -> steps++);
     return adopt(run);
@@ -55,22 +59,50 @@ final class FaultFreeRuns {
     return run;
   }
 
-  /** Returns a new run for {@link #serviceLevelsUntil}, at time 0. */
+  /** Returns a new run for {@link #reruns}, at time 0. */
   Simulation startBaseline() {
-    return start(replaysClosedLoop() ? settings.generatingLoad() : settings, Retention.SUMMARY);
+    return startWith(List.of());
   }
 
-  /** Makes {@link #serviceLevelsUntil} continue a baseline that has not passed its time. */
+  private Simulation startWith(List<FaultAction> faults) {
+    return start(
+        replaysClosedLoop() ? settings.generatingLoad() : settings, faults, Retention.SUMMARY);
+  }
+
+  /** Makes {@link #reruns} continue a baseline that has not passed its time. */
   void continueFrom(Simulation baseline) {
     headStart = baseline;
   }
 
+  /** Returns the reruns of a run that ended at a time, and had these faults. */
+  Reruns reruns(long time, List<FaultAction> recording, List<FaultSpan> spans) {
+    return new Reruns() {
+      @Override
+      public ServiceLevels withoutFaults() {
+        Simulation begun = headStart;
+        headStart = null;
+        return serviceLevels(begun == null ? startBaseline() : adopt(begun), time);
+      }
+
+      @Override
+      public Optional<ServiceLevels> withFaultsBefore(long start, ServiceLevels baseline) {
+        Set<String> earlier =
+            spans.stream()
+                .filter(span -> span.from() < start)
+                .map(FaultSpan::id)
+                .collect(Collectors.toSet());
+        Simulation run =
+            startWith(recording.stream().filter(action -> earlier.contains(action.id())).toList());
+        run.metrics().use(() -> baseline);
+        return Optional.of(serviceLevels(run, time));
+      }
+    };
+  }
+
   /** Simulates the fault phase, or its part before a time, and returns what its clients saw. */
-  ServiceLevels serviceLevelsUntil(long time) {
+  private ServiceLevels serviceLevels(Simulation run, long time) {
     long end = Math.min(time, settings.duration().toNanos());
     try {
-      Simulation run = headStart == null ? startBaseline() : adopt(headStart);
-      headStart = null;
       run.runTo(end - 1);
       if (!run.isStopped()) {
         run.engine().advanceTo(end);
@@ -82,7 +114,7 @@ final class FaultFreeRuns {
         }
         workload.end();
       }
-      return run.metrics().serviceLevels(end);
+      return run.metrics().serviceLevels(end, run.faults().spans());
     } finally {
       release();
     }
@@ -99,7 +131,7 @@ final class FaultFreeRuns {
         || settings.workload().filter(WorkloadSettings::isClosedLoop).isEmpty()) {
       return false;
     }
-    Simulation run = start(settings.generatingLoad(), Retention.FULL);
+    Simulation run = start(settings.generatingLoad(), List.of(), Retention.FULL);
     run.runTo(recorded.getFirst().at().toNanos());
     List<PlannedOperation> generated = Objects.requireNonNull(run.workload()).recording();
     release();
@@ -113,7 +145,11 @@ final class FaultFreeRuns {
   private void drain(Simulation run, Workload workload, long limit) {
     workload.endFaultPhase(run.metrics().isSaturated(run.cluster()));
     Ledger ledger = workload.ledger();
-    if (deployment.recovery(settings.semantics()).proof() == Recovery.Proof.PROBES) {
+    Recovery recovery = deployment.recovery(settings.semantics());
+    if (!run.faults().spans().isEmpty()) {
+      run.faults().heal(recovery.core());
+    }
+    if (recovery.proof() == Recovery.Proof.PROBES) {
       workload.rest();
       long dropped = ledger.owed() - workload.openOperations();
       run.runWhile(() -> ledger.owed() > dropped && run.engine().now() < limit);

@@ -27,6 +27,7 @@ import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.servicelevel.OperationDictionary;
 import dev.faultline.servicelevel.OperationLabels;
+import dev.faultline.servicelevel.Reruns;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NodeId;
@@ -45,7 +46,6 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Collects the measurements of a run while it executes. */
@@ -200,14 +200,17 @@ final class RunMetrics {
         .max(Comparator.comparingDouble(Saturation::utilisation));
   }
 
-  /** Sets what simulates the same seed without faults, if a figure needs it. */
-  void useBaseline(Supplier<ServiceLevels> withoutFaults) {
-    totals.useBaseline(withoutFaults);
+  /** Sets what simulates the same seed with fewer faults, if a figure needs it. */
+  void use(Reruns reruns) {
+    totals.use(reruns);
   }
 
-  /** Returns only the service levels of a run without faults that ended at this time. */
-  ServiceLevels serviceLevels(long end) {
-    return OperationStatsAccumulator.serviceLevels(totals.breakdown(end, List.of(), List.of()));
+  /** Returns only the service levels of a rerun that ended at this time. */
+  ServiceLevels serviceLevels(long end, List<FaultSpan> faults) {
+    ServiceLevels levels =
+        OperationStatsAccumulator.serviceLevels(totals.breakdown(end, faults, List.of()));
+    symptoms.executedTwice().ifPresent(levels::useDuplicates);
+    return levels;
   }
 
   /** Returns the measurements of a run that ended at {@code end}, in virtual nanoseconds. */

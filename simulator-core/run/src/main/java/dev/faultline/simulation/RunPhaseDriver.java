@@ -5,6 +5,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.metrics.Traffic;
@@ -73,8 +74,8 @@ final class RunPhaseDriver {
     String diagnosis = StallDiagnosis.of(simulation);
     simulation.releaseNodes();
     List<FaultSpan> spans = simulation.faults().spans();
-    FaultFreeRuns faultFree = simulation.faultFree();
-    simulation.metrics().useBaseline(() -> faultFree.serviceLevelsUntil(now));
+    List<FaultAction> recording = simulation.faults().recording();
+    simulation.metrics().use(simulation.faultFree().reruns(now, recording, spans));
     Ending ending =
         new Ending(
             history,
@@ -108,7 +109,7 @@ final class RunPhaseDriver {
             .findings(invariantRunner.violations(), checks, undecided)
             .duration(planned)
             .events(simulation.recorder().events(), simulation.recorder().fingerprint())
-            .recording(simulation.faults().recording(), operationsToReplay(workload))
+            .recording(recording, operationsToReplay(workload))
             .idleFaults(now < planned ? List.of() : simulation.faults().idle())
             .leaders(simulation.faults().leaders(spans, now))
             .build()

@@ -5,6 +5,7 @@ import static dev.faultline.fixtures.Faults.fault;
 import static dev.faultline.metrics.Histories.millis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.check.Ending;
 import dev.faultline.check.LostWrites;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
@@ -73,6 +74,7 @@ class FaultImpactTest {
   private final SortedMap<Integer, Fact> factsOfN3 = new TreeMap<>();
   private LongPredicate fails = time -> false;
   private LongPredicate failsWithoutFaults = time -> false;
+  private LongPredicate failsWithFirstFault = time -> false;
   private LongUnaryOperator takes = time -> 2;
   private LongUnaryOperator takesWithoutFaults = time -> 2;
   private Duration warmUp = Duration.ZERO;
@@ -93,12 +95,13 @@ class FaultImpactTest {
     Stage stage =
         new Stage()
             .serving((context, operation, done) -> {
-              // The operations after the first ten seconds are those of the run without faults.
+              // The run is followed by that without faults, and that with only the first.
               long count = times.nextLong();
               long time = count % 10_000;
               boolean isBaseline = count >= 10_000;
               Outcome<Object> outcome =
-                  (isBaseline ? failsWithoutFaults : fails).test(time)
+                  (count >= 20_000 ? failsWithFirstFault : isBaseline ? failsWithoutFaults : fails)
+                          .test(time)
                       ? new Outcome.Failed<>("no")
                       : new Outcome.Ok<>("yes");
               context
@@ -259,20 +262,24 @@ class FaultImpactTest {
     failsWithoutFaults = time -> time % 100 == 50;
     fails = failsWithoutFaults;
     assertThat(crashFrom2To6())
-        .returns(40L, FaultImpact::lost)
+        .returns(0L, FaultImpact::lost)
         .returns(TimeTo.NO_DIP, FaultImpact::recover);
     fails = fails.or(during(2000, 3000).and(time -> time % 30 == 0));
     assertThat(impacts().getFirst().recover()).isEqualTo(afterLossAt(970));
   }
 
   @Test
-  void aLimitBelowTheOutageThresholdIsNotMet() {
+  void aLimitBelowTheOutageThresholdHasAWarning() {
     takes = time -> during(2000, 2060).test(time) ? 2060 - time : 2;
     assertThat(crashFrom2To6())
         .returns(List.of(), FaultImpact::outages)
         .returns(TimeTo.NO_DIP, FaultImpact::recover);
-    assertThat(verdict(TimeToRecover::new, "< 50ms")).isEqualTo(Verdict.UNDECIDED);
-    assertThat(verdict(TimeToRecover::new, "< 100ms")).isEqualTo(Verdict.PASS);
+    Ending ending = run(Retention.SUMMARY).ending();
+    assertThat(new TimeToRecover(Threshold.parse("< 50ms")).warning(ending))
+        .get()
+        .asString()
+        .contains("lower slo.latency");
+    assertThat(new TimeToRecover(Threshold.parse("< 100ms")).warning(ending)).isEmpty();
   }
 
   @Test
@@ -307,14 +314,15 @@ class FaultImpactTest {
   }
 
   @Test
-  void overlappingFaultsShareLossesAndKeepTheirOwnRecovery() {
-    fails = during(2000, 2500).or(during(5000, 6000));
+  void overlappingFaultsHaveTheirOwnLossesAndRecovery() {
+    failsWithFirstFault = during(2000, 2500);
+    fails = failsWithFirstFault.or(during(5000, 6000));
     List<FaultImpact> both =
         impacts(fault("a", 2000, crash("n1")), fault("b", 5000, 2000, crash("n2")));
     assertThat(both)
         .allMatch(FaultImpact::overlaps)
         .extracting(FaultImpact::lost)
-        .containsExactly(150L, 100L);
+        .containsExactly(50L, 100L);
     assertThat(both).extracting(FaultImpact::recover).containsExactly(took(502), took(1002));
   }
 
@@ -396,7 +404,9 @@ class FaultImpactTest {
     assertThat(crashFrom2To6().executedTwice()).isEmpty();
     Map.of(100, 1, 200, 1, 1900, 2, 3000, 3, 7000, 2, 7100, 2)
         .forEach((time, key) -> factsOfN3.put(time, new Executed(key)));
-    assertThat(impacts().getFirst().executedTwice()).contains(1L);
+    assertThat(impacts().getFirst().executedTwice())
+        .as("the baseline repeats them too")
+        .contains(0L);
     assertThat(verdict(ExecutedTwice::new, "<= 2")).isEqualTo(Verdict.PASS);
     assertThat(verdict(ExecutedTwice::new, "< 2")).isEqualTo(Verdict.VIOLATION);
     assertThat(verdict(WritesLost::new, "< 2")).isEqualTo(Verdict.UNDECIDED);

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,8 +98,7 @@ class OperationLogTest {
     return run(failsAtMillis, Optional.empty());
   }
 
-  private static ServiceLevels run(
-      IntPredicate failsAtMillis, Optional<Supplier<ServiceLevels>> baseline) {
+  private static ServiceLevels run(IntPredicate failsAtMillis, Optional<Reruns> baseline) {
     OperationLog log = new OperationLog(OperationDictionary.plain(), CAPACITY);
     for (int i = 0; i < END / MILLI; i++) {
       long time = i * MILLI;
@@ -122,6 +120,7 @@ class OperationLogTest {
         log,
         new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, false, true),
         new FaultTimeline(List.of(fault), END),
+        Optional.empty(),
         Optional.empty(),
         baseline);
   }

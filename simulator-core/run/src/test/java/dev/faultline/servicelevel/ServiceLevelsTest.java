@@ -107,10 +107,10 @@ class ServiceLevelsTest {
   void onlyErrorsThatChanceDoesNotClusterAreADegradedPeriod() {
     succeed(EAST_A, 0, 60);
     fail(EAST_B, 0, 46, 2200 * MILLI, "busy");
-    assertThat(DegradedPeriod.of(levels(false, List.of()), 0)).isEmpty();
+    assertThat(DegradedPeriod.of(levels(false, List.of()))).isEmpty();
 
     fail(EAST_B, 6, 45, SECOND, "busy");
-    assertThat(DegradedPeriod.of(levels(false, List.of()), 0).orElseThrow().to())
+    assertThat(DegradedPeriod.of(levels(false, List.of())).orElseThrow().to())
         .isBetween(44 * SECOND, 45 * SECOND);
   }
 
@@ -157,6 +157,7 @@ class ServiceLevelsTest {
         log,
         new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, isClosedLoop, true),
         new FaultTimeline(faults, 60 * SECOND),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

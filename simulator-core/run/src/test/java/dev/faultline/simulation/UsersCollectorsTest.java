@@ -299,20 +299,25 @@ class UsersCollectorsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1.0, >= 99.9%, 1000, PASS",
-    "1.0, >= 99.9%, 100, UNDECIDED",
-    "0.0, <= 0.1%, 1000, PASS",
-    "0.0, <= 0.1%, 100, UNDECIDED"
+    "1.0, >= 99.9%, 1000, false",
+    "1.0, >= 99.9%, 100, true",
+    "0.0, <= 0.1%, 1000, false",
+    "0.0, <= 0.1%, 100, true"
   })
   void aLimitOnAShareNeedsEnoughSamplesToShowOneToleratedFailure(
-      double share, String limit, long samples, Verdict verdict) {
+      double share, String limit, long samples, boolean warns) {
     MetricValue value =
         new Metric("share", "share", MetricUnit.SHARE).exactly(share).withSample(samples, "calls");
     MetricThreshold gate =
         new MetricThreshold(
             Optional.empty(), List.of(), "share", List.of(MetricLimit.of(Threshold.parse(limit))));
 
-    assertThat(run(new Reports(value), gate).checks().getLast().verdict()).isEqualTo(verdict);
+    assertPasses(run(new Reports(value), gate), gate, warns);
+  }
+
+  private static void assertPasses(RunResult result, MetricThreshold gate, boolean warns) {
+    assertThat(result.checks().getLast().verdict()).isEqualTo(Verdict.PASS);
+    assertThat(gate.warning(result.ending()).isPresent()).isEqualTo(warns);
   }
 
   @Test
@@ -324,10 +329,9 @@ class UsersCollectorsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"99, PASS", "99.9, UNDECIDED"})
-  void aGateKeepsTheHistoryAndNeedsEnoughSamplesForItsPercentile(double percent, Verdict verdict) {
-    assertThat(run(new ReadsHistory(percent), atMostOne()).checks().getLast().verdict())
-        .isEqualTo(verdict);
+  @CsvSource({"99, false", "99.9, true"})
+  void aGateKeepsTheHistoryAndNeedsEnoughSamplesForItsPercentile(double percent, boolean warns) {
+    assertPasses(run(new ReadsHistory(percent), atMostOne()), atMostOne(), warns);
   }
 
   @Test

@@ -109,14 +109,22 @@ final class ImpactComparison {
     compareLost(index, group, impact);
   }
 
-  /** No client can tell which of several overlapping faults harms it, so any may get the blame. */
+  /** An incident adds nothing if another one harms the same clients for all of its time. */
+  private boolean isHidden(int index, List<Integer> group) {
+    Interval period = incident(index).period();
+    return group.stream()
+        .filter(other -> other != index && mayShow(other))
+        .anyMatch(
+            other -> extent(other).contains(period.from()) && extent(other).to() >= period.to());
+  }
+
   private void compareRecovery(int index, List<Integer> group, FaultImpact impact) {
     TimeTo recover = impact.recover();
     boolean mayShow = group.stream().anyMatch(this::mayShow);
     if (recover.kind() == TimeTo.Kind.NO_DIP || recover.kind() == TimeTo.Kind.UNTOLD) {
-      if (mustShow(index) && !impact.sharesDip()) {
+      if (mustShow(index) && !isHidden(index, group)) {
         findings.mismatch(Figure.RECOVER, Grade.MISSED, "incident " + index + ": " + recover);
-      } else if (mayShow(index) && !impact.sharesDip()) {
+      } else if (mayShow(index)) {
         findings.notMeasurable(Figure.RECOVER);
       } else {
         findings.right(Figure.RECOVER);
@@ -191,6 +199,16 @@ final class ImpactComparison {
             .filter(each ->
                 !each.succeeded() && each.ended() >= incident.start() && each.scheduled() <= end)
             .count();
-    findings.checkRange(Figure.LOST, "lost of incident " + index, impact.lost(), own, all);
+    // Some of its losses would have occurred anyway, as background errors or in another incident.
+    long operations =
+        truth
+            .operations()
+            .filter(each -> new Interval(incident.start(), end).contains(each.scheduled()))
+            .count();
+    double anyway =
+        script.backgroundErrors() * (double) own
+            + 4 * Math.sqrt(script.backgroundErrors() * (double) operations);
+    long least = group.size() == 1 ? own - (long) Math.ceil(anyway) : 0;
+    findings.checkRange(Figure.LOST, "lost of incident " + index, impact.lost(), least, all);
   }
 }

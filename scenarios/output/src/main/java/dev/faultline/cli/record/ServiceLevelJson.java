@@ -10,6 +10,7 @@ import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OutageResolution;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.StartUp;
 import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
@@ -32,21 +33,31 @@ final class ServiceLevelJson {
 
   /** Writes members of the object {@code availability}. */
   void availability() {
-    long warmUp = result.readings().period().from();
+    long measuredFrom = levels.measuredFrom();
     ServiceLevelFormatter shown = new ServiceLevelFormatter(result);
     JsonHelpers.millis(json, "latencyObjectiveMillis", shown.objective());
     json.writeNumberProperty("slow", shown.slow());
     JsonHelpers.objects(
         json,
         "outagesBySubject",
-        levels.outages().stream().filter(outage -> outage.to() > warmUp).toList(),
+        levels.outages().stream().filter(outage -> outage.to() > measuredFrom).toList(),
         this::outage);
     JsonHelpers.millis(
         json, "outageResolutionMillis", levels.resolution().map(OutageResolution::total));
     JsonHelpers.millis(
         json, "partialOutageResolutionMillis", levels.resolution().map(OutageResolution::partial));
-    JsonHelpers.objects(json, "losses", levels.failures(warmUp, Long.MAX_VALUE), this::losses);
+    JsonHelpers.objects(
+        json, "losses", levels.failures(measuredFrom, Long.MAX_VALUE), this::losses);
     json.writeBooleanProperty("sampled", levels.isSample());
+    levels.startUp().ifPresent(this::startUp);
+  }
+
+  private void startUp(StartUp startUp) {
+    json.writeObjectPropertyStart("startUp");
+    json.writeNumberProperty("untilMillis", JsonValues.millis(startUp.until()));
+    json.writeNumberProperty("operations", startUp.operations());
+    json.writeNumberProperty("lost", startUp.lost());
+    json.writeEndObject();
   }
 
   private void outage(SubjectOutage outage) {

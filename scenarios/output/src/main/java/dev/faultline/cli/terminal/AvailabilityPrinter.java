@@ -37,7 +37,7 @@ final class AvailabilityPrinter {
   private final RunResult result;
   private final Availability availability;
   private final ServiceLevels levels;
-  private final long warmUp;
+  private final long measuredFrom;
   private final MeasuredOutages outages;
   private final ServiceLevelFormatter texts;
 
@@ -46,8 +46,8 @@ final class AvailabilityPrinter {
     this.result = result;
     this.availability = result.availability();
     this.levels = result.traffic().serviceLevels();
-    this.warmUp = result.readings().period().from();
-    this.outages = MeasuredOutages.of(levels, warmUp);
+    this.measuredFrom = levels.measuredFrom();
+    this.outages = MeasuredOutages.of(levels);
     this.texts = new ServiceLevelFormatter(result);
   }
 
@@ -63,12 +63,12 @@ final class AvailabilityPrinter {
     rows.row("availability", String.join(" · ", items));
     texts.closedLoop().ifPresent(words -> rows.row("", words));
     kinds(result.traffic().byKind());
-    List<String> regions = ClientRegionFormatter.of(levels, warmUp, availability.share());
+    List<String> regions = ClientRegionFormatter.of(levels, measuredFrom, availability.share());
     if (!regions.isEmpty()) {
       rows.items("regions", regions);
     }
     partialOutages().ifPresent(words -> rows.row("outage", words));
-    DegradedPeriod.of(levels, warmUp)
+    DegradedPeriod.of(levels)
         .map(period ->
             period.inWords(result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)))
         .or(() -> DominantDip.withOtherLosses(result))
@@ -163,7 +163,7 @@ final class AvailabilityPrinter {
 
   /** Lists the reasons, unless the row of operations already shows them. */
   private void losses() {
-    List<FailureReason.Count> all = levels.failures(warmUp, Long.MAX_VALUE);
+    List<FailureReason.Count> all = levels.failures(measuredFrom, Long.MAX_VALUE);
     if (all.stream()
         .map(FailureReason.Count::reason)
         .allMatch(
@@ -171,8 +171,8 @@ final class AvailabilityPrinter {
       return;
     }
     List<String> items = new ArrayList<>(ServiceLevelFormatter.losses(all, SHOWN_REASONS));
-    if (warmUp > 0 && !levels.failures(0, warmUp).isEmpty()) {
-      items.add("without those of the warm-up");
+    if (measuredFrom > 0 && !levels.failures(0, measuredFrom).isEmpty()) {
+      items.add("without those of the " + texts.unmeasuredPhase());
     }
     rows.items("losses", items);
   }

@@ -7,6 +7,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
@@ -42,17 +43,13 @@ public final class FaultImpactTable {
     }
     List<FaultImpact> shown = worst(impacts);
     String lost = result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
-    table(shown, lost, result.traffic().serviceLevels(), ErrorBudget.of(result.ending()))
-        .write(rows, ink, "impact", impact -> nodes.in(name(impact)));
+    table(shown, lost, result).write(rows, ink, "impact", impact -> nodes.in(name(impact)));
     List<String> notes = new ArrayList<>();
     if (shown.size() < impacts.size()) {
       notes.add("the worst " + SHOWN + " of " + NumberFormats.count(impacts.size()));
     }
     if (shown.stream().anyMatch(FaultImpact::overlaps)) {
-      notes.add("* shares figures with a fault that it overlaps");
-    }
-    if (shown.stream().anyMatch(FaultImpact::sharesDip)) {
-      notes.add("shared: it has no dip of its own; any dip is timed in the other fault's row");
+      notes.add("* overlaps another fault");
     }
     shown.stream().flatMap(impact -> lateOutage(impact).stream()).distinct().forEach(notes::add);
     List<UnexplainedLoss> unexplained = report.unexplained();
@@ -100,7 +97,9 @@ public final class FaultImpactTable {
   }
 
   private static MetricTable<FaultImpact> table(
-      List<FaultImpact> shown, String lost, ServiceLevels levels, Optional<ErrorBudget> budget) {
+      List<FaultImpact> shown, String lost, RunResult result) {
+    ServiceLevels levels = result.traffic().serviceLevels();
+    Optional<ErrorBudget> budget = ErrorBudget.of(result.ending());
     return new MetricTable<>(shown)
         .column(
             "served",
@@ -120,7 +119,7 @@ public final class FaultImpactTable {
         .column(
             "slow",
             impact ->
-                Optional.of(levels.slow(impact.fault().from(), impact.until()))
+                Optional.of(FaultImpactAnalysis.slow(impact, result.ending()))
                     .filter(slow -> slow > 0)
                     .map(NumberFormats::count)
                     .orElse(NONE))
@@ -138,9 +137,7 @@ public final class FaultImpactTable {
   }
 
   private static String recover(FaultImpact impact, ServiceLevels levels) {
-    if (impact.sharesDip()) {
-      return "shared";
-    }
+
     if (impact.recover().kind() == TimeTo.Kind.NEVER
         && impact.fault().to() < impact.until()
         && levels.isIdle(impact.fault().to(), impact.until())) {

@@ -8,7 +8,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.metrics.WorstCaseThreshold;
+import dev.faultline.metrics.Gate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +22,8 @@ final class PassedGateCaveatFormatter {
     Ending ending = run.result().ending();
     return run.scenario().thresholds().stream()
         .filter(gate -> passed(gate, run))
-        .filter(WorstCaseThreshold.class::isInstance)
-        .map(WorstCaseThreshold.class::cast)
+        .filter(Gate.class::isInstance)
+        .map(Gate.class::cast)
         .flatMap(gate -> gate.assumption(ending).map(text -> Map.entry(text, gate.name())).stream())
         .distinct()
         .collect(

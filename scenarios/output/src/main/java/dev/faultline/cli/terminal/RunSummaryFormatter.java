@@ -13,6 +13,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.WindowedThreshold;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.reports.ThroughputFormatter;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.reports.page.TerminalSummary;
@@ -213,6 +214,7 @@ public final class RunSummaryFormatter {
     ClientLoadWarnings.closedLoop(result).ifPresent(words -> highlight("clients", words));
     ClientSessionCountFormatter.of(result).ifPresent(words -> rows.row("sessions", words));
     WarmUpFormatter.of(result).ifPresent(words -> highlight("warm-up", words));
+    new ServiceLevelFormatter(result).startUp().ifPresent(words -> rows.row("start-up", words));
     result
         .latency()
         .ifPresent(latency -> rows.row("latency", mean() + latency(latency) + ofSuccesses()));

@@ -13,10 +13,14 @@ public final class UncheckedProblemPrinter {
 
   private UncheckedProblemPrinter() {}
 
-  /**
-   * Adds the details of a run's headline. Problems without a gate are in the rows of the faults.
-   */
+  /** Adds the details of a run's headline. Other problems without a gate have rows of their own. */
   static void write(Rows rows, UncheckedProblems problems) {
+    rows.sentences(
+        "warning",
+        problems.all().stream()
+            .filter(problem -> problem.kind().equals(UncheckedProblem.WEAK_EVIDENCE))
+            .map(UncheckedProblem::sentence)
+            .toList());
     if (problems.yaml().isEmpty()) {
       return;
     }

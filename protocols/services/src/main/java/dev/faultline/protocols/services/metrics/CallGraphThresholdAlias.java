@@ -101,8 +101,8 @@ public sealed interface CallGraphThresholdAlias extends MetricThresholdAlias {
   }
 
   @Override
-  default Optional<String> doubt(MetricThreshold gate, Ending ending) {
-    return ThresholdCallSample.of(gate, ending).flatMap(ThresholdCallSample::doubt);
+  default Optional<String> warning(MetricThreshold gate, Ending ending) {
+    return ThresholdCallSample.of(gate, ending).flatMap(ThresholdCallSample::warning);
   }
 
   @Override

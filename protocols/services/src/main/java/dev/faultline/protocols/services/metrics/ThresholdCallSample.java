@@ -40,8 +40,8 @@ record ThresholdCallSample(
     return MissingCallEstimate.find(calls, windowNanos, ending);
   }
 
-  /** Returns the first reason why a pass is inconclusive. */
-  Optional<String> doubt() {
+  /** Returns the first reason why a pass is weak evidence. */
+  Optional<String> warning() {
     Optional<String> gap =
         missing()
             .filter(missing -> !holdsWithout(missing.count()))

@@ -1,0 +1,165 @@
+package dev.faultline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** What is charged to a fault, to the load and to the start-up. */
+@Tag("system")
+class AttributionTest extends GatesFixture {
+  private static final String THREE_SERVERS =
+      """
+      duration: 20s
+      system: { protocol: balancer, nodes: { servers: 3, balancers: 1 }, config: { policy: round-robin } }
+      workload: { clients: 2, rate: 90/s, work: 10ms, timeout: 500ms }
+      """;
+
+  private static final String SLOW_ELECTION =
+      """
+      duration: 12s
+      system: { protocol: raft, nodes: 3, config: { electionTimeout: 1500ms..2s } }
+      workload: { service: kv, clients: 3, rate: 40/s, open: unlimited, timeout: 500ms }
+      checks: [{ availability: { atLeast: 100% } }, { latency: { max: "< 200ms", window: 4s } }]
+      """;
+
+  @Test
+  void aLaterFaultLeavesTheFiguresOfOneThatIsStillActive() {
+    String health = "system.config.health={ check: true }";
+    String crash = "{ at: 2s, crash: { target: s1 } }";
+    JsonNode alone = result(THREE_SERVERS, health, "faults=[" + crash + "]").at("/faults/0");
+    JsonNode both =
+        result(
+                THREE_SERVERS,
+                health,
+                "faults=[" + crash + ", { at: 12s, for: 3s, slow: { target: s2, factor: 4x } }]")
+            .get("faults");
+
+    assertThat(alone.get("lost").asInt()).isPositive();
+    assertThat(both.get(0).get("lost")).isEqualTo(alone.get("lost"));
+    assertThat(both.get(0).get("recoverMillis")).isEqualTo(alone.get("recoverMillis"));
+    assertThat(both.get(1).get("lost").asInt()).isPositive();
+  }
+
+  @Test
+  void aHarmlessFaultIsNotChargedWithTheLossesOfAnEarlierOne() {
+    JsonNode faults =
+        result(
+                THREE_SERVERS,
+                "faults=[{ at: 2s, crash: { target: s1 } }, { at: 8s, for: 6s, slow: { target: s2, factor: 1.1x } }]")
+            .get("faults");
+
+    assertThat(faults.get(0).get("recover").asString()).isEqualTo("never");
+    assertThat(faults.get(1).get("recover").asString()).isEqualTo("no dip");
+    assertThat(faults.get(1).get("lost").asInt()).isZero();
+  }
+
+  @Test
+  void twoFaultsAtOnceDivideTheirLosses() {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "faults=[{ at: 2s, for: 12s, crash: { target: s1 } }, { at: 6s, for: 4s, crash: { target: s2 } }]");
+    int first = result.at("/faults/0/lost").asInt();
+    int second = result.at("/faults/1/lost").asInt();
+
+    assertThat(first + second).isEqualTo(result.at("/ledger/timedOut").asInt());
+    assertThat((double) first / second).as("12 s and 4 s").isBetween(2.4, 3.6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8s, violation", "10s, pass"})
+  void anOutageIsJudgedAcrossTheFaultsThatProlongIt(String limit, String verdict) {
+    assertThat(
+            verdict(
+                THREE_SERVERS,
+                "faults=[{ at: 2s, for: 4s, crash: { target: b1 } }, { at: 6s, for: 5s, crash: { target: servers } }]",
+                "checks=[{ timeToRecover: '< " + limit + "' }]"))
+        .isEqualTo(verdict);
+  }
+
+  /** The queue of s1 grows with a tenth of the load, while all other requests are quick. */
+  @ParameterizedTest
+  @ValueSource(strings = {"8s", "12s"})
+  void quickSuccessesAtTheEndAreNoRecovery(String duration) {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "duration=" + duration,
+            "system.nodes.servers=10",
+            "workload={ clients: 2, rate: 900/s, work: 5ms, timeout: 60s }",
+            "faults=[{ at: 1s, slow: { target: s1, factor: 25x } }]");
+
+    assertThat(result.at("/faults/0/recover").asString()).isEqualTo("never");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "queue: 10, 3s, violation",
+    "queue: 10, 5s, pass",
+    "workers: 1, 6s, violation",
+    "workers: 1, 12s, pass"
+  })
+  void aSpikeOfLoadNeedsRecoveryToo(String config, String limit, String verdict) {
+    assertThat(
+            verdict(
+                THREE_SERVERS,
+                "system={ protocol: balancer, nodes: 1, config: { " + config + " } }",
+                "workload={ clients: 2, work: 10ms, timeout: 30s, arrivals: { curve: [{ at: 0s, rate: 40/s }, { at: 4s, rate: 40/s },"
+                    + " { at: 4s, rate: 180/s }, { at: 8s, rate: 180/s }, { at: 8s, rate: 40/s }] } }",
+                "checks=[{ timeToRecover: '< " + limit + "' }]"))
+        .isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', weak", "'for: 2s,', pass"})
+  void aFaultThatOutlastsTheRunWithoutADipCausesAWarning(String lasting, String verdict) {
+    assertThat(
+            verdict(
+                THREE_SERVERS,
+                "faults=[{ at: 15s, " + lasting + " slow: { target: s1, factor: 1.1x } }]",
+                "checks=[{ timeToRecover: '< 30s' }]"))
+        .isEqualTo(verdict);
+  }
+
+  @Test
+  void theStartUpIsReportedOnItsOwn() {
+    JsonNode result = result(SLOW_ELECTION);
+
+    assertThat(Verdicts.of(result)).isEqualTo("pass");
+    assertThat(result.at("/availability/startUp/untilMillis").asDouble()).isBetween(1500.0, 2500.0);
+    assertThat(result.at("/availability/startUp/lost").asInt())
+        .isPositive()
+        .isEqualTo(result.at("/ledger/timedOut").asInt());
+    assertThat(result(SLOW_ELECTION, "duration=4s").at("/uncheckedProblems/0/kind").asString())
+        .isEqualTo("longStartUp");
+  }
+
+  @Test
+  void aFaultEndsTheStartUp() {
+    JsonNode result =
+        result(SLOW_ELECTION, "faults=[{ at: 1s, for: 4s, crash: { target: [n1, n2] } }]");
+
+    assertThat(result.at("/availability/startUp/untilMillis").asDouble()).isEqualTo(1000);
+    assertThat(Verdicts.of(result)).isEqualTo("violation");
+  }
+
+  @Test
+  void theClientsOnOneSideOfAPartitionHaveAnOutage() {
+    JsonNode outages =
+        result(
+                SLOW_ELECTION,
+                "faults=[{ at: 3s, for: 8s, partition: [[n1, c1, c3], [n2, n3, c2]] }]")
+            .at("/availability/outagesBySubject");
+
+    assertThat(outages.valueStream())
+        .anySatisfy(outage -> {
+          assertThat(outage.get("subject").asString()).isEqualTo("clients c1 c3");
+          assertThat(outage.get("toMillis").asDouble()).isGreaterThan(11_000);
+        });
+  }
+}

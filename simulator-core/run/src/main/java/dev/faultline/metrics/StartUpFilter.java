@@ -1,0 +1,97 @@
+package dev.faultline.metrics;
+
+import dev.faultline.history.LedgerEntry;
+import dev.faultline.servicelevel.StartUp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Passes on the operations after the warm-up, except those of the {@link StartUp}. A run has one if
+ * its first success took much longer than the following ones.
+ */
+final class StartUpFilter {
+  /** The number of successes that show the usual response time. */
+  private static final int REFERENCE = 20;
+
+  /** A system that fails more operations before its first success is down, and not starting. */
+  private static final int MAX_HELD = 100_000;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final long warmUp;
+  private final long shortest;
+  private final Consumer<LedgerEntry> measured;
+
+  /** The operations after the warm-up that were scheduled before the first success. */
+  private final List<LedgerEntry> held = new ArrayList<>();
+
+  private boolean holds = true;
+  private long firstScheduled = NEVER;
+  private long firstSuccess = NEVER;
+  private int references;
+  private long slowestReference;
+
+  /**
+   * Creates a filter. Times are virtual nanoseconds.
+   *
+   * @param shortest a shorter wait for the first success is no start-up
+   */
+  StartUpFilter(long warmUp, long shortest, Consumer<LedgerEntry> measured) {
+    this.warmUp = warmUp;
+    this.shortest = shortest;
+    this.measured = measured;
+  }
+
+  /** Takes the next operation in order of completion. */
+  void add(LedgerEntry entry) {
+    long scheduled = entry.operation().intended();
+    firstScheduled = Math.min(firstScheduled, scheduled);
+    if (entry.succeeded() && references < REFERENCE) {
+      noteSuccess(entry);
+    }
+    if (scheduled < warmUp) {
+      return;
+    }
+    if (holds && scheduled < firstSuccess) {
+      held.add(entry);
+      if (held.size() > MAX_HELD) {
+        holds = false;
+        releaseFrom(0);
+      }
+    } else {
+      measured.accept(entry);
+    }
+  }
+
+  private void noteSuccess(LedgerEntry entry) {
+    long completed = entry.operation().completed();
+    if (entry.operation().intended() >= firstSuccess) {
+      references++;
+      slowestReference = Math.max(slowestReference, completed - entry.operation().invoked());
+    }
+    firstSuccess = Math.min(firstSuccess, completed);
+  }
+
+  /** Passes on what is not part of the start-up, and returns that if the run has one. */
+  Optional<StartUp> end(long firstFault) {
+    boolean tookLong =
+        references == REFERENCE
+            && firstSuccess - firstScheduled >= Math.max(shortest, 2 * slowestReference);
+    long until = tookLong ? Math.min(firstSuccess, firstFault) : 0;
+    releaseFrom(until);
+    return held.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new StartUp(
+                until,
+                held.stream().filter(LedgerEntry::counted).count(),
+                held.stream().filter(LedgerEntry::isLost).count()));
+  }
+
+  private void releaseFrom(long time) {
+    held.stream().filter(entry -> entry.operation().intended() >= time).forEach(measured);
+    held.removeIf(entry -> entry.operation().intended() >= time);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation.Judgement;
+import dev.faultline.servicelevel.Dip;
+import dev.faultline.servicelevel.ServiceLevels;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A wait for a detection or a recovery, which a gate limits.
+ *
+ * @param cause names what started it, such as {@code the crash fault at 5s}
+ */
+record Wait(String cause, TimeTo time) {
+
+  /** Returns the waits for the end of the dips that belong to no fault, each from its own start. */
+  static List<Wait> withoutFault(Ending ending) {
+    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    return Stream.concat(
+            FaultImpactAnalysis.of(ending).stream().flatMap(all -> all.unowned().stream()),
+            levels.dipsOfBaseline().stream())
+        .map(dip -> of(dip, ending.duration()))
+        .toList();
+  }
+
+  private static Wait of(Dip dip, long end) {
+    return new Wait(
+        "the dip at " + ThresholdResultBuilder.time(dip.from()) + ", which no fault caused",
+        dip.to() < end
+            ? TimeTo.took(dip.to() - dip.from())
+            : new TimeTo(TimeTo.Kind.NEVER, end - dip.from()));
+  }
+
+  /**
+   * Checks the worst wait against a limit. The verdict is undecided if it was cut off before the
+   * limit.
+   *
+   * @param what {@code detection} or {@code recovery}
+   */
+  static Judgement judge(ImpactThreshold gate, Stream<Wait> all, String what, Ending ending) {
+    List<Wait> waits = all.filter(wait -> !wait.time.equals(TimeTo.UNTOLD)).toList();
+    if (waits.isEmpty()) {
+      return ThresholdResultBuilder.undecided(
+          "the time to " + what + " could not be measured for any fault");
+    }
+    Threshold limit = gate.threshold();
+    Wait worst =
+        Collections.max(
+            waits,
+            Comparator.comparing((Wait wait) -> wait.misses(limit))
+                .thenComparing(wait -> wait.time.stayedOut())
+                .thenComparingLong(wait -> wait.time.nanos()));
+    return worst.isOpen(limit)
+        ? ThresholdResultBuilder.undecided(
+            worst.inWords(what) + "; it was not observed for long enough to decide")
+        : ThresholdResultBuilder.judgement(
+            gate.name(),
+            !worst.misses(limit),
+            waits.size(),
+            worst.inWords(what),
+            limit.toString(),
+            ending);
+  }
+
+  private boolean isOpen(Threshold limit) {
+    return time.stayedOut()
+        && limit.admits((double) time.nanos()) != limit.admits(Double.POSITIVE_INFINITY);
+  }
+
+  private boolean misses(Threshold limit) {
+    return !isOpen(limit) && !limit.admits((double) time.nanos());
+  }
+
+  private String inWords(String what) {
+    return time.equals(TimeTo.NO_DIP)
+        ? cause + ": no dip"
+        : cause
+            + ": "
+            + (time.stayedOut() ? "no " + what + " within " : what + " after ")
+            + ThresholdResultBuilder.time(time.nanos());
+  }
+}

@@ -1,0 +1,11 @@
+package dev.faultline.servicelevel;
+
+/**
+ * The time in which a new system could not serve yet, such as its first election. Like the warm-up,
+ * it is in no figure of the clients and no gate.
+ *
+ * @param until the first success, or the first fault if that is earlier
+ * @param operations those that were scheduled in it and count for availability
+ * @param lost those of them that did not succeed
+ */
+public record StartUp(long until, long operations, long lost) {}

@@ -1,0 +1,112 @@
+package dev.faultline.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.TimeTo;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.Scenarios;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The future does not change the past. A fault that goes on losing single operations, as when nginx
+ * tests a dead server again, is left out: a later fault's period covers some of those losses.
+ */
+@Tag("system")
+class FutureLawTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final int LATER_MILLIS = 13_000;
+  private static final int LONGER_SECONDS = 18;
+
+  /** A second of good service is left before the later fault. */
+  private static final long QUIET = LATER_MILLIS * 1_000_000L - SECOND;
+
+  static Stream<CoreScenario> scenarios() {
+    return CoreScenario.sample(20).map(all -> all.withFaults(all.faults().subList(0, 1)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("scenarios")
+  void aRecoveredFaultKeepsItsFigures(CoreScenario scenario) {
+    RunResult result = Scenarios.run(scenario.load());
+    if (result.impacts().isEmpty() || !hasRecovered(result.impacts().getFirst())) {
+      return;
+    }
+    FaultImpact early = result.impacts().getFirst();
+    CoreScenario longer = scenario.withSeconds(LONGER_SECONDS);
+    RunResult longerResult = Scenarios.run(longer.load());
+    FaultImpact alone = longerResult.impacts().getFirst();
+    if (early.recover().measured().isPresent()) {
+      assertThat(alone.recover().kind()).as(longer.yaml()).isEqualTo(TimeTo.Kind.MEASURED);
+    }
+    ServiceLevels levels = longerResult.traffic().serviceLevels();
+    if (!hasRecovered(alone)
+        || levels.lost(QUIET, Long.MAX_VALUE) > levels.baseline().lost(QUIET, Long.MAX_VALUE)) {
+      return;
+    }
+
+    String later =
+        CoreScenario.fault(new SplittableRandom(~scenario.seed()), scenario.setup(), LATER_MILLIS);
+    CoreScenario both = longer.withFaults(List.of(scenario.faults().getFirst(), later));
+    FaultImpact followed = Scenarios.run(both.load()).impacts().getFirst();
+
+    assertThat(figures(followed)).as(both.yaml()).isEqualTo(figures(alone));
+  }
+
+  static LongStream seeds() {
+    return CoreScenario.sample(12).mapToLong(CoreScenario::seed);
+  }
+
+  /** The load on the surviving servers, and so whether their queues grow, is known by design. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void nothingHasRecoveredWhileItsBacklogGrows(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    int survivors = random.nextInt(1, 4);
+    int percent = random.nextBoolean() ? random.nextInt(120, 150) : random.nextInt(50, 90);
+    String yaml =
+        """
+        seed: %s
+        duration: 20s
+        system:
+          protocol: balancer
+          nodes: { servers: %s, balancers: 1 }
+          config: { workers: 2, health: { check: true } }
+        workload: { clients: 4, rate: %s/s, work: 20ms, timeout: 60s }
+        faults: [{ at: 3s, kill: { target: s1 } }]
+        """
+            .formatted(seed, survivors + 1, survivors * percent);
+
+    TimeTo recover = Scenarios.run(Scenarios.parse(yaml)).impacts().getFirst().recover();
+
+    assertThat(recover.kind())
+        .as(yaml)
+        .isEqualTo(percent > 100 ? TimeTo.Kind.NEVER : TimeTo.Kind.MEASURED);
+  }
+
+  private static boolean hasRecovered(FaultImpact impact) {
+    FaultSpan fault = impact.fault();
+
+    return !impact.recover().stayedOut()
+        && fault.from() + impact.recover().nanos() < QUIET
+        && (impact.until() < QUIET || fault.to() >= 14 * SECOND);
+  }
+
+  /** The count of successes is left out, since it grows with the time that a fault is observed. */
+  private static List<Object> figures(FaultImpact impact) {
+    return List.of(
+        impact.recover(),
+        impact.detect().measured(),
+        impact.outages(),
+        impact.lost(),
+        impact.executedTwice());
+  }
+}
