@@ -15,7 +15,7 @@ class ComparisonHeadlineTest {
     SampleRun run = new SampleRun(60 * SECONDS, 60 * SECONDS);
     for (int i = 0; i < due; i++) {
       Outcome<?> outcome =
-          i < failed ? new Outcome.Failed<>("no") : new Outcome.Ok<>(new KvResult.Written());
+          i >= due - failed ? new Outcome.Failed<>("no") : new Outcome.Ok<>(new KvResult.Written());
       run.operation(i * MILLIS, (i % 10 == 0 ? slowMillis : usualMillis) * MILLIS, outcome);
     }
     return new Subject(name, run.result());

@@ -232,7 +232,7 @@ class ServiceLevelPageTest {
     JsonNode run =
         page(
             PAUSED.replace(
-                "faults: [", "faults: [{ at: 3s, for: 500ms, pause: { target: n2 } }, "));
+                "faults: [", "faults: [{ at: 3s, for: 1500ms, pause: { target: all } }, "));
 
     assertThat(run.at("/faults/1/impact/lines/0").asString())
         .containsPattern(" of the 2[.\\d]* s outage");
