@@ -68,7 +68,7 @@ public final class Charts {
 
   /**
    * Writes {@code comparison.png} and {@code comparison.svg}: latency and availability over time
-   * for several runs with the same faults. Runs with figures of their own add {@code
+   * for several runs with the same fault rules. Runs with figures of their own add {@code
    * comparison-figures}, and the charts of their sections their files. Writes nothing if there is
    * nothing to draw.
    *

@@ -19,8 +19,8 @@ import org.jfree.chart.plot.SeriesRenderingOrder;
 import org.jfree.chart.plot.XYPlot;
 
 /**
- * Charts latency, availability and comparable gauges over time for several runs with the same
- * faults. Each run has its own colour and line width, so overlapping lines stay visible.
+ * Charts latency, availability and comparable gauges over time for several runs with the same fault
+ * rules. Each run has its own colour and line width, so overlapping lines stay visible.
  */
 final class ComparisonChart {
   /** The size of the colour-blind-safe palette. */
@@ -68,8 +68,7 @@ final class ComparisonChart {
         LabelTextFitter.shorten(
                 LabelTextFitter.printable(title), 2 * MAX_NAME_LENGTH, String::length)
             + ChartStyle.DOT
-            + "seed "
-            + subjects.getFirst().result().seed();
+            + Subject.conditions(subjects);
     List<XYPlot> plots = new ArrayList<>();
     if (subjects.stream().anyMatch(subject -> subject.result().traffic().anySucceeded())) {
       plots.add(chart.latency("p99", Latency::p99, limits));

@@ -89,7 +89,7 @@ final class MetricsChart {
             : RunAnnotations.ofPanels(first, scale, names, violations, first.end());
     // The legend names all runs, which would not fit in the heading.
     String heading = isComparison() ? "Compared with " + runs.getFirst().name() : title;
-    ChartLayout layout = new ChartLayout(heading, "seed " + first.seed(), annotations);
+    ChartLayout layout = new ChartLayout(heading, Subject.conditions(runs), annotations);
     List<ChartLayout.Panel> above = new ArrayList<>(figureBars());
     byTitle(ChartPanelPreparer::curves)
         .forEach((name, curves) ->

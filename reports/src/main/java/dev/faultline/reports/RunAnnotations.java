@@ -67,7 +67,7 @@ record RunAnnotations(
         result.hasHistory());
   }
 
-  /** Annotates a comparison: only the faults, which all runs share, up to the end of the scale. */
+  /** Annotates a comparison: only the faults of one run, up to the end of the scale. */
   static RunAnnotations common(RunResult one, TimeAxisScale scale, NodeNames names) {
     return new RunAnnotations(
         one,

@@ -17,4 +17,19 @@ public record Subject(String name, RunResult result, List<String> differentWork)
   public Subject(String name, RunResult result) {
     this(name, result, List.of());
   }
+
+  /** Names the seed, and the run whose faults a chart shows if those of the others differ. */
+  static String conditions(List<Subject> runs) {
+    Subject first = runs.getFirst();
+    String seed = "seed " + first.result.seed();
+    return runs.stream().allMatch(run -> run.faults().equals(first.faults()))
+        ? seed
+        : seed + ChartStyle.DOT + "faults as in the first run";
+  }
+
+  private List<String> faults() {
+    return result.faults().stream()
+        .map(fault -> fault.title() + " " + fault.from() + " " + fault.to() + " " + fault.skipped())
+        .toList();
+  }
 }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Applies the checks of a comparison's first scenario to a variant with another protocol, so that
- * both verdicts answer the same question.
+ * Applies the checks of a comparison's first scenario to a variant whose protocol rejects some of
+ * them, so that both verdicts answer the same question.
  *
  * @param scenario the variant, with its default checks and those that it can evaluate
  * @param dropped the names of the checks that it cannot evaluate

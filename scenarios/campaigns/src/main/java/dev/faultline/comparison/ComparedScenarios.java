@@ -1,5 +1,6 @@
 package dev.faultline.comparison;
 
+import dev.faultline.scenario.ForeignSections;
 import dev.faultline.scenario.ProtocolSwitchOverrides;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -9,17 +10,23 @@ import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Place;
+import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Loads the scenarios of a comparison, and names them for tables and charts. */
+/**
+ * Loads the scenarios of a comparison, and names them for tables and charts. Each is the scenario
+ * that {@code run} loads from the same settings, and a warning names any other change to it.
+ */
 public final class ComparedScenarios {
   /** Matches the whitespace between two {@code path=value} settings of one option. */
   private static final Pattern BETWEEN_SETTINGS =
@@ -50,31 +57,85 @@ public final class ComparedScenarios {
 
   /**
    * Loads the named scenarios, and then one modified copy of the first for each {@code --with}
-   * option. Warns about settings and checks that are dropped because a copy uses another protocol.
+   * option. The others take the seed, duration, load and faults of the first.
    *
    * @param names the scenario names as they were typed
    * @param settings overrides for all scenarios
    * @param variants the overrides of each {@code --with} option, separated by spaces
+   * @param seed replaces the seed of the first scenario
    * @throws ScenarioException when a scenario cannot be used
    */
   public SequencedMap<String, Scenario> load(
-      List<String> names, List<String> settings, List<String> variants) {
-    SequencedMap<String, Scenario> scenarios = new LinkedHashMap<>();
-    List<Scenario> loaded =
-        names.stream().map(name -> loader.load(finder.apply(name), settings)).toList();
+      List<String> names, List<String> settings, List<String> variants, Optional<Long> seed) {
+    UnaryOperator<Scenario> seeded = scenario -> seed.map(scenario::withSeed).orElse(scenario);
+    List<Path> files = names.stream().map(finder).toList();
+    List<Scenario> loaded = files.stream().map(file -> loader.load(file, settings)).toList();
     boolean distinct = loaded.stream().map(Scenario::name).distinct().count() == loaded.size();
-    for (int i = 0; i < loaded.size(); i++) {
-      put(distinct ? loaded.get(i).name() : names.get(i), loaded.get(i), scenarios);
-    }
-    Path first = finder.apply(names.getFirst());
+    List<String> labels = distinct ? loaded.stream().map(Scenario::name).toList() : names;
+    Scenario first = loaded.getFirst();
+    SequencedMap<String, Scenario> scenarios = new LinkedHashMap<>();
     List<String> warnings = new ArrayList<>();
+    put(labels.getFirst(), seeded.apply(first), scenarios);
+    for (int i = 1; i < loaded.size(); i++) {
+      String label = labels.get(i);
+      ScheduleSupport.refuseToMeasure(loaded.get(i), "compare");
+      Scenario own = seeded.apply(loaded.get(i));
+      Scenario shared =
+          seeded.apply(
+              underConditionsOf(first, files.getFirst(), own, files.get(i), settings, label));
+      List<String> replaced = SharedComparisonConditions.differences(own, shared);
+      if (!replaced.isEmpty()) {
+        warnings.add(
+            label
+                + ": runs with the "
+                + String.join(", ", replaced)
+                + " of "
+                + labels.getFirst()
+                + " instead of its own");
+      }
+      put(label, replaced.isEmpty() ? own : shared, scenarios);
+    }
     for (String variant : variants) {
-      Scenario changed = variant(first, settings, variant, loaded.getFirst(), warnings);
-      requireSameCircumstances(loaded.getFirst(), changed, variant);
-      put(shortened(variant), changed, scenarios);
+      Scenario changed = variant(files.getFirst(), settings, variant, first, warnings);
+      requireSameConditions(first, changed, variant);
+      put(shortened(variant), seeded.apply(changed), scenarios);
     }
     warnings.forEach(warn);
     return scenarios;
+  }
+
+  /** Loads another file with the shared sections of the first. */
+  private Scenario underConditionsOf(
+      Scenario first,
+      Path firstFile,
+      Scenario own,
+      Path file,
+      List<String> settings,
+      String label) {
+    List<String> keys = new ArrayList<>(SharedComparisonConditions.keys());
+    // It says whether operations and faults are replayed or drawn.
+    keys.add("recorded");
+    List<String> added =
+        new ArrayList<>(
+            List.of("found=null", "fuzz=null", "semantics=" + own.semantics().number()));
+    added.addAll(ProtocolSwitchOverrides.keepingService(first, own.system().protocol(), protocols));
+    Scenario shared;
+    try {
+      shared =
+          loader.load(
+              file,
+              new ForeignSections(firstFile, keys),
+              Stream.concat(settings.stream(), added.stream()).toList());
+    } catch (ScenarioException e) {
+      throw new ScenarioException(
+          label
+              + ": cannot run with the load and faults of the first scenario: "
+              + problem(added, e));
+    }
+    // The defaults of a system depend on whether its scenario is stored.
+    return shared.isStored() == own.isStored()
+        ? shared
+        : shared.edited(draft -> draft.system = own.system());
   }
 
   private static void put(String name, Scenario scenario, SequencedMap<String, Scenario> all) {
@@ -113,36 +174,51 @@ public final class ComparedScenarios {
                 + String.join(", ", dropped)
                 + " of the first scenario; set replacements in its --with");
       }
+      if (changesDefaultService(file, settings, own, original, loaded)) {
+        warnings.add(
+            shortened(variant)
+                + ": runs with workload.service="
+                + service(original)
+                + ", as the first scenario does");
+      }
       return checks.scenario();
     } catch (ScenarioException e) {
-      throw variantError(variant, added, e);
+      throw new ScenarioException(
+          new InputException(Place.whole("--with " + variant), "").line() + problem(added, e));
     }
   }
 
-  /**
-   * Rewrites the error from loading a modified scenario so that it names the {@code --with} option.
-   * The loader reports every override as {@code --set}.
-   */
-  private static ScenarioException variantError(
-      String variant, List<String> added, ScenarioException error) {
-    String problem =
-        added.stream()
-            .flatMap(setting -> error.problemAt(Overrides.place(setting)).stream())
-            .findFirst()
-            .orElse(String.valueOf(error.getMessage()));
-    return new ScenarioException(
-        new InputException(Place.whole("--with " + variant), "").line() + problem);
+  /** Returns whether {@code run} would accept a variant, but give its clients another service. */
+  private boolean changesDefaultService(
+      Path file, List<String> settings, List<String> own, Scenario original, Scenario variant) {
+    if (original.system().protocol().equals(variant.system().protocol())) {
+      return false;
+    }
+    try {
+      List<String> all = Stream.concat(settings.stream(), own.stream()).toList();
+      return !service(new ScenarioLoader(protocols).load(file, all)).equals(service(variant));
+    } catch (ScenarioException rejected) {
+      return false;
+    }
   }
 
-  private static void requireSameCircumstances(
-      Scenario original, Scenario changed, String variant) {
-    boolean same =
-        original.seed() == changed.seed()
-            && original.duration().equals(changed.duration())
-            && original.workload().equals(changed.workload())
-            && original.operations().equals(changed.operations())
-            && original.faults().equals(changed.faults());
-    if (!same) {
+  private static String service(Scenario scenario) {
+    return scenario.workload().map(WorkloadSettings::service).orElse("");
+  }
+
+  /** Returns an error's message, without the position if that is an override that was added. */
+  private static String problem(List<String> added, ScenarioException error) {
+    return added.stream()
+        .flatMap(setting -> error.problemAt(Overrides.place(setting)).stream())
+        .findFirst()
+        .orElse(String.valueOf(error.getMessage()));
+  }
+
+  /** A section that the variant does not set can still differ, as when a zone has more servers. */
+  private static void requireSameConditions(Scenario first, Scenario changed, String variant) {
+    List<String> different = SharedComparisonConditions.fixedDifferences(first, changed);
+    if (settingsOf(variant).stream()
+        .anyMatch(setting -> different.contains(setting.split("[.=\\[]", 2)[0]))) {
       throw new ScenarioException(
           "--with "
               + variant

@@ -33,7 +33,7 @@ public record Side(String name, CompletedRun run, Measures measures, List<String
   }
 
   /**
-   * Returns the display names of nodes for describing the faults that all compared runs share. They
+   * Returns the display names of nodes for describing the faults of all compared runs at once. They
    * are the names of the first run. A node that another run names differently is shown by its id,
    * because it has another role there.
    */

@@ -170,7 +170,7 @@ class RenamedKeysTest {
     List<String> variant = List.of("system.protocol=saga-by-events");
     assertThat(
             ProtocolSwitchOverrides.of(file, List.of(), read(text), variant, PROTOCOLS).dropped())
-        .containsExactly("system.config.timeout");
+        .isEmpty();
     assertThatThrownBy(() -> read(text, "system.protocol=raft"))
         .hasMessageContaining("cannot run the scenario's own initialBalance");
   }

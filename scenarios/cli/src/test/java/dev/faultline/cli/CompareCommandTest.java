@@ -9,6 +9,7 @@ import dev.faultline.cli.Shell.Answer;
 import dev.faultline.testkit.LockingTestProtocol;
 import dev.faultline.testkit.ProbeProtocol;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,10 @@ class CompareCommandTest {
         compare(first, second.toString(), "--out", shell.file("out").toString(), "--seed", "4");
 
     assertThat(answer.code()).isZero();
+    assertThat(answer.err())
+        .isEqualTo(
+            "faultline: warning: other: runs with the duration, faults, workload of sound instead"
+                + " of its own\n");
     Path results = shell.file("out/sound/comparison-seed-4");
     String one = Shell.read(results.resolve("1-sound/scenario.yaml"));
     String other = Shell.read(results.resolve("2-other/scenario.yaml"));
@@ -206,13 +211,12 @@ class CompareCommandTest {
             "--out",
             shell.file("out").toString());
 
-    assertThat(answer.err()).contains("runs without system.config.patience of").hasLineCount(1);
+    assertThat(answer.err()).isEmpty();
     String other =
         Shell.read(
             shell.file("out/loan/comparison-seed-1/2-with-protocol-saga-by-events/scenario.yaml"));
     assertThat(other)
-        .contains("protocol: saga-by-events", "do: pay-out", "services: [bank]")
-        .doesNotContain("patience: 700ms");
+        .contains("protocol: saga-by-events", "do: pay-out", "services: [bank]", "timeout: 700ms");
   }
 
   @Test
@@ -234,21 +238,93 @@ class CompareCommandTest {
   }
 
   @Test
-  void faultsForOtherServersAreOneLine() {
+  void aFaultOnAServerThatAnotherScenarioLacksIsOneLine() {
     Path five =
         shell.write(
             "five.yaml",
             """
-            name: five
             system: { protocol: probe, nodes: 5 }
             workload: { service: register, clients: 1, rate: 1/s }
+            faults: [{ at: 1s, crash: { target: n5 } }]
             """);
-    Answer answer = compare(shell.scenario(SOUND, FAULT), five.toString(), "--no-files");
+    Answer answer = compare(five, shell.scenario(SOUND).toString(), "--no-files");
 
     assertThat(answer.code()).isEqualTo(64);
     assertThat(answer.out()).isEmpty();
     assertThat(answer.err())
-        .isEqualTo("five: the faults of sound are for 1 server, but this scenario has 5\n");
+        .startsWith("sound: cannot run with the load and faults of the first scenario: " + five)
+        .contains("n5")
+        .hasLineCount(1);
+  }
+
+  @Test
+  void aRoleIsResolvedInEachRunAndTheFaultsOfEachAreListed() {
+    String file =
+        shell
+            .write(
+                "crashes.yaml",
+                """
+                duration: 6s
+                system: { protocol: raft, nodes: 3 }
+                workload: { clients: 1, rate: 5/s }
+                faults: [{ every: 1s, from: 1s, for: 500ms, crash: { target: leader } }]
+                """)
+            .toString();
+    Path out = shell.file("out");
+    Answer answer = shell.run("compare", file, "--with=system.nodes=5", "--out=" + out);
+    String alone = shell.run("run", file, "--set=system.nodes=5", "--no-files").out();
+
+    assertThat(answer.out())
+        .containsPattern("same for all .* the fault rules")
+        .contains(
+            "with nodes=5\n"
+                + alone.substring(alone.indexOf("  faults  "), alone.indexOf("  impact")));
+    assertThat(out.resolve("crashes/comparison-seed-1/comparison.svg"))
+        .content()
+        .contains("faults as in the first run");
+  }
+
+  @Test
+  void anotherFileReadsTheFirstsLoadAndFaultsAsItsOwn() {
+    String conditions =
+        """
+        duration: 3s
+        workload: { clients: 1, arrivals: { file: times.csv } }
+        faults: [{ at: 1s, for: 1s, crash: { target: east } }]
+        """;
+    String system =
+        "system: { protocol: raft, nodes: 3 }\nnetwork: { zones: { east: [%s], west: [%s] } }\n";
+    shell.write("a/times.csv", "ms\n500\n1500\n2500\n");
+    Path first = shell.write("a/first.yaml", conditions + system.formatted("n1", "n2, n3"));
+    Path second = shell.write("b/second.yaml", system.formatted("n3", "n1, n2"));
+    Path both = shell.write("a/both.yaml", conditions + system.formatted("n3", "n1, n2"));
+
+    assertThat(json("compare", first.toString(), second.toString()).at("/runs/1/fingerprint"))
+        .isEqualTo(json("run", both.toString()).required("fingerprint"));
+  }
+
+  @Test
+  void aClosedLoopIsNotReplayed() {
+    String file =
+        shell
+            .write(
+                "loop.yaml", "duration: 1s\nsystem: { protocol: raft }\nworkload: { clients: 1 }")
+            .toString();
+    String slow = "network.latency=5ms";
+
+    assertThat(json("compare", file, "--with", slow).at("/runs/1/fingerprint"))
+        .isEqualTo(json("run", file, "--set", slow).required("fingerprint"));
+    assertThat(shell.run("compare", file, "--with", slow, "--no-files").out())
+        .containsPattern("same for all +seed 1 · the workload");
+  }
+
+  private JsonNode json(String... command) {
+    Answer answer =
+        shell.run(
+            Stream.concat(Stream.of(command), Stream.of("--json", "--no-files"))
+                .toArray(String[]::new));
+    assertThat(answer.out()).as(answer.err()).isNotEmpty();
+    return JsonMapper.shared().readTree(answer.out());
   }
 
   @Test

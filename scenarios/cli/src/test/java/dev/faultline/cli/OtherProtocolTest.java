@@ -221,6 +221,30 @@ class OtherProtocolTest {
   }
 
   @Test
+  void settingsThatBothAcceptAreKept() {
+    String file =
+        shell
+            .write(
+                "case.yaml",
+                """
+                name: store
+                duration: 5s
+                system:
+                  protocol: multi-paxos
+                  config: { heartbeat: 400ms, electionTimeout: 1s..2s, window: 4 }
+                workload: { clients: 1, rate: 5/s }
+                """)
+            .toString();
+    String out = shell.file("out").toString();
+
+    assertThat(shell.run("compare", file, "--with", "system.protocol=raft", "--out", out).err())
+        .contains("runs without system.config.window of");
+    assertThat(shell.file("out/store/comparison-seed-1/2-with-protocol-raft/scenario.yaml"))
+        .content()
+        .contains("heartbeat: 400ms", "electionTimeout: 1s..2s");
+  }
+
+  @Test
   void aSettingOfTheFirstProtocolIsNoUnknownKey() {
     assertThat(type("run", LOCK, "--set", "system.protocol=lock").err())
         .isEqualTo(
@@ -256,7 +280,10 @@ class OtherProtocolTest {
   void aServiceThatIsLeftOutChangesWithTheProtocolOnlyWithAWarning() {
     String shop = "duration: 1s\nsystem: { protocol: saga }\nworkload: { clients: 2, rate: 9/s }";
 
-    assertThat(type("compare", shop, "--with", COMMIT).code()).isZero();
+    Answer compared = type("compare", shop, "--with", COMMIT);
+
+    assertThat(compared.code()).isZero();
+    assertThat(compared.err()).contains("runs with workload.service=orders");
     assertThat(type("sweep", shop, "--vary", "system.protocol=saga,two-phase-commit").err())
         .contains("warning: the points of the sweep use different services (orders, txn)");
   }

@@ -15,22 +15,27 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The overrides that adapt a scenario to another protocol. Protocol-specific settings are removed.
- * A {@link Shared} setting, such as the steps of a saga, describes the application: it is kept, or
- * the new protocol is rejected.
+ * The overrides that adapt a scenario to another protocol. They remove only the settings that the
+ * new protocol rejects. A {@link Shared} setting, such as the steps of a saga, describes the
+ * application: it is kept, or the new protocol is rejected.
  *
- * @param overrides remove the old protocol's settings and keep the clients' service
+ * @param overrides remove those settings and keep the clients' service
  * @param dropped the paths of the user's settings that are removed
- * @param checks the user's checks, which the overrides remove; the caller adds those that the new
+ * @param checks the user's checks, if the overrides remove them; the caller adds those that the new
  *     protocol can evaluate
  */
 public record ProtocolSwitchOverrides(
     List<String> overrides, List<String> dropped, List<Check> checks) {
   private static final String PROTOCOL = "system.protocol=";
   private static final String CONFIG = "system.config";
+  private static final String FLAW = "system.flaw";
+  private static final String CHECKS = "checks";
+  private static final String EXPECT = "expect";
 
   public ProtocolSwitchOverrides {
     overrides = List.copyOf(overrides);
@@ -68,43 +73,99 @@ public record ProtocolSwitchOverrides(
     if (other.isEmpty() || other.get().equals(original.system().protocol())) {
       return new ProtocolSwitchOverrides(List.of(), List.of(), List.of());
     }
-    return between(original, tree, other.get(), variant, protocols);
+    List<String> service = keepingService(original, other.get(), protocols);
+    Function<List<String>, List<String>> removing =
+        paths ->
+            Stream.concat(service.stream(), paths.stream().map(path -> path + "=null")).toList();
+    ScenarioLoader loader = new ScenarioLoader(protocols);
+    Predicate<List<String>> loadsWithout =
+        paths -> loads(loader, file, List.of(settings, removing.apply(paths), variant));
+    List<String> removed =
+        rejected(removable(original, tree, other.get(), protocols), loadsWithout);
+    // An expected violation is a statement about the first protocol, unless it is about the flaw.
+    if (!removed.contains(EXPECT)
+        && (original.system().flaw().isEmpty() || removed.contains(FLAW))) {
+      removed.add(EXPECT);
+    }
+    return new ProtocolSwitchOverrides(
+        removing.apply(removed),
+        removed.stream().filter(path -> isChosen(path, original, protocols)).toList(),
+        removed.contains(CHECKS) && tree.at(List.of(CHECKS)).isPresent()
+            ? chosenChecks(original, protocols)
+            : List.of());
   }
 
-  private static ProtocolSwitchOverrides between(
-      Scenario original, Tree tree, String other, List<String> variant, Protocols protocols) {
-    List<String> overrides =
-        new ArrayList<>(List.of("system.flaw=null", "checks=null", "expect=null"));
-    if (original.workload().isPresent()) {
-      // Otherwise the service would default to the other protocol's first. Keep the clients too.
-      overrides.add("workload.service=" + original.workload().get().service());
-      overrides.add("workload.clients=" + original.workload().get().clients());
+  /**
+   * Returns the overrides that keep a scenario's clients and their service, if another protocol
+   * would default to another service.
+   */
+  public static List<String> keepingService(Scenario original, String other, Protocols protocols) {
+    Optional<String> usual = protocols.guarded(other).services().stream().findFirst();
+    return original
+        .workload()
+        .filter(load -> !usual.equals(Optional.of(load.service())))
+        .map(load ->
+            List.of("workload.service=" + load.service(), "workload.clients=" + load.clients()))
+        .orElse(List.of());
+  }
+
+  private static boolean loads(ScenarioLoader loader, Path file, List<List<String>> overrides) {
+    try {
+      loader.load(file, overrides.stream().flatMap(List::stream).toList());
+      return true;
+    } catch (ScenarioException rejected) {
+      return false;
     }
-    List<String> dropped = new ArrayList<>();
+  }
+
+  /** Returns the paths of the settings that may belong to the first protocol alone. */
+  private static List<String> removable(
+      Scenario original, Tree tree, String other, Protocols protocols) {
     String first = original.system().protocol();
     List<String> changed = changedKeys(original, protocols);
-    RenamedScenarioKeys renamed = renamed(first, protocols);
+    List<String> paths = new ArrayList<>();
     for (String spelling : configKeys(tree)) {
-      String key = renamed.former(spelling);
-      String path = CONFIG + "." + spelling;
-      if (!sharedKeys(first, protocols).contains(key)) {
-        overrides.add(path + "=null");
-        // A stored scenario lists every default, so only the differing values are the user's.
-        boolean chosen = !original.isStored() || changed.contains(key);
-        String alias = CONFIG + "." + renamed.alias(spelling).orElse(spelling);
-        if (chosen && !sets(variant, path) && !sets(variant, alias) && !sets(variant, CONFIG)) {
-          dropped.add(path);
-        }
-      } else if (!changed.contains(key) && !sharedKeys(other, protocols).contains(key)) {
-        overrides.add(path + "=null");
+      String key = renamed(first, protocols).former(spelling);
+      if (!sharedKeys(first, protocols).contains(key)
+          || (!changed.contains(key) && !sharedKeys(other, protocols).contains(key))) {
+        paths.add(CONFIG + "." + spelling);
       }
     }
-    if (original.system().flaw().isPresent() && !sets(variant, "system.flaw")) {
-      dropped.add("system.flaw");
+    paths.addAll(List.of(FLAW, CHECKS, EXPECT));
+    return paths;
+  }
+
+  /**
+   * Returns the settings that must be removed. A setting may be valid only together with another,
+   * as a long heartbeat with a long election timeout, so they are restored until none can be.
+   */
+  private static List<String> rejected(
+      List<String> removable, Predicate<List<String>> loadsWithout) {
+    if (loadsWithout.test(List.of())) {
+      return new ArrayList<>();
     }
-    boolean inherits = new Value(tree, "").get("checks").isPresent() && !sets(variant, "checks");
-    return new ProtocolSwitchOverrides(
-        overrides, dropped, inherits ? chosenChecks(original, protocols) : List.of());
+    List<String> removed = new ArrayList<>(removable);
+    for (int before = removed.size() + 1; removed.size() < before; ) {
+      before = removed.size();
+      for (String path : List.copyOf(removed)) {
+        if (loadsWithout.test(removed.stream().filter(each -> !each.equals(path)).toList())) {
+          removed.remove(path);
+        }
+      }
+    }
+    return removed;
+  }
+
+  /** Returns whether the user chose a value for a setting of the system. */
+  private static boolean isChosen(String path, Scenario original, Protocols protocols) {
+    if (!path.startsWith(CONFIG + ".")) {
+      return path.equals(FLAW) && original.system().flaw().isPresent();
+    }
+    String first = original.system().protocol();
+    String key = renamed(first, protocols).former(path.substring(CONFIG.length() + 1));
+    // A stored scenario lists every default, so only the differing values are the user's.
+    return changedKeys(original, protocols).contains(key)
+        || !(original.isStored() || sharedKeys(first, protocols).contains(key));
   }
 
   /** A stored scenario also lists its default checks, which are its protocol's own guarantees. */
@@ -117,10 +178,6 @@ public record ProtocolSwitchOverrides(
         AvailableChecks.of(system.protocol(), protocols.deploy(system), protocols.service(scenario))
             .usual();
     return scenario.checks().stream().filter(check -> !defaults.contains(check)).toList();
-  }
-
-  private static boolean sets(List<String> overrides, String path) {
-    return overrides.stream().anyMatch(override -> override.startsWith(path + "="));
   }
 
   private static List<String> changedKeys(Scenario scenario, Protocols protocols) {

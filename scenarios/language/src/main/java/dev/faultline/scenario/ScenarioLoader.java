@@ -56,6 +56,16 @@ public final class ScenarioLoader {
    * @throws ScenarioException when the file or an override cannot be used
    */
   public Scenario load(Path file, List<String> overrides) {
+    return load(file, Optional.empty(), overrides);
+  }
+
+  /** Like {@link #load(Path, List)}, with sections of another file in place of the file's own. */
+  @API(status = API.Status.INTERNAL)
+  public Scenario load(Path file, ForeignSections foreign, List<String> overrides) {
+    return load(file, Optional.of(foreign), overrides);
+  }
+
+  private Scenario load(Path file, Optional<ForeignSections> foreign, List<String> overrides) {
     try {
       Path folder = Objects.requireNonNullElse(file.getParent(), Path.of(""));
       return read(
@@ -63,6 +73,7 @@ public final class ScenarioLoader {
           ScenarioFileReader.read(file),
           nameOf(file),
           folder,
+          foreign,
           overrides,
           /* runsHere= */ true);
     } catch (InputException e) {
@@ -79,13 +90,13 @@ public final class ScenarioLoader {
    * @throws ScenarioException when the text or an override is invalid
    */
   public Scenario parse(String text, String name, List<String> overrides) {
-    return read(name, text, name, Path.of(""), overrides, /* runsHere= */ true);
+    return read(name, text, name, Path.of(""), Optional.empty(), overrides, /* runsHere= */ true);
   }
 
   /** Like {@link #parse}, but does not require that this machine can run the scenario. */
   @API(status = API.Status.INTERNAL)
   public Scenario parseForAnyMachine(String text, String name, Path folder) {
-    return read(name, text, name, folder, List.of(), /* runsHere= */ false);
+    return read(name, text, name, folder, Optional.empty(), List.of(), /* runsHere= */ false);
   }
 
   /**
@@ -119,12 +130,16 @@ public final class ScenarioLoader {
       String text,
       String name,
       Path folder,
+      Optional<ForeignSections> foreign,
       List<String> overrides,
       boolean runsHere) {
     try {
       List<SuspectedTypo> typos = new ArrayList<>();
-      Tree tree = protocols.secrets().resolved(overridden(tree(source, text), overrides, typos));
+      Tree own = tree(source, text);
+      Tree written = foreign.map(sections -> sections.replaceIn(own)).orElse(own);
+      Tree tree = protocols.secrets().resolved(overridden(written, overrides, typos));
       DataFileCache ofThis = files.fork();
+      foreign.ifPresent(sections -> ofThis.addSource(sections.file()));
       ScenarioReader reader = new ScenarioReader(protocols, folder);
       Value root = new Value(tree, "", Optional.of(ofThis));
       Scenario scenario = runsHere ? reader.read(root, name) : reader.decode(root, name);

@@ -1,11 +1,13 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.tree.Place;
 import dev.faultline.values.SharedKeyWarning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +31,9 @@ public final class DataFileCache {
   private final Map<String, Set<String>> descriptive = new LinkedHashMap<>();
 
   private final List<Map.Entry<String, SharedKeyWarning>> warningsIfShared = new ArrayList<>();
+
+  /** The other scenario files from which sections come, by their origin in a position. */
+  private final Map<String, Path> sources = new LinkedHashMap<>();
 
   /** Creates an empty cache; the listener gets each named file before it is looked for. */
   public DataFileCache(Consumer<Path> listener) {
@@ -69,6 +74,15 @@ public final class DataFileCache {
         .map(section -> section.getKey() + ": " + String.join(", ", section.getValue()))
         .collect(Collectors.joining("; "))
         .replaceAll("\\R|\\p{Cc}", " ");
+  }
+
+  /** Makes the data files that another scenario file names relative to that file. */
+  public void addSource(Path scenario) {
+    sources.put(scenario.toString(), scenario);
+  }
+
+  Optional<Path> source(Place place) {
+    return Optional.ofNullable(sources.get(place.origin()));
   }
 
   void reportFile(Path file) {

@@ -78,11 +78,19 @@ record DataFileOptions(Path folder, Value value) {
     return List.of(column().map(Codecs.TEXT::read), unit(), decimal(), where);
   }
 
+  private Path resolve(String name) {
+    return value
+        .files()
+        .flatMap(cache -> cache.source(file().tree().place()))
+        .map(scenario -> scenario.resolveSibling(name))
+        .orElseGet(() -> folder.resolve(name));
+  }
+
   /** Reads a file of at most this size; any failure becomes an error at the file's name. */
   <T> T read(int mebibytes, Reading<T> reading) {
     String name = name();
     try {
-      Path path = value.namesFile(folder.resolve(name));
+      Path path = value.namesFile(resolve(name));
       if (!Files.isRegularFile(path)) {
         throw file().error("there is no file '" + name + "' relative to the scenario file");
       }

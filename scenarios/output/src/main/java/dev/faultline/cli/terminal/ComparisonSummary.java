@@ -10,6 +10,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Formats the terminal summary of {@code compare}. */
@@ -23,23 +24,27 @@ public final class ComparisonSummary {
     rows.gap();
     UncheckedProblemPrinter.compared(
         rows, sides.stream().map(Side::name).toList(), sides.stream().map(Side::run).toList());
+    boolean hasSameFaults =
+        sides.stream().map(side -> faults(side, sides, ink)).distinct().count() == 1;
     rows.row(
         "same for all",
         "seed "
             + first.seed()
             + " · "
-            + operations(sides)
+            + common(sides, ComparisonSummary::operations, "operation").orElse("the workload")
             + " · "
-            + NumberFormats.count(first.actions().size(), "fault")
+            + common(sides, run -> (long) run.result().actions().size(), "fault")
+                .filter(count -> hasSameFaults)
+                .orElse("the fault rules")
             + " · "
             + NumberFormats.duration(first.duration()));
-    WarmUpFormatter.of(first).ifPresent(words -> rows.row("warm-up", words));
+    rows.sentences("warm-up", warmUp(sides));
     Stream<String> work =
         WorkloadMismatchFormatter.of(sides).stream()
             .flatMap(text -> Rows.wrap(text, Rows.VALUE_WIDTH).stream());
     rows.row("not the same", Stream.concat(work, notes.stream()).toList());
     rows.row("network", NetworkLossFormatter.of(sides));
-    new InjectedFaultPrinter(rows, first, Side.commonNames(sides)).write();
+    writeFaults(sides, hasSameFaults, rows, ink);
     if (sides.stream().anyMatch(side -> side.longestOutage().isPartial())) {
       rows.row("outage", OutageExtent.LEGEND);
     }
@@ -54,24 +59,49 @@ public final class ComparisonSummary {
         + rows;
   }
 
-  /**
-   * Describes the shared load: the number of operations, or "the workload" if the numbers differ.
-   * Without a full history each run generates its own operations, and a faster closed loop runs
-   * more.
-   */
-  private static String operations(List<Side> sides) {
-    CompletedRun first = sides.getFirst().run();
-    if (first.scenario().retention() == Retention.FULL) {
-      return NumberFormats.count(first.result().operations().size(), "operation");
-    }
-    List<Long> counts =
-        sides.stream()
-            .map(side -> side.run().result().traffic().outcomes().total())
-            .distinct()
-            .toList();
+  /** Formats a count if it is equal in all runs. A closed loop sends more to a faster system. */
+  private static Optional<String> common(
+      List<Side> sides, Function<CompletedRun, Long> count, String noun) {
+    List<Long> counts = sides.stream().map(Side::run).map(count).distinct().toList();
     return counts.size() == 1
-        ? NumberFormats.count(counts.getFirst(), "operation")
-        : "the workload";
+        ? Optional.of(NumberFormats.count(counts.getFirst(), noun))
+        : Optional.empty();
+  }
+
+  private static long operations(CompletedRun run) {
+    return run.scenario().retention() == Retention.FULL
+        ? run.result().operations().size()
+        : run.result().traffic().outcomes().total();
+  }
+
+  /** Describes the warm-up once if all runs have the same, and otherwise that of each. */
+  private static List<String> warmUp(List<Side> sides) {
+    Function<Side, Optional<String>> words = side -> WarmUpFormatter.of(side.run().result());
+    return sides.stream().map(words).distinct().count() == 1
+        ? words.apply(sides.getFirst()).stream().toList()
+        : sides.stream()
+            .map(side -> side.name() + ": " + words.apply(side).orElse("none"))
+            .toList();
+  }
+
+  /** Returns the rows that list the faults of one run. */
+  private static String faults(Side side, List<Side> sides, Ink ink) {
+    Rows rows = new Rows(ink);
+    new InjectedFaultPrinter(rows, side.run().result(), Side.commonNames(sides)).write();
+    return rows.toString();
+  }
+
+  /** Roles, random targets and triggers are resolved in each run, so the faults may differ. */
+  private static void writeFaults(List<Side> sides, boolean areEqual, Rows rows, Ink ink) {
+    if (areEqual) {
+      new InjectedFaultPrinter(rows, sides.getFirst().run().result(), Side.commonNames(sides))
+          .write();
+      return;
+    }
+    for (Side side : sides) {
+      rows.row("in the run", List.of(ink.strong(side.name())));
+      new InjectedFaultPrinter(rows, side.run().result(), side.run().names()).write();
+    }
   }
 
   private static List<String> saturation(Side side) {

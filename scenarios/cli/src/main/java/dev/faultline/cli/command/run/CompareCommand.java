@@ -25,6 +25,7 @@ import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.reports.Charts;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SettingWarnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,14 +49,12 @@ import picocli.CommandLine.Spec;
     name = "compare",
     description = {
       "Compares several systems under the same faults and load.",
-      "The first scenario runs unchanged and is recorded: each operation with its scheduled time,",
-      "and each fault with its time and servers. The others replay exactly these operations and",
-      "faults, with the same seed, duration and clients. They keep their own system, network,",
-      "disk, clocks, checks and expectation. Runs continue after a violation, so all are measured",
-      "over the same period.",
+      "All runs have the seed, duration, workload and faults that the first scenario states, and",
+      "keep their own system, network, disk, clocks, checks and expectation. Each is the run that",
+      "'run --keep-going' gives with these settings, so a fault on a role such as 'leader' hits",
+      "the server that has the role in that run.",
       "Latency covers only successful operations, so a system that abandons slow ones looks",
-      "faster. A fault hits the same server as in the first run, whatever role that server has in",
-      "the others. One seed is one sample: try several before you call a system better.",
+      "faster. One seed is one sample: try several before you call a system better.",
       "A run that does different work, such as other steps or service times, is marked, and no",
       "winner is named."
     },
@@ -62,7 +62,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  faultline compare raft/leader-crashes --with system.config.heartbeat=20ms",
-      "  faultline compare raft/calm raft/slow-disk --seed 7",
+      "  faultline compare primary-backup/synchronous primary-backup/asynchronous --seed 7",
       "  faultline compare raft/calm --with disk.sync=5ms --with 'disk.sync=5ms network.loss=2%%'"
     })
 public final class CompareCommand implements Callable<Integer> {
@@ -77,7 +77,7 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "SCENARIO",
       description =
           "scenario files, recorded runs, or names of library scenarios; the first supplies"
-              + " the faults and operations")
+              + " the faults and the load")
   private List<String> scenarios;
 
   @Option(
@@ -85,9 +85,9 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "SETTINGS",
       description =
           "adds a variant of the first scenario with one or more PATH=VALUE, separated by"
-              + " spaces; can be repeated. Changing system.protocol resets config, flaw and"
-              + " expect to that protocol's defaults, and drops the checks that it cannot"
-              + " evaluate, with a warning. A saga's steps are kept,"
+              + " spaces; can be repeated. Changing system.protocol resets expect, and"
+              + " drops the settings and checks that the new protocol rejects, with a"
+              + " warning. A saga's steps are kept,"
               + " and a protocol that cannot run them is rejected")
   private List<String> variants = List.of();
 
@@ -138,7 +138,7 @@ public final class CompareCommand implements Callable<Integer> {
     SequencedMap<String, Scenario> compared =
         new ComparedScenarios(
                 environment::findScenario, protocols, environment::remark, environment::warn)
-            .load(scenarios, settings, variants);
+            .load(scenarios, settings, variants, Optional.ofNullable(seed));
     environment.interruption().listen();
     List<String> notes = new ArrayList<>();
     List<Side> sides = run(compared, notes, protocols);
@@ -156,43 +156,45 @@ public final class CompareCommand implements Callable<Integer> {
   private List<Side> run(
       SequencedMap<String, Scenario> compared, List<String> notes, Protocols protocols) {
     List<Side> sides = new ArrayList<>();
-    String first = compared.firstEntry().getKey();
     Scenario original = compared.firstEntry().getValue();
-    Scenario seeded = seed == null ? original : original.withSeed(seed);
-    Optional<CompletedRun> run = run(first, seeded, protocols);
-    if (run.isEmpty()) {
-      return sides;
-    }
-    sides.add(new Side(first, run.get(), Measures.of(run.get(), protocols)));
-    SharedComparisonConditions same =
-        SharedComparisonConditions.of(first, run.get(), environment.version());
-    List<String> printed = ScenarioWarnings.of(seeded, protocols);
-    for (Map.Entry<String, Scenario> other : compared.entrySet()) {
-      if (!other.getKey().equals(first)) {
-        Scenario scenario = same.around(other.getValue(), other.getKey(), protocols);
-        SharedComparisonConditions.settingWarnings(other.getValue(), scenario, protocols).stream()
-            .filter(warning -> !printed.contains(warning))
-            .forEach(warning -> environment.warn(other.getKey() + ": " + warning));
-        Optional<CompletedRun> next = run(other.getKey(), scenario, protocols);
-        if (next.isEmpty()) {
-          notes.add(other.getKey() + ": not run; interrupted");
-          continue;
+    // A setting without effect is reported once, however many variants inherit it.
+    List<String> ofFirst =
+        SettingWarnings.of(original, original.prepare(protocols).settings(), protocols);
+    for (Map.Entry<String, Scenario> entry : compared.entrySet()) {
+      String name = entry.getKey();
+      Scenario scenario = entry.getValue();
+      warnings(scenario, protocols).stream()
+          .filter(warning -> sides.isEmpty() || !ofFirst.contains(warning))
+          .forEach(warning -> environment.warn(name + ": " + warning));
+      Optional<CompletedRun> run = run(name, scenario, protocols);
+      if (run.isEmpty()) {
+        if (sides.isEmpty()) {
+          break;
         }
-        List<String> own = same.ownSections(scenario);
-        if (!own.isEmpty()) {
-          notes.add(other.getKey() + ": its own " + String.join(", ", own));
-        }
-        sides.add(
-            new Side(other.getKey(), next.get(), Measures.of(next.get(), protocols))
-                .comparedWith(run.get(), protocols));
+        notes.add(name + ": not run; interrupted");
+        continue;
       }
+      CompletedRun first = sides.isEmpty() ? run.get() : sides.getFirst().run();
+      List<String> own = SharedComparisonConditions.ownSections(first.scenario(), scenario);
+      if (!own.isEmpty()) {
+        notes.add(name + ": its own " + String.join(", ", own));
+      }
+      sides.add(
+          new Side(name, run.get(), Measures.of(run.get(), protocols))
+              .comparedWith(first, protocols));
     }
     return sides;
   }
 
+  private List<String> warnings(Scenario scenario, Protocols protocols) {
+    return Stream.concat(
+            ScenarioWarnings.of(scenario, protocols).stream(),
+            ScenarioWarnings.ofOverrides(scenario, settings).stream())
+        .toList();
+  }
+
   /** Runs one scenario; returns empty if the user interrupted it. */
   private Optional<CompletedRun> run(String name, Scenario scenario, Protocols protocols) {
-    ScenarioWarnings.of(scenario, protocols).forEach(each -> environment.warn(name + ": " + each));
     Execution execution = classPath.execution(scenario, protocols, true);
     FirstRun.Runner runner = FirstRun.runner(!noFiles, scenarios.size() + variants.size());
     CancellableTasks tasks =
