@@ -112,7 +112,13 @@ class StoredRunsTest {
 
     Done campaign =
         InProcess.run(
-            "fuzz", "link/calm", "--seeds=1", "--no-canary", "--jobs=1", "--out=" + folder);
+            "fuzz",
+            "link/calm",
+            "--set=system.flaw=W02",
+            "--seeds=1",
+            "--no-canary",
+            "--jobs=1",
+            "--out=" + folder);
 
     assertThat(campaign.output()).containsPattern("still fails +link/exactly-once-in-order");
     assertThat(campaign.exit()).as(campaign.output()).isEqualTo(1);

@@ -95,7 +95,8 @@ class ActionTest {
   void theNextRunReplaysAFailureFromTheCorpus() throws Exception {
     String scenario = "raft/minority-partition";
     String flawed = "--set system.flaw=R04 --seeds 2..20 --stop-after 1" + QUICK;
-    Map<String, String> fixed = Map.of("scenarios", scenario, "options", "--seeds 1" + QUICK);
+    Map<String, String> otherSeed =
+        Map.of("scenarios", scenario, "options", "--set system.flaw=R04 --seeds 1" + QUICK);
 
     Result first = run(Map.of("scenarios", scenario, "options", flawed));
     assertThat(first.exit()).as(first.log()).isOne();
@@ -110,9 +111,59 @@ class ActionTest {
     assertThat(refused.artifact().resolve("fuzz.xml")).doesNotExist();
     assertThat(refused.artifact().resolve(report)).doesNotExist();
 
-    Result next = run(fixed);
+    Result next = run(otherSeed);
     assertThat(next.exit()).as(next.log()).isOne();
     assertThat(next.summary()).contains("1 passed, 0 failed", "graveyard/");
+  }
+
+  @Test
+  void aCommittedFailureIsRedWithTheBugAndGreenWithoutIt() throws Exception {
+    Path tests = Files.createDirectory(project.resolve("tests"));
+    Files.writeString(
+        tests.resolve("votes.yaml"),
+        """
+        name: votes
+        system: { protocol: raft, nodes: 3, flaw: R04 }
+        """);
+    String search =
+        "--seeds 200 --stop-after 1 --shrink-runs 50 --no-canary --no-likelihood --jobs 1";
+    Map<String, String> everyCommit =
+        Map.of("scenarios", "tests/*.yaml", "options", "--seeds 1001..1002" + QUICK);
+
+    Result found = run(Map.of("scenarios", "tests/*.yaml", "options", search));
+    assertThat(found.exit()).as(found.log()).isOne();
+    try (Stream<Path> files = Files.walk(found.artifact())) {
+      Files.copy(
+          files.filter(file -> file.endsWith("minimal.yaml")).findFirst().orElseThrow(),
+          tests.resolve("minimal.yaml"));
+    }
+    assertRed(run(everyCommit));
+
+    replaceInAll(tests, "flaw: R04", "flaw: none");
+    Result fixed = run(everyCommit);
+    assertThat(fixed.exit()).as(fixed.log()).isZero();
+    assertThat(fixed.summary()).contains("pass: votes\n", "pass: votes-minimal\n");
+    assertThat(fixed.artifact().resolve("fuzz.xml")).content().doesNotContain("<failure", "<error");
+
+    replaceInAll(tests, "flaw: none", "flaw: R04");
+    assertRed(run(everyCommit));
+  }
+
+  private static void assertRed(Result result) {
+    assertThat(result.exit()).as(result.log()).isOne();
+    assertThat(result.log()).contains("replay: faultline run tests/minimal.yaml");
+    assertThat(result.summary())
+        .contains("violation: votes-minimal", "violation: votes\n", "graveyard/");
+    assertThat(result.artifact().resolve("fuzz.xml")).content().contains("<failure");
+  }
+
+  private static void replaceInAll(Path scenarios, String text, String replacement)
+      throws IOException {
+    try (Stream<Path> files = Files.list(scenarios)) {
+      for (Path file : files.toList()) {
+        Files.writeString(file, Files.readString(file).replace(text, replacement));
+      }
+    }
   }
 
   @Test

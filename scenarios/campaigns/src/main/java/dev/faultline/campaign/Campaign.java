@@ -1,6 +1,5 @@
 package dev.faultline.campaign;
 
-import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy;
@@ -144,7 +143,8 @@ public final class Campaign {
         System.nanoTime() - began,
         clientBusy,
         recoveryNanos,
-        List.copyOf(coveredBlocks));
+        List.copyOf(coveredBlocks),
+        tally.undecided());
   }
 
   private void runGeneration(long[] seeds) {
@@ -285,9 +285,7 @@ public final class Campaign {
     }
     coveredBlocks.addAll(run.census().code().blocks().keySet());
     tally.add(run);
-    if (run.outcome() == SeedOutcome.UNDECIDED && tally.counts().undecided() == 1) {
-      watcher.firstUndecided(run);
-    }
+
     events += run.result().events();
     simulatedNanos += run.result().end();
     recoveryNanos += run.result().end() - run.result().measured();

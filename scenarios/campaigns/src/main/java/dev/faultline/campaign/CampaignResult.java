@@ -20,6 +20,7 @@ import java.util.List;
  * @param clientBusy the number of operations that never started because their clients were busy
  *     with operations that succeeded
  * @param coveredBlocks the ids of the basic blocks that programs have run
+ * @param undecided the first undecided seed for each of a few reasons
  */
 public record CampaignResult(
     CampaignEnd end,
@@ -32,7 +33,8 @@ public record CampaignResult(
     long wallNanos,
     long clientBusy,
     long recoveryNanos,
-    List<Integer> coveredBlocks) {
+    List<Integer> coveredBlocks,
+    List<UndecidedSeed> undecided) {
   public CampaignResult {
     groups = List.copyOf(groups);
     sample = List.copyOf(sample);
@@ -68,7 +70,8 @@ public record CampaignResult(
         nanos,
         clientBusy,
         recoveryNanos,
-        coveredBlocks);
+        coveredBlocks,
+        undecided);
   }
 
   /** Creates a result without recovery phases. */
@@ -93,6 +96,7 @@ public record CampaignResult(
         wallNanos,
         clientBusy,
         0,
+        List.of(),
         List.of());
   }
 

@@ -4,6 +4,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The overall verdict of a campaign.
@@ -20,9 +21,20 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
 
   /** Computes the verdict over all seeds, of which {@code maxUndecided} may be undecided. */
   public static CampaignVerdict of(CampaignResult result, Share maxUndecided) {
+    return of(result, doubts(result.counts(), result.coverage(), result.undecided(), maxUndecided));
+  }
+
+  /** Like {@link #of}, for a campaign in which a run before the seeds supplies the evidence. */
+  public static CampaignVerdict withoutCoverage(CampaignResult result, Share maxUndecided) {
+    return of(
+        result,
+        tooManyUndecided(result.counts(), result.undecided(), maxUndecided).stream().toList());
+  }
+
+  private static CampaignVerdict of(CampaignResult result, List<String> ofSeeds) {
     List<String> doubts = new ArrayList<>();
     checkEnd(result.end(), doubts);
-    doubts.addAll(doubts(result.counts(), result.coverage(), maxUndecided));
+    doubts.addAll(ofSeeds);
     boolean broken = !result.groups().isEmpty() || result.end() instanceof CampaignEnd.Stuck;
     Verdict verdict =
         broken ? Verdict.VIOLATION : doubts.isEmpty() ? Verdict.PASS : Verdict.UNDECIDED;
@@ -30,12 +42,20 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
   }
 
   /** Returns the reasons why these seeds do not amount to a pass, one sentence each. */
-  public static List<String> doubts(SeedCounts counts, Coverage coverage, Share maxUndecided) {
-    List<String> doubts = new ArrayList<>();
-    checkSeeds(counts, maxUndecided, doubts);
-    if (counts.total() > 0) {
-      checkCoverage(coverage, doubts);
+  public static List<String> doubts(
+      SeedCounts counts, Coverage coverage, List<UndecidedSeed> undecided, Share maxUndecided) {
+    if (counts.total() == 0) {
+      return List.of("no seed ran to completion");
     }
+    List<String> doubts = new ArrayList<>();
+    tooManyUndecided(counts, undecided, maxUndecided).ifPresent(doubts::add);
+    if (doubts.isEmpty() && counts.passed() + counts.failed() == 0) {
+      doubts.add(
+          counts.undecided() == 0
+              ? "no operation succeeded in any seed"
+              : "no seed was decided" + example(undecided));
+    }
+    checkCoverage(coverage, doubts);
     return doubts;
   }
 
@@ -64,23 +84,25 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
     }
   }
 
-  private static void checkSeeds(SeedCounts counts, Share maxUndecided, List<String> doubts) {
-    if (counts.total() == 0) {
-      doubts.add("no seed ran to completion");
-      return;
-    }
-    if (counts.undecided() > maxUndecided.value() * counts.total()) {
-      doubts.add(
-          counts.undecided()
-              + " of "
-              + counts.total()
-              + " seeds are undecided; at most "
-              + maxUndecided
-              + " may be undecided");
-    }
-    if (counts.idle() == counts.total()) {
-      doubts.add("no operation succeeded in any seed");
-    }
+  private static Optional<String> tooManyUndecided(
+      SeedCounts counts, List<UndecidedSeed> undecided, Share maxUndecided) {
+    return UndecidedShare.exceeds(counts, maxUndecided)
+        ? Optional.of(
+            counts.undecided()
+                + " of "
+                + counts.total()
+                + " seeds are undecided; at most "
+                + maxUndecided
+                + " may be undecided"
+                + example(undecided))
+        : Optional.empty();
+  }
+
+  private static String example(List<UndecidedSeed> undecided) {
+    return undecided.stream()
+        .findFirst()
+        .map(first -> " (seed " + first.seed() + ": " + first.reason() + ")")
+        .orElse("");
   }
 
   private static void checkCoverage(Coverage coverage, List<String> doubts) {

@@ -1,6 +1,5 @@
 package dev.faultline.campaign;
 
-import dev.faultline.campaign.run.SeedRun;
 import java.io.IOException;
 
 /** A listener for a campaign. It is always called on the thread that runs the campaign. */
@@ -23,9 +22,6 @@ public interface CampaignWatcher {
    * @throws IOException if the failure cannot be stored; the campaign then ends
    */
   default void found(FailureGroup group) throws IOException {}
-
-  /** Is called for the first seed that is undecided. */
-  default void firstUndecided(SeedRun run) {}
 
   /** Returns whether the campaign is to end early. It is polled periodically. */
   default boolean interrupts() {

@@ -1,11 +1,15 @@
 package dev.faultline.campaign;
 
+import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 
 /** Counts the outcomes and the coverage of seeds, from which the verdict of a campaign follows. */
 public final class SeedOutcomeCounter {
   private final CoverageAccumulator coverage;
+  private final List<UndecidedSeed> undecided = new ArrayList<>();
   private SeedCounts counts = SeedCounts.NONE;
 
   /** Starts at zero for each kind of fact that the system is known to report. */
@@ -16,6 +20,14 @@ public final class SeedOutcomeCounter {
   public void add(SeedRun run) {
     counts = counts.plus(run.outcome());
     coverage.add(run);
+    if (run.outcome() == SeedOutcome.UNDECIDED) {
+      UndecidedSeed.of(run).addTo(undecided);
+    }
+  }
+
+  /** Returns the first undecided seed for each of a few reasons. */
+  public List<UndecidedSeed> undecided() {
+    return List.copyOf(undecided);
   }
 
   public SeedCounts counts() {

@@ -33,6 +33,7 @@ public final class SeedRangeMerger {
   private final Set<End> ends = EnumSet.noneOf(End.class);
   private final List<Scenario> unreproduced = new ArrayList<>();
   private final SortedSet<Integer> coveredBlocks = new TreeSet<>();
+  private final List<UndecidedSeed> undecided = new ArrayList<>();
   private SeedCounts counts = SeedCounts.NONE;
   private long added;
   private long span;
@@ -95,6 +96,7 @@ public final class SeedRangeMerger {
     span = reached == 0 ? span : added + reached;
     coverage.add(range.coverage());
     range.failures().forEach(groups::add);
+    range.undecided().forEach(seed -> seed.addTo(undecided));
     coveredBlocks.addAll(range.coveredBlocks());
     range.sample().stream()
         .filter(
@@ -132,7 +134,8 @@ public final class SeedRangeMerger {
             wallNanos,
             clientBusy,
             recoveryNanos,
-            List.copyOf(coveredBlocks));
+            List.copyOf(coveredBlocks),
+            List.copyOf(undecided));
     return new Merged(result, span, List.copyOf(unreproduced), ignoredFailures);
   }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param failures one entry for each exact signature, up to a limit, in the order of their first
  *     seeds
  * @param sample the candidates for the determinism check
+ * @param undecided the first undecided seed for each of a few reasons
  */
 public record SeedRangeResult(
     Seeds seeds,
@@ -28,7 +29,8 @@ public record SeedRangeResult(
     long clientBusy,
     long wallNanos,
     long recoveryNanos,
-    List<Integer> coveredBlocks) {
+    List<Integer> coveredBlocks,
+    List<UndecidedSeed> undecided) {
 
   /** Why a range ended. */
   public enum End {
@@ -99,7 +101,20 @@ public record SeedRangeResult(
   public static SeedRangeResult empty(Seeds seeds, End end, Optional<Abort> abort) {
     Coverage none = new CoverageAccumulator(List.of()).coverage();
     return new SeedRangeResult(
-        seeds, end, abort, SeedCounts.NONE, none, List.of(), List.of(), 0, 0, 0, 0, 0, List.of());
+        seeds,
+        end,
+        abort,
+        SeedCounts.NONE,
+        none,
+        List.of(),
+        List.of(),
+        0,
+        0,
+        0,
+        0,
+        0,
+        List.of(),
+        List.of());
   }
 
   /** Returns a copy with another end and another wall-clock time. */
@@ -117,6 +132,7 @@ public record SeedRangeResult(
         clientBusy,
         nanos,
         recoveryNanos,
-        coveredBlocks);
+        coveredBlocks,
+        undecided);
   }
 }

@@ -118,6 +118,7 @@ public final class SeedRangeRunner {
         result.clientBusy(),
         result.wallNanos(),
         result.recoveryNanos(),
-        result.coveredBlocks());
+        result.coveredBlocks(),
+        result.undecided());
   }
 }

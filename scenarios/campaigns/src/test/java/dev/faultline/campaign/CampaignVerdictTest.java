@@ -38,11 +38,44 @@ class CampaignVerdictTest {
   @Test
   void fewSeedsMayBeUndecided() {
     assertThat(verdict(new SeedCounts(99, 0, 1, 0)).verdict()).isEqualTo(Verdict.PASS);
-    assertThat(verdict(new SeedCounts(98, 0, 2, 0)))
+    assertThat(verdict(new SeedCounts(94, 0, 6, 0)))
         .isEqualTo(
             new CampaignVerdict(
                 Verdict.UNDECIDED,
-                List.of("2 of 100 seeds are undecided; at most 1% may be undecided")));
+                List.of("6 of 100 seeds are undecided; at most 1% may be undecided")));
+  }
+
+  @Test
+  void aSystemWithinTheShareRarelyFailsWhateverTheNumberOfSeeds() {
+    for (int seeds : List.of(5, 10, 40, 99, 100, 101, 1000, 20_000)) {
+      double exactly = Math.pow(0.99, seeds);
+      double passing = 0;
+      for (int k = 0; verdict(new SeedCounts(seeds - k, 0, k, 0)).verdict() == Verdict.PASS; k++) {
+        passing += exactly;
+        exactly *= (seeds - k) / (k + 1.0) / 99;
+      }
+      assertThat(passing).as("%s seeds", seeds).isBetween(0.999, 0.99999);
+    }
+  }
+
+  @Test
+  void aCampaignThatDecidedLittleIsNoPass() {
+    assertThat(
+            List.of(
+                new SeedCounts(0, 0, 1, 0),
+                new SeedCounts(1, 0, 1, 0),
+                new SeedCounts(30, 0, 10, 0),
+                new SeedCounts(1, 0, 1, 38),
+                new SeedCounts(0, 0, 1, 999)))
+        .allMatch(counts -> verdict(counts).verdict() == Verdict.UNDECIDED);
+  }
+
+  @Test
+  void aShareOfZeroAllowsNoUndecidedSeed() {
+    assertThat(
+            CampaignVerdict.doubts(
+                new SeedCounts(999, 0, 1, 0), FULL, List.of(), Share.parse("0%")))
+        .hasSize(1);
   }
 
   @Test

@@ -116,6 +116,7 @@ class RangesTest {
         0,
         wallNanos,
         0,
+        List.of(),
         List.of());
   }
 }

@@ -49,8 +49,11 @@ class EarlierFailuresTest extends Fuzzing {
   }
 
   @Test
-  void anEarlierFailureWithOtherSettingsGetsACommandThatRetestsIt() {
-    Path scenario = shell.scenario(THROWING, CALM);
+  void anEarlierFailureWithASettingThatIsStillDrawnGetsACommandThatRetestsIt() {
+    Path scenario =
+        shell.scenario(
+            THROWING,
+            "fuzz: { keep: [network], faults: [], config: { behaviour: { oneOf: [sound, throwing] } } }");
     String fix = "system.config.behaviour=sound";
     assertThat(fuzz(scenario, "--seeds=1").out()).doesNotContain("moved");
     Path group = only("throwing", "exception-");
@@ -66,6 +69,23 @@ class EarlierFailuresTest extends Fuzzing {
         .containsPattern("retest +\\S+ run \\Q" + minimal + " --set " + fix + " --classpath");
     assertThat(shell.probe("run", minimal, "--set", fix, "--no-files").code()).isZero();
     assertThat(same.out()).contains("still fails").doesNotContain("retest", "moved");
+  }
+
+  @Test
+  void anEarlierFailureFollowsAFixOfTheSettingsAndItsReversal() {
+    String broken = Shell.read(shell.scenario(THROWING, CALM));
+    Path scenario = shell.write("case.yaml", broken);
+    fuzz(scenario, "--seeds=1", "--no-shrink");
+
+    Answer overridden = fuzz(scenario, "--seeds=1", "--set=system.config.behaviour=sound");
+    assertThat(overridden.code()).isZero();
+    assertThat(overridden.out()).containsIgnoringWhitespaces("has another system.config.behaviour");
+
+    shell.write("case.yaml", broken.replace("behaviour: throwing", "behaviour: sound"));
+    assertThat(fuzz(scenario, "--seeds=1").code()).isZero();
+
+    shell.write("case.yaml", broken);
+    assertThat(fuzz(scenario, "--seeds=1", "--no-shrink").out()).contains("still fails");
   }
 
   @Test

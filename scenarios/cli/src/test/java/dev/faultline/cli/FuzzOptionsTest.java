@@ -126,14 +126,11 @@ class FuzzOptionsTest extends Fuzzing {
   }
 
   @Test
-  void whatIsNoScenarioOfItsOwnIsRefused() {
+  void twoScenariosOfOneNameAreRefused() {
     Path scenario = shell.scenario(SOUND, CALM);
-    shell.probe("run", scenario);
-    Answer recorded = fuzz(shell.results("sound", 1));
+
     Answer twice = fuzz(scenario, shell.write("copy.yaml", Shell.read(scenario)).toString());
 
-    assertThat(recorded.code()).isEqualTo(64);
-    assertThat(recorded.err()).contains("expected a scenario, got a recorded run");
     assertThat(twice.code()).isEqualTo(64);
     assertThat(twice.err()).contains("the name 'sound' is also that of " + scenario);
   }

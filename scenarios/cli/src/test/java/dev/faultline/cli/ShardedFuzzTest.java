@@ -90,6 +90,17 @@ class ShardedFuzzTest extends Sharding {
   }
 
   @Test
+  void theMergeSaysWhySeedsAreUndecided() throws IOException {
+    List<String> command = fuzz(Behaviour.SOUND, "--seeds=4", "--set=bounds.events=30");
+    allShards(command, 2);
+
+    JsonNode campaign = assertMergeEqualsOneMachine(command);
+
+    assertThat(campaign.at("/doubts/0").stringValue()).endsWith("(seed 1: more than 30 events)");
+    assertThat(campaign.at("/notes/0").stringValue()).startsWith("seed 1 is undecided");
+  }
+
+  @Test
   void theRegressionCorpusRunsInTheMerge() {
     List<String> command = fuzz(Behaviour.SOUND, "--seeds=4");
     shell.write(

@@ -1,17 +1,18 @@
 package dev.faultline.junit;
 
 import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -141,6 +142,7 @@ public final class Simulations {
     if (scenario.schedule().isPresent() && !isDrawn(scenario)) {
       return takeSchedule(scenario);
     }
+    ScheduleSupport.refuseToVary(scenario, "a test that draws scenarios");
     // A minimal scenario is known to reach its bug under its own seed only.
     boolean minimal = scenario.found().isPresent() && !isDrawn(scenario);
     long first = minimal && firstSeed == FIRST_SEED ? scenario.seed() : firstSeed;
@@ -153,7 +155,7 @@ public final class Simulations {
             range,
             stopAfter,
             timeout,
-            regression ? witnessOnlyOnOwnSeed(scenario) : scenarioPerSeed(scenario),
+            minimal ? witnessOnlyOnOwnSeed(scenario) : scenarioPerSeed(scenario),
             regression,
             subject.protocols(),
             failureText(scenario, timeout));
@@ -180,7 +182,7 @@ public final class Simulations {
 
   /** Only the shrunk scenario's own seed must reach its witness; other seeds run differently. */
   private static LongFunction<Scenario> witnessOnlyOnOwnSeed(Scenario minimal) {
-    Scenario plain = minimal.edited(draft -> draft.found = Optional.empty());
+    Scenario plain = StoredScenarios.forOtherSeeds(minimal);
     return seed -> seed == minimal.seed() ? minimal : plain.withSeed(seed);
   }
 

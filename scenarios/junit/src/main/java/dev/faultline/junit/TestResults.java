@@ -8,6 +8,7 @@ import dev.faultline.campaign.CampaignVerdict;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.SeedOutcomeCounter;
 import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.SystemExitDetector;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.campaign.fuzz.FuzzPlan;
@@ -15,14 +16,10 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
-import dev.faultline.check.ConsistencyModel;
-import dev.faultline.check.Verdict;
 import dev.faultline.cli.UnexpectedExitReporter;
 import dev.faultline.scenario.Expectation;
-import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +29,6 @@ import java.util.Spliterator;
 import java.util.Spliterators.AbstractSpliterator;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,8 +125,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   /** Adds a run to the totals of the test, and returns whether it is a test failure. */
   private boolean count(SeedRun run) {
     if (tally.counts().total() == 0) {
-      doubtsOfFirst =
-          Stream.concat(doubts(run.result()).stream(), unchecked(run).stream()).toList();
+      doubtsOfFirst = StoredScenarios.doubts(run);
     }
     tally.add(run);
     expectsPass = run.scenario().expect() instanceof Expectation.Pass;
@@ -171,35 +166,16 @@ final class TestResults extends AbstractSpliterator<TestResult> {
     return failed.isEmpty() ? all : all + ", " + failed.size() + " failed";
   }
 
-  /** Returns a message if the run omits the check that its minimal scenario once violated. */
-  private static Optional<String> unchecked(SeedRun run) {
-    return run.scenario()
-        .found()
-        .map(Found::check)
-        .filter(name -> name.contains("/") || ConsistencyModel.named(name).isPresent())
-        .filter(
-            name -> run.result().checks().stream().noneMatch(check -> check.name().equals(name)))
-        .map(name -> name + " was not checked");
-  }
-
-  /** Why {@code faultline run} calls a run undecided; empty when it does not. */
-  private static List<String> doubts(RunResult result) {
-    Stream<String> ofChecks =
-        result.checks().stream()
-            .filter(check -> check.verdict() == Verdict.UNDECIDED)
-            .map(check -> check.name() + ": " + check.why().orElse("nothing to check"));
-    return result.verdict() == Verdict.UNDECIDED
-        ? Stream.concat(result.undecided().stream(), ofChecks).toList()
-        : List.of();
-  }
-
   /** Returns why the test is undecided, if it expects a pass and no seed failed. */
   private Optional<String> doubts(SimulationReport report) {
     List<String> doubts =
         regression
             ? doubtsOfFirst
             : CampaignVerdict.doubts(
-                report.counts(), report.coverage(), FuzzPlan.DEFAULT_MAX_UNDECIDED);
+                report.counts(),
+                report.coverage(),
+                tally.undecided(),
+                FuzzPlan.DEFAULT_MAX_UNDECIDED);
     return doubts.isEmpty() || !failed.isEmpty() || !expectsPass
         ? Optional.empty()
         : Optional.of("undecided: " + String.join("; ", doubts));

@@ -13,6 +13,7 @@ import dev.faultline.campaign.SeedRangeMerger.Merged;
 import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.campaign.SeedRangeRunner;
 import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.fuzz.CampaignDeterminismChecker.Pending;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.ReservedSeedsStrategy;
@@ -43,8 +44,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Runs a fuzz campaign over one scenario: the regression corpus, the search over seeds, shrinking,
- * the determinism canary, and the verdict. It prints nothing and stores no results.
+ * Runs a fuzz campaign over one scenario: its own seed if it is stored, the regression corpus, the
+ * search over seeds, shrinking, the determinism canary, and the verdict. It prints nothing and
+ * stores no results.
  *
  * <p>To distribute a campaign, call {@link #runRange} anywhere for each range of its seeds, and
  * then {@link #merge} once.
@@ -121,10 +123,19 @@ public final class FuzzCampaign {
   }
 
   private FuzzResult runPhases(Supplier<Merged> searchPhase) {
-    RegressionCorpusRunner corpus = new RegressionCorpusRunner(listener, runner);
+    Optional<OwnSeedRun> own = OwnSeedRun.of(plan);
+    if (own.filter(OwnSeedRun::endsCampaign).isPresent()) {
+      return endWith(own.get().result());
+    }
+    own.filter(run -> run.doubts().isEmpty())
+        .ifPresent(run -> listener.note(OwnSeedRun.name(scenario) + " ran first, and passed"));
+    RegressionCorpusRunner corpus =
+        new RegressionCorpusRunner(
+            listener, runner, new FixedSettings(scenario, swarm(), protocols));
     corpus.run(plan.corpus(), plan.settings());
     Merged merged = searchPhase.get();
     CampaignResult search = merged.result();
+    search.undecided().forEach(seed -> listener.note(seed.describe()));
     boolean compares =
         merged.unreproduced().isEmpty() && search.endedNormally() && !search.sample().isEmpty();
     Optional<Pending> canary =
@@ -143,7 +154,7 @@ public final class FuzzCampaign {
     } finally {
       canary.ifPresent(this::closeCanary);
     }
-    CampaignVerdict verdict = verdict(search, corpus, nondeterminism);
+    CampaignVerdict verdict = verdict(search, own, corpus, nondeterminism);
     boolean worked =
         nondeterminism.isEmpty()
             && !canaryFailed
@@ -153,6 +164,22 @@ public final class FuzzCampaign {
     CampaignResult timed = search.withWallNanos(slowestRangeNanos + System.nanoTime() - began);
     return new FuzzResult(
         timed, merged.span(), failures, corpus.regressions(), nondeterminism, verdict, asExpected);
+  }
+
+  /** The failure is already stored in the user's file, so it is not shrunk or stored again. */
+  private FuzzResult endWith(CampaignResult own) {
+    List<FuzzFailure> failures =
+        own.groups().stream().map(group -> new FuzzFailure(group, Optional.empty())).toList();
+    listener.ownSeedFailed(own);
+    CampaignVerdict verdict = CampaignVerdict.withoutCoverage(own, plan.maxUndecided());
+    return new FuzzResult(
+        own,
+        1,
+        failures,
+        List.of(),
+        Optional.empty(),
+        verdict,
+        meetsExpectation(own, List.of(), verdict));
   }
 
   static List<SampledRun> canarySample(Scenario scenario, CampaignResult search) {
@@ -364,15 +391,20 @@ public final class FuzzCampaign {
 
   private CampaignVerdict verdict(
       CampaignResult search,
+      Optional<OwnSeedRun> own,
       RegressionCorpusRunner corpus,
       Optional<NondeterministicSeed> nondeterminism) {
     List<String> doubts = new ArrayList<>();
     nondeterminism.map(NondeterministicSeed::message).ifPresent(doubts::add);
+    own.ifPresent(run -> doubts.addAll(run.doubts()));
     doubts.addAll(corpus.doubts());
     if (canaryFailed) {
       doubts.add("determinism was not checked: the runs could not be compared with a second JVM");
     }
-    CampaignVerdict verdict = CampaignVerdict.of(search, plan.maxUndecided());
+    CampaignVerdict verdict =
+        StoredScenarios.isRegressionTest(scenario)
+            ? CampaignVerdict.withoutCoverage(search, plan.maxUndecided())
+            : CampaignVerdict.of(search, plan.maxUndecided());
     for (String doubt : doubts) {
       verdict = verdict.doubting(doubt);
     }

@@ -5,7 +5,6 @@ import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignWatcher;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgressMonitor;
-import dev.faultline.campaign.run.SeedRun;
 import java.io.IOException;
 import java.util.List;
 
@@ -19,6 +18,9 @@ public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
 
   /** Receives a sentence for the campaign's report that does not affect the verdict. */
   default void note(String note) {}
+
+  /** Receives the run of a stored scenario's own seed if it ends the campaign before the search. */
+  default void ownSeedFailed(CampaignResult own) {}
 
   /**
    * Is called when the first seed is about to run.
@@ -48,11 +50,6 @@ public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
 
   /** Is called when the runs could not be compared with those of a second JVM. */
   default void canaryFailed(IOException cause) {}
-
-  @Override
-  default void firstUndecided(SeedRun run) {
-    note("seed " + run.seed() + " is undecided: " + UndecidedReason.of(run));
-  }
 
   @Override
   default boolean interrupts() {

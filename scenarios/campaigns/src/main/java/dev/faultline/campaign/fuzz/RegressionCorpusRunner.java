@@ -3,11 +3,13 @@ package dev.faultline.campaign.fuzz;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.UndecidedSeed;
 import dev.faultline.campaign.WatchdogFuture;
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Violation;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
@@ -19,12 +21,14 @@ import java.util.Optional;
 final class RegressionCorpusRunner {
   private final FuzzListener listener;
   private final SeedRunner runner;
+  private final FixedSettings fixedSettings;
   private final List<RegressionFailure> regressions = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
   private int fixed;
   private int skipped;
 
-  RegressionCorpusRunner(FuzzListener listener, SeedRunner runner) {
+  RegressionCorpusRunner(FuzzListener listener, SeedRunner runner, FixedSettings fixedSettings) {
+    this.fixedSettings = fixedSettings;
     this.listener = listener;
     this.runner = runner;
   }
@@ -41,12 +45,29 @@ final class RegressionCorpusRunner {
                 runner.withListener(simulationListener).run(loader.load(file, List.of()))));
       }
       for (int i = 0; i < files.size(); i++) {
-        WatchdogFuture.End<SeedRun> end =
-            futures.get(i).await(settings.patience(), () -> isInterrupted(pool, settings, began));
-        if (end instanceof WatchdogFuture.End.Stuck<SeedRun>) {
-          pool.replaceOne();
+        Path file = files.get(i);
+        WatchdogFuture.End<SeedRun> stored = await(futures.get(i), pool, settings, began);
+        Optional<FixedSettings.Applied> current =
+            fails(stored) ? withFixedSettings(file, loader) : Optional.empty();
+        if (current.isEmpty()) {
+          recordOutcome(file, stored);
+          continue;
         }
-        recordOutcome(files.get(i), end);
+        Scenario scenario = current.get().scenario();
+        WatchdogFuture.End<SeedRun> retest =
+            await(
+                pool.submit(each -> runner.withListener(each).run(scenario)),
+                pool,
+                settings,
+                began);
+        if (!fails(retest)) {
+          listener.note(
+              "regression corpus: "
+                  + file
+                  + " fails only as it was stored; this campaign has another "
+                  + String.join(", ", current.get().keys()));
+        }
+        recordOutcome(file, fails(retest) ? stored : retest);
       }
     }
     if (skipped > 0) {
@@ -55,6 +76,37 @@ final class RegressionCorpusRunner {
     if (fixed > 0) {
       listener.note("regression corpus: " + fixed + " of " + files.size() + " no longer fail");
     }
+  }
+
+  private WatchdogFuture.End<SeedRun> await(
+      WatchdogFuture<SeedRun> future,
+      CampaignThreadPool pool,
+      CampaignSettings settings,
+      long began) {
+    WatchdogFuture.End<SeedRun> end =
+        future.await(settings.patience(), () -> isInterrupted(pool, settings, began));
+    if (end instanceof WatchdogFuture.End.Stuck<SeedRun>) {
+      pool.replaceOne();
+    }
+    return end;
+  }
+
+  private static boolean fails(WatchdogFuture.End<SeedRun> end) {
+    return end instanceof WatchdogFuture.End.Stuck<SeedRun>
+        || (end instanceof WatchdogFuture.End.Done<SeedRun>(SeedRun run) && run.failed());
+  }
+
+  /** Returns empty for a scenario that the user has added, which states the system to test. */
+  private Optional<FixedSettings.Applied> withFixedSettings(Path file, ScenarioLoader loader) {
+    return FailureFiles.asFound(file)
+        .flatMap(found -> {
+          try {
+            return fixedSettings.applyTo(
+                loader.load(file, List.of()), loader.load(found, List.of()));
+          } catch (ScenarioException unreadable) {
+            return Optional.empty();
+          }
+        });
   }
 
   /** Returns whether to abandon runs in progress. After the time limit, no further run starts. */
@@ -88,7 +140,8 @@ final class RegressionCorpusRunner {
     if (violation.isPresent()) {
       regressions.add(new RegressionFailure.Violated(file, violation.get()));
     } else if (run.outcome() == SeedOutcome.UNDECIDED) {
-      listener.note("regression corpus: " + file + " is undecided: " + UndecidedReason.of(run));
+      listener.note(
+          "regression corpus: " + file + " is undecided: " + UndecidedSeed.of(run).reason());
     } else {
       fixed++;
     }

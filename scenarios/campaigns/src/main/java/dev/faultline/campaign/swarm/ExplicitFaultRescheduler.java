@@ -11,6 +11,7 @@ import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.QuorumOnlyRecoveryValidator;
+import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Rate;
 import java.time.Duration;
@@ -41,6 +42,7 @@ final class ExplicitFaultRescheduler {
   private final Duration writtenDuration;
   private final Duration earliest;
   private final SeededRandom seeded;
+  private final List<Fault> stated;
 
   /** The chosen faults. Those in one list move together, and so keep their order and overlaps. */
   private final List<List<Fault>> sequences;
@@ -60,6 +62,7 @@ final class ExplicitFaultRescheduler {
     this.writtenDuration = writtenDuration;
     this.earliest = earliest;
     this.seeded = seeded;
+    this.stated = stated;
     // A membership change depends on the faults before it, as a replacement does on a lost disk.
     this.sequences =
         QuorumOnlyRecoveryValidator.isUncertain(stated)
@@ -85,10 +88,26 @@ final class ExplicitFaultRescheduler {
       return fault;
     }
     double wait = own.at("wait").logUniform(0.1, 1) * (double) faultDuration.get().max().toNanos();
-    Duration half = ValueRangeSampler.duration(wait / 2);
+    return repeated(fault, wait);
+  }
+
+  private static Fault repeated(Fault fault, double waitNanos) {
+    Duration half = ValueRangeSampler.duration(waitNanos / 2);
     Rate rate = new Rate(ValueRangeSampler.rounded(1e9 / (double) half.toNanos()));
     Schedule schedule = new AtRandom(rate, half, Duration.ZERO, Optional.empty());
-    return new Fault.Repeated(new FaultRule(fault.id(), schedule, faultDuration, fault.effect()));
+    return new Fault.Repeated(
+        new FaultRule(fault.id(), schedule, durationOf(fault), fault.effect()));
+  }
+
+  /** Spreads the repetitions of a short fault, which may last a nanosecond, like generated ones. */
+  private Fault bounded(Fault fault, Duration duration, Optional<Rate> load) {
+    if (stated.contains(fault) || !(fault instanceof Fault.Repeated(FaultRule rule))) {
+      return fault;
+    }
+    double least =
+        FaultScheduleGenerator.minIntervalNanos(FaultKind.causedBy(fault.effect()), duration, load);
+    Duration shortest = rule.lasts().orElseThrow().min();
+    return interval(rule.schedule(), shortest).toNanos() < least ? repeated(fault, least) : fault;
   }
 
   /** A trigger already says when a fault matters, and repeated damage would be a larger fault. */
@@ -121,9 +140,12 @@ final class ExplicitFaultRescheduler {
     return Duration.ofNanos(sequences.stream().mapToLong(this::spanNanos).max().orElse(0));
   }
 
-  /** Returns the chosen faults at random times in a run of this length. */
-  List<Fault> within(Duration duration) {
-    return sequences.stream().flatMap(faults -> placed(faults, duration).stream()).toList();
+  /** Returns the chosen faults at random times in a run of this length and load. */
+  List<Fault> within(Duration duration, Optional<Rate> load) {
+    return sequences.stream()
+        .map(faults -> faults.stream().map(fault -> bounded(fault, duration, load)).toList())
+        .flatMap(faults -> placed(faults, duration).stream())
+        .toList();
   }
 
   private List<Fault> placed(List<Fault> sequence, Duration duration) {

@@ -128,9 +128,10 @@ final class ExplicitFaultScenarioGenerator {
         isFixed ? drawn.duration() : Collections.max(List.of(drawn.duration(), needed));
     return drawn.edited(draft -> {
       draft.duration = duration;
-      draft.faults = scheduler.within(duration);
+
       draft.workload =
           workload.map(load -> drawsWorkload() ? limited(load, duration, drawn) : load);
+      draft.faults = scheduler.within(duration, draft.workload.flatMap(WorkloadSettings::rate));
     });
   }
 

@@ -58,7 +58,7 @@ final class FaultScheduleGenerator {
   private final Duration from;
   private final SeededRandom random;
   private final boolean brief;
-  private final double maxInjections;
+  private final double minInterval;
 
   /**
    * Creates the generator for one recurring fault, which starts no earlier than {@code from}.
@@ -77,8 +77,13 @@ final class FaultScheduleGenerator {
     this.from = from;
     this.random = random;
     this.brief = random.at("brief").chance(kind.descriptor().brief());
-    this.maxInjections =
-        RESTARTING.contains(kind) ? maxRestarts(scene.duration(), load) : MAX_INJECTIONS;
+    this.minInterval = minIntervalNanos(kind, scene.duration(), load);
+  }
+
+  /** Returns the shortest mean time between two injections that a run of this length can afford. */
+  static double minIntervalNanos(FaultKind kind, Duration length, Optional<Rate> load) {
+    return length.toNanos()
+        / (RESTARTING.contains(kind) ? maxRestarts(length, load) : MAX_INJECTIONS);
   }
 
   private static double maxRestarts(Duration length, Optional<Rate> load) {
@@ -120,7 +125,7 @@ final class FaultScheduleGenerator {
   private double intervalNanos() {
     double longest = brief ? MAX_BRIEF_INTERVAL_NANOS : 3.0 * scene.duration().toNanos();
     double shortest = Math.min(MIN_INTERVAL_NANOS, usual.timeScaleNanos() / 10);
-    return Math.max(minInterval(), random.at("wait").logUniform(shortest, longest));
+    return Math.max(minInterval, random.at("wait").logUniform(shortest, longest));
   }
 
   private Schedule each(Trigger trigger) {
@@ -130,13 +135,9 @@ final class FaultScheduleGenerator {
         trigger,
         new Share(ValueRangeSampler.rounded(chance)),
         ValueRangeSampler.duration(
-            Math.max(minInterval(), stable ? (double) stability().toNanos() : 0)),
+            Math.max(minInterval, stable ? (double) stability().toNanos() : 0)),
         from,
         Optional.empty());
-  }
-
-  private double minInterval() {
-    return scene.duration().toNanos() / maxInjections;
   }
 
   private Duration stability() {

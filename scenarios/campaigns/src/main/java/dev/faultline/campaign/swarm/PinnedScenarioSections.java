@@ -1,12 +1,12 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.network.Geography;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.values.BuiltInCode;
 import java.util.List;
@@ -33,8 +33,7 @@ public record PinnedScenarioSections(
 
   /** Also keeps the sections that the scenario's family keeps. */
   static PinnedScenarioSections of(Scenario written, Protocols protocols) {
-    ScheduleSupport.refuseToVary(written, "a campaign");
-    Scenario base = written.withoutExploreSection();
+    Scenario base = StoredScenarios.forOtherSeeds(written.withoutExploreSection());
     Optional<ScenarioGeneratorPlugin> generator = ScenarioGeneratorPlugin.of(base, protocols);
     PinnedScenarioSections listed = new PinnedScenarioSections(base, of(base).listed(), generator);
     return generator.map(family -> family.pin(listed)).orElse(listed);

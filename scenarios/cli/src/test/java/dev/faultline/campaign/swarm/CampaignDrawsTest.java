@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Invariant;
 import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.FaultRule.AtRandom;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.discovery.DiscoveryConfig;
 import dev.faultline.protocols.saga.SagaConfig;
@@ -19,11 +20,13 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.values.Semantics;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -76,6 +79,34 @@ class CampaignDrawsTest {
     assertThat(own.workload()).isEqualTo(base.workload());
     assertThat(own.system()).isEqualTo(base.system());
     assertThat(own.thresholds()).isEmpty();
+  }
+
+  @Test
+  void aStatedFaultOfANanosecondIsRepeatedABoundedNumberOfTimes() {
+    Scenario base =
+        load(
+            """
+            duration: 5ms
+            system: { protocol: paxos }
+            faults: [{ id: short, at: 1ms, for: 1ns, crash: { target: n1 } }]
+            """);
+    LongFunction<Scenario> scenarios = SWARM.untargeted().scenarios(base);
+
+    List<Double> repetitions = new ArrayList<>();
+    for (long seed = 1; seed <= 60; seed++) {
+      Scenario drawn = scenarios.apply(seed);
+      for (Fault fault : drawn.faults()) {
+        if (fault.id().equals("short")
+            && fault instanceof Fault.Repeated(FaultRule rule)
+            && rule.schedule() instanceof AtRandom random) {
+          repetitions.add(
+              drawn.duration().toNanos()
+                  / (random.rate().meanNanos() + random.stability().toNanos()));
+        }
+      }
+    }
+
+    assertThat(repetitions).isNotEmpty().allMatch(count -> count < 500);
   }
 
   @Test

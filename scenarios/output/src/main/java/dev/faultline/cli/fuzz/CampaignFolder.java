@@ -1,5 +1,6 @@
 package dev.faultline.cli.fuzz;
 
+import dev.faultline.campaign.fuzz.FailureFiles;
 import dev.faultline.campaign.swarm.CodeCoverage;
 import dev.faultline.cli.record.AtomicDirectoryWriter;
 import dev.faultline.cli.record.AtomicFileWriter;
@@ -22,7 +23,7 @@ public final class CampaignFolder implements AutoCloseable {
   public static final String MINIMAL = "minimal.yaml";
 
   /** The file with the recorded run of a failure, before shrinking. */
-  public static final String FOUND = "found.yaml";
+  public static final String FOUND = FailureFiles.FOUND;
 
   /** The file with the scenario of that run, which has the rules that drew its faults. */
   public static final String GENERATED = "generated.yaml";
@@ -31,10 +32,10 @@ public final class CampaignFolder implements AutoCloseable {
   public static final String PASSING = "passing.yaml";
 
   /** The file with the human-readable description of a failure. */
-  public static final String TEXT = "failure.txt";
+  public static final String TEXT = FailureFiles.TEXT;
 
   /** The file with the scenario of a hung or nondeterministic run. */
-  public static final String SCENARIO = "scenario.yaml";
+  public static final String SCENARIO = FailureFiles.SCENARIO;
 
   /** The file that lists the code of programs which no seed has run. */
   static final String COVERAGE = "coverage.txt";

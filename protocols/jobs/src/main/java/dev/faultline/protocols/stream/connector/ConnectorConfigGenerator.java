@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Draws the settings of the connector for a campaign. Kafka rarely loses data with them, because
- * the output of a job cannot be checked after such a loss.
+ * Draws the settings of the connector for a campaign. Kafka loses no data with them, because the
+ * output of a job cannot be checked after such a loss.
  */
 final class ConnectorConfigGenerator {
   /** Enough to write the results of a whole run in the smallest batches. */
@@ -80,9 +80,7 @@ final class ConnectorConfigGenerator {
   }
 
   private static BrokerConfig broker(BrokerConfig drawn, SeededRandom random) {
-    if (random.at("anyDurability").chance(0.01)) {
-      return drawn;
-    }
+
     SettingsBuilder<BrokerConfig> broker = SettingsBuilder.from(drawn);
     // Without a failover, a partition is offline for the whole of a fault, so that sinks time out.
     if (random.at("unreplicated").chance(0.2)) {

@@ -43,10 +43,8 @@ import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.sweep.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,12 +55,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -298,8 +294,6 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
   /** Loads the scenarios, keyed by their command-line arguments. */
   private Map<String, Scenario> load(Protocols protocols) {
     ScenarioLoader loader = new ScenarioLoader(protocols, environment::remark);
-
-    Map<String, Scenario> scenarios = new LinkedHashMap<>();
     if (translated.isPresent()) {
       Scenario scenario = translated.get().load(loader, options.overrides, environment::remark);
       translated.get().campaignNotes().forEach(environment::remark);
@@ -307,25 +301,14 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       warnOfIgnoredOverrides(scenario.name(), translated.get().file(), scenario, loader, swarm);
       return Map.of(scenario.name(), scenario);
     }
-    Map<String, String> argumentOfName = new TreeMap<>();
+    List<Scenario> loaded = new ArrayList<>();
     for (String argument : options.scenarios) {
       Path file = environment.findScenario(argument);
       Scenario scenario = loader.load(file, options.overrides).withoutExploreSection();
-      ScheduleSupport.refuseToVary(scenario, "fuzz");
-      if (scenario.recorded().isPresent()) {
-        throw new ScenarioException(
-            argument
-                + ": expected a scenario, got a recorded run, which is fixed and cannot be fuzzed");
-      }
-      String other = argumentOfName.putIfAbsent(scenario.name(), argument);
-      if (other != null) {
-        throw new ScenarioException(
-            argument + ": the name '" + scenario.name() + "' is also that of " + other);
-      }
-      scenarios.put(argument, scenario);
+      loaded.add(scenario);
       warnOfIgnoredOverrides(argument, file, scenario, loader, new Swarm(protocols).untargeted());
     }
-    return scenarios;
+    return CampaignNames.byArgument(options.scenarios, loaded);
   }
 
   /** Warns of each {@code --set} that the randomly drawn settings would silently replace. */
@@ -372,7 +355,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
           translated.map(TranslatedScenario::arguments).orElse(List.of(entry.getKey()));
       Function<Seeds, String> rerun =
           seeds -> options.rerunCommand(environment.command(), arguments, seeds);
-      FuzzReporter reporter = new FuzzReporter(environment, options, plan, folder, rerun);
+      FuzzReporter reporter =
+          new FuzzReporter(environment, options, plan, folder, entry.getKey(), rerun);
       notes.forEach(reporter::note);
       if (translated.isPresent()) {
         reporter.describe("scenario", translated.get().writeTo(options.out).toString());

@@ -93,7 +93,7 @@ record FuzzFailureWriter(
             .map(small -> command("run", file(name, CampaignFolder.MINIMAL)))
             .or(() -> found.map(file -> command("replay", file)))
             .orElseGet(() -> rerun.apply(group.seeds().getFirst()));
-    Finding finding = finding(group, minimal, replay);
+    Finding finding = finding(group, minimal, folder.of(name), replay);
     SeedRun run = group.smallest();
     Scenario recording = run.scenario().recording(run.result(), environment.version());
     Map<String, String> files = new TreeMap<>();
@@ -123,10 +123,16 @@ record FuzzFailureWriter(
     Path found = file(group.fileName(), CampaignFolder.FOUND);
     String replay =
         Files.exists(found) ? command("replay", found) : rerun.apply(group.seeds().getFirst());
-    return finding(group, Optional.empty(), replay);
+    return finding(group, folder.of(group.fileName()), replay);
   }
 
-  private Finding finding(FailureGroup group, Optional<Minimal> minimal, String replay) {
+  /** Returns the finding for a failure that is already stored in a file. */
+  Finding finding(FailureGroup group, Path file, String replay) {
+    return finding(group, Optional.empty(), file, replay);
+  }
+
+  private Finding finding(
+      FailureGroup group, Optional<Minimal> minimal, Path files, String replay) {
     Violation violation =
         minimal.map(Minimal::violation).orElseGet(() -> group.smallest().violation().orElseThrow());
     String diagnosis = minimal.map(Minimal::result).orElseGet(group.smallest()::result).diagnosis();
@@ -151,7 +157,7 @@ record FuzzFailureWriter(
             .filter(small -> !small.keepsLoad())
             .map(small -> OptionalInt.of(small.steps().size()))
             .orElse(OptionalInt.empty()),
-        folder.of(name),
+        files,
         replay,
         minimal
             .filter(Minimal::isCutShort)

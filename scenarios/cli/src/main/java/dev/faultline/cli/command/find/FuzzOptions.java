@@ -102,7 +102,7 @@ final class FuzzOptions {
       names = "--max-undecided",
       paramLabel = "SHARE",
       description =
-          "the campaign is undecided if more than this share of seeds is undecided (default: 1%%)")
+          "the campaign is undecided if significantly more than this share of seeds is undecided (default: 1%%)")
   private String maxUndecided = DEFAULT_MAX_UNDECIDED;
 
   @Mixin private HangTimeoutOption hangTimeout;
@@ -263,6 +263,13 @@ final class FuzzOptions {
     if (!out.equals(DEFAULT_OUT)) {
       words.addAll(List.of("--out", out.toString()));
     }
+    return ShellCommand.of(program, classPath, words);
+  }
+
+  /** Returns the command that runs a scenario once, as this command has loaded it. */
+  String runCommand(String program, String scenario) {
+    List<String> words = new ArrayList<>(List.of("run", scenario));
+    overrides.forEach(each -> words.addAll(List.of("--set", each)));
     return ShellCommand.of(program, classPath, words);
   }
 

@@ -12,6 +12,7 @@ import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.fuzz.FuzzResult;
 import dev.faultline.campaign.fuzz.NondeterministicSeed;
+import dev.faultline.campaign.fuzz.OwnSeedRun;
 import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.swarm.CodeCoverage;
@@ -23,6 +24,7 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -33,8 +35,10 @@ import java.util.function.Function;
 
 /** Listens to a fuzz campaign: shows its progress, writes its files and builds its report. */
 final class FuzzReporter extends TerminalFuzzListener {
+  private final FuzzOptions options;
   private final FuzzPlan plan;
   private final CampaignFolder folder;
+  private final String argument;
   private final Function<Seeds, String> rerun;
   private final FuzzFailureWriter writer;
   private final FuzzLikelihood likelihood;
@@ -43,17 +47,21 @@ final class FuzzReporter extends TerminalFuzzListener {
   private final List<Integer> codes = new ArrayList<>();
   private final SequencedMap<String, String> description = new LinkedHashMap<>();
   private Optional<String> firstFailure = Optional.empty();
+  private boolean hasOwnSeedFailed;
 
   FuzzReporter(
       CliEnvironment environment,
       FuzzOptions options,
       FuzzPlan plan,
       CampaignFolder folder,
+      String argument,
       Function<Seeds, String> rerun) {
     super(environment);
     beginScenario(plan.scenario());
     this.plan = plan;
     this.folder = folder;
+    this.options = options;
+    this.argument = argument;
     this.rerun = rerun;
     this.likelihood = new FuzzLikelihood(environment, options, plan, folder, notes::add);
     this.writer =
@@ -81,10 +89,13 @@ final class FuzzReporter extends TerminalFuzzListener {
   CampaignReport report(FuzzResult result) {
     List<Finding> all = new ArrayList<>(findings);
     result.regressions().forEach(regression -> all.add(writer.describe(regression)));
-    Seeds seeds = plan.settings().seeds();
+    Seeds seeds = hasOwnSeedFailed ? new Seeds(plan.scenario().seed(), 1) : plan.settings().seeds();
     long count = Math.max(1, result.span());
-    Optional<CodeCoverage> code = codeCoverage(result.search());
-    description.putAll(plan.describe(count, result.span() > result.search().counts().total()));
+    Optional<CodeCoverage> code =
+        hasOwnSeedFailed ? Optional.empty() : codeCoverage(result.search());
+    if (!hasOwnSeedFailed) {
+      description.putAll(plan.describe(count, result.span() > result.search().counts().total()));
+    }
     return new CampaignReport(
         plan.scenario().name(),
         environment.version(),
@@ -148,6 +159,18 @@ final class FuzzReporter extends TerminalFuzzListener {
   }
 
   @Override
+  public void ownSeedFailed(CampaignResult own) {
+    hasOwnSeedFailed = true;
+    describe(
+        "as written",
+        OwnSeedRun.name(plan.scenario()) + " runs first; it fails, so no other seed ran");
+    String replay = options.runCommand(environment.command(), argument);
+    Path file = environment.findScenario(argument);
+    own.groups().forEach(group -> findings.add(writer.finding(group, file, replay)));
+    reportEnd(own);
+  }
+
+  @Override
   public void failuresReady(CampaignResult search, List<FuzzFailure> failures, List<Hang> hangs) {
     hangs.forEach(this::write);
     withStatus("replaying the failures", () -> writeFailures(search, failures));
@@ -169,7 +192,12 @@ final class FuzzReporter extends TerminalFuzzListener {
     findings.addAll(0, reported.stream().map(Reported::finding).toList());
     if (search.endedNormally()) {
       writePage(reported);
-    } else if (search.end() instanceof CampaignEnd.Stuck(Hang hang)) {
+    }
+    reportEnd(search);
+  }
+
+  private void reportEnd(CampaignResult search) {
+    if (search.end() instanceof CampaignEnd.Stuck(Hang hang)) {
       write(hang);
     } else if (search.end() instanceof CampaignEnd.CannotWrite(IOException cause)) {
       cannotWrite(cause);

@@ -4,12 +4,14 @@ import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzCampaign;
 import dev.faultline.campaign.fuzz.FuzzPlan;
+import dev.faultline.campaign.fuzz.OwnSeedRun;
 import dev.faultline.cli.shard.ShardManifest.Problem;
 import dev.faultline.cli.shard.ShardOutputWriter;
 import dev.faultline.cli.shard.WorkShard;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,15 +53,20 @@ final class FuzzShardRunner extends TerminalFuzzListener {
       environment.print("shard " + shard + "  no seeds: there are fewer seeds than shards\n");
       return false;
     }
+    Seeds seeds = ranges.get(finished).seeds();
     SeedRangeResult range;
     try {
-      range = FuzzCampaign.runRange(plan, ranges.get(finished).seeds(), this, this::checkpoint);
+      // The merge runs that seed again, and reports it.
+      range =
+          OwnSeedRun.of(plan).filter(OwnSeedRun::endsCampaign).isPresent()
+              ? SeedRangeResult.empty(seeds, SeedRangeResult.End.ENOUGH_FAILURES, Optional.empty())
+              : FuzzCampaign.runRange(plan, seeds, this, this::checkpoint);
       checkpoint(range);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
     finished++;
-    environment.print(summary(plan.scenario().name(), range));
+    environment.print(summary(plan.scenario(), range));
     problem = problem.or(() -> problem(plan.scenario().name(), range));
     return range.end() != SeedRangeResult.End.UNFINISHED;
   }
@@ -77,14 +84,18 @@ final class FuzzShardRunner extends TerminalFuzzListener {
     }
   }
 
-  private String summary(String scenario, SeedRangeResult range) {
+  private String summary(Scenario scenario, SeedRangeResult range) {
     Ink ink = environment.ink();
     String seeds = range.seeds().first() + ".." + range.seeds().last();
     String ran = NumberFormats.count(range.counts().total(), "seed") + " of " + seeds;
     String failed = NumberFormats.count(range.counts().failed()) + " failed";
     String end = range.end() == SeedRangeResult.End.TIME_UP ? "; time limit reached" : "";
-    String result = ran + " in " + NumberFormats.span(range.wallNanos()) + " · " + failed + end;
-    return ink.legible("shard " + shard + "  " + ink.strong(scenario) + "  " + result) + "\n";
+    String result =
+        range.end() == SeedRangeResult.End.ENOUGH_FAILURES
+            ? OwnSeedRun.name(scenario) + " failed, so no other seed ran"
+            : ran + " in " + NumberFormats.span(range.wallNanos()) + " · " + failed + end;
+    return ink.legible("shard " + shard + "  " + ink.strong(scenario.name()) + "  " + result)
+        + "\n";
   }
 
   private static Optional<Problem> problem(String scenario, SeedRangeResult range) {

@@ -87,6 +87,9 @@ public final class ReplayCommand implements Callable<Integer> {
     if (scenario.found().isPresent()) {
       return replayMinimal(scenario.found().get(), file, scenario, protocols);
     }
+    if (scenario.recorded().isEmpty() && scenario.schedule().isPresent()) {
+      return replaySchedule(scenario, protocols);
+    }
     Recording recording = scenario.recorded().orElseThrow(this::notRecorded);
     RecordedRun recorded = beside(file);
     boolean sameVersion = compareVersions(recording);
@@ -140,6 +143,13 @@ public final class ReplayCommand implements Callable<Integer> {
         "replayed", found.check() + (broken ? " is broken, as it was found" : " is not broken"));
     OutdatedReproducerHint.row(run.result(), environment, this.run, classPath, rows);
     print(run, broken, rows);
+    return ExitCode.of(run);
+  }
+
+  /** Replays a counterexample, whose schedule fixes the run without a fingerprint. */
+  private int replaySchedule(Scenario scenario, Protocols protocols) {
+    CompletedRun run = replay(classPath.execution(scenario, protocols, false)).run();
+    print(run, true, new Rows(environment.ink()));
     return ExitCode.of(run);
   }
 
