@@ -20,9 +20,19 @@ public interface SimulationStartListener {
 
   /** Returns a listener that calls this one and then the other. */
   default SimulationStartListener and(SimulationStartListener other) {
-    return (scenario, simulation) -> {
-      onProgress(scenario, simulation);
-      other.onProgress(scenario, simulation);
+    SimulationStartListener first = this;
+    return new SimulationStartListener() {
+      @Override
+      public void onProgress(Scenario scenario, Optional<Simulation> simulation) {
+        first.onProgress(scenario, simulation);
+        other.onProgress(scenario, simulation);
+      }
+
+      @Override
+      public void onIdle() {
+        first.onIdle();
+        other.onIdle();
+      }
     };
   }
 }
