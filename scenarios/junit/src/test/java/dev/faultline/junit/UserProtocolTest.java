@@ -92,6 +92,7 @@ class UserProtocolTest {
         case "nothing" -> null;
         case "other" -> new Leases.Acquired();
         case "conflict" -> new Faulty("rejected");
+        case "misfit" -> new Faulty("undeployable");
         default -> this;
       };
     }
@@ -136,6 +137,9 @@ class UserProtocolTest {
 
     @Override
     public Deployment<?> deploy(Faulty config, List<NodeId> nodes, Optional<String> flaw) {
+      if (config.draws().equals("undeployable")) {
+        throw new IllegalArgumentException("draws cannot be deployed");
+      }
       Leases leases = new Leases();
       return leases.deploy(leases.defaults(), nodes, flaw);
     }
@@ -153,6 +157,7 @@ class UserProtocolTest {
           negative  | maxServiceTime() must not return a negative time
           noServers | drawServers() must return all the given servers
           conflict  | draw() must return settings that the protocol accepts, but draws must not be rejected
+          misfit    | draw() must return settings that the protocol accepts, but draws cannot be deployed
           """)
   void aDrawThatViolatesItsContractStopsTheCampaign(String draws, String problem) {
     Scenario base = load("system={ protocol: faulty, config: { draws: " + draws + " } }");

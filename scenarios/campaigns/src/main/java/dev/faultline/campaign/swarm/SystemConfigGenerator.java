@@ -11,7 +11,6 @@ import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
@@ -119,7 +118,7 @@ public record SystemConfigGenerator(
     for (int attempt = 0; attempt < WHOLE_ATTEMPTS; attempt++) {
       Record config = generator.draw(base.nodes(), random.at("attempt", attempt));
       try {
-        check(protocols.guarded(base.protocol()), config);
+        protocols.check(base.withConfig(config).withUpgrade(Optional.empty()));
         return;
       } catch (IllegalArgumentException rejected) {
         conflict = String.valueOf(rejected.getMessage());
@@ -127,11 +126,6 @@ public record SystemConfigGenerator(
     }
     throw ConfigContracts.violation(
         base.config(), "draw", "must return settings that the protocol accepts, but " + conflict);
-  }
-
-  @SuppressWarnings("unchecked") // The guard has checked the class of the configuration.
-  private static <C extends Record> void check(Protocol<C> protocol, Record config) {
-    protocol.check((C) config);
   }
 
   /** Draws only what the {@code fuzz} section states, and keeps the rest as written. */
