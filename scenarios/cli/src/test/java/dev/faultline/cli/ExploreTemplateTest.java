@@ -4,6 +4,7 @@ import static dev.faultline.cli.ExploreCommandTest.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
+import dev.faultline.values.Semantics;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -102,6 +103,9 @@ class ExploreTemplateTest {
     assertThat(answer.out())
         .contains("store/never-goes-back  at step", "n1 crashes, and loses any unsynced writes");
     assertThat(shell.results("store-counterexample", 1).resolve("report.html")).isNotEmptyFile();
+    assertThat(shell.results("store-counterexample", 1).resolveSibling("counterexample.yaml"))
+        .content()
+        .contains("\nsemantics: " + Semantics.CURRENT.number() + "\n");
     assertThat(runRow(answer, "replay", "--no-files").out())
         .startsWith("VIOLATION")
         .contains("went back from 1 to 0");

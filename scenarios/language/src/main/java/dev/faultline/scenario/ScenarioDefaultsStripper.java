@@ -133,8 +133,10 @@ final class ScenarioDefaultsStripper {
   }
 
   private Optional<Entry> shortened(Entry entry, Optional<Tree> usual) {
-    // A stored run without a semantics key would be read as a run of the first release.
-    if (scenario.isStored() && entry.key().equals("semantics")) {
+    // A stored run without a semantics key would be read as a run of the first release, and the
+    // steps of a schedule need not be possible under a later version.
+    if ((scenario.isStored() || scenario.schedule().isPresent())
+        && entry.key().equals("semantics")) {
       return Optional.of(entry);
     }
     if (ALWAYS_WRITTEN.contains(entry.key()) || usual.isEmpty()) {
