@@ -6,6 +6,7 @@ import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
+import dev.faultline.metrics.TimeTo;
 import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OperationDictionary;
 import dev.faultline.servicelevel.OperationLog;
@@ -40,6 +41,15 @@ public final class ServiceLevelFormatter {
     return levels.measuresOutages() || levels.objective().isStated()
         ? Optional.of(levels.objective().nanos())
         : Optional.empty();
+  }
+
+  /** Returns the words that replace {@code never} if no operation followed the fault. */
+  public static Optional<String> unknownRecovery(FaultImpact impact, ServiceLevels levels) {
+    boolean isUnobserved =
+        impact.recover().kind() == TimeTo.Kind.NEVER
+            && impact.fault().to() < impact.until()
+            && levels.isIdle(impact.fault().to(), impact.until());
+    return isUnobserved ? Optional.of("not measured") : Optional.empty();
   }
 
   /** Returns {@code 92.98 %}, or {@code 92.98 % (SLO 99.9 %)} if that misses a stated objective. */

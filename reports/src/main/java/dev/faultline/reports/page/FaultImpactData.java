@@ -150,9 +150,9 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
   }
 
   private static String recovery(FaultImpact impact, ServiceLevels levels) {
-    return impact
-        .recoveryRange(levels)
-        .map(range -> "recovered after " + range.inWords())
+    return ServiceLevelFormatter.unknownRecovery(impact, levels)
+        .map("recovery "::concat)
+        .or(() -> impact.recoveryRange(levels).map(range -> "recovered after " + range.inWords()))
         .orElseGet(() -> time("recovered", impact.recover()));
   }
 

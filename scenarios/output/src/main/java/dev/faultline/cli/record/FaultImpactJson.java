@@ -4,6 +4,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.PluginLoader;
@@ -46,8 +47,11 @@ final class FaultImpactJson {
         .ifPresentOrElse(
             share -> json.writeNumber(JsonHelpers.truncated(share, 6)), json::writeNull);
     ResultJson.outages(json, impact.outages());
-    time(json, "detect", impact.detect());
-    time(json, "recover", impact.recover());
+    time(json, "detect", impact.detect().kind().word(), impact.detect());
+    String recovery =
+        ServiceLevelFormatter.unknownRecovery(impact, levels)
+            .orElse(impact.recover().kind().word());
+    time(json, "recover", recovery, impact.recover());
     impact
         .recoveryRange(levels)
         .ifPresent(range -> {
@@ -69,8 +73,8 @@ final class FaultImpactJson {
     json.writeNumberProperty("toMillis", JsonValues.millis(fault.to()));
   }
 
-  private static void time(JsonGenerator json, String name, TimeTo time) {
-    json.writeStringProperty(name, time.kind().word());
+  private static void time(JsonGenerator json, String name, String word, TimeTo time) {
+    json.writeStringProperty(name, word);
     JsonHelpers.millis(json, name + "Millis", time.measured());
   }
 

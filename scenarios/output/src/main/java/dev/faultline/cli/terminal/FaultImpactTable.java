@@ -11,6 +11,7 @@ import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.servicelevel.RecoveryRange;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
@@ -137,15 +138,8 @@ public final class FaultImpactTable {
   }
 
   private static String recover(FaultImpact impact, ServiceLevels levels) {
-
-    if (impact.recover().kind() == TimeTo.Kind.NEVER
-        && impact.fault().to() < impact.until()
-        && levels.isIdle(impact.fault().to(), impact.until())) {
-      return "not measured";
-    }
-    return impact
-        .recoveryRange(levels)
-        .map(RecoveryRange::inWords)
+    return ServiceLevelFormatter.unknownRecovery(impact, levels)
+        .or(() -> impact.recoveryRange(levels).map(RecoveryRange::inWords))
         .orElseGet(() -> impact.recover().inWords(NumberFormats::duration));
   }
 
