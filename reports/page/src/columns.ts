@@ -1,6 +1,7 @@
 import { fieldWords, valueWords } from './field-words.ts';
 import { rankedFields } from './fields.ts';
-import type { Run, State } from './run.ts';
+import type { State } from './node-states.ts';
+import type { Run } from './run.ts';
 
 /** The most columns that can be read at a glance. */
 const MAX_COLUMNS = 5;

@@ -109,6 +109,8 @@ export interface RunData {
   lost: Packed;
   /** Every operation of a client: see `OPERATIONS`. */
   operations: Packed;
+  /** The changes to the state that nodes expose: see `STATES`. */
+  states: Packed;
   /** JSON of `Details`, deflated (zlib), in base64. */
   details: string;
 }
@@ -400,18 +402,34 @@ export const OPERATIONS = {
   ends: 'plain',
 } as const;
 
-/** Texts and node states. For long runs, they are kept only around the important events. */
+/**
+ * The columns of `states`, in order of events. Applying all rows up to an event in `steps`, or up
+ * to the event before it, gives the state at that point. Other events have no known state.
+ */
+export const STATES = {
+  event: 'growing',
+  node: 'plain',
+  /** An index into `names`. */
+  field: 'plain',
+  /** An index into `CHANGES`. */
+  change: 'plain',
+  /** An index into `stateTexts`, or the distance from the last number in this field of the node. */
+  value: 'plain',
+} as const;
+
+/** `down` and `up` clear all fields of the node. */
+export const CHANGES = ['down', 'up', 'not kept', 'text', 'increase', 'decrease'] as const;
+
+/** Texts. For long runs, they are kept only around the important events. */
 export interface Details {
+  /** The ranges of events whose facts, contents and delays are kept: [first, last]. */
+  events: [number, number][];
   /** The facts in order: event, node, type (an index into `names`) and description. */
   facts: { event: number[]; node: number[]; type: number[]; words: string[] };
   /** The contents of messages and operations, by the event that handled them. */
   contents: { event: number[]; text: string[] };
-  /**
-   * The changes to the state that nodes expose. Applying all changes up to an event, in order,
-   * gives the state at that event. An empty field name means that the node is down and all its
-   * fields are cleared.
-   */
-  states: { event: number[]; node: number[]; field: number[]; value: string[] };
+  /** The values in `states` that are not whole numbers. */
+  stateTexts: string[];
   /** Delayed messages: the event that handled each, the delay, and the reason. */
   held: { event: number[]; time: number[]; why: string[] };
   /** The descriptions and results of operations, by their index in `operations`. */

@@ -59,7 +59,7 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
     view.zoom(0, initialEnd(data));
     show('load');
   };
-  const before = events.at(events.until(view.event - 1)) ?? view.event - 1;
+  const before = (whole ? undefined : story.at(story.until(view.event - 1))) ?? view.event - 1;
   return (
     <>
       <div class="choice">

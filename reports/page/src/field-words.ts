@@ -1,3 +1,7 @@
+import type { Value } from './node-states.ts';
+
+export const NOT_KEPT = 'not kept';
+
 /** Splits a field name into words: "commitIndex" becomes "commit index". */
 export function fieldWords(field: string): string {
   return field.replace(
@@ -7,7 +11,8 @@ export function fieldWords(field: string): string {
 }
 
 /** Formats a value: "PRE_COMMITTED" becomes "pre committed", and an empty one a dash. */
-export function valueWords(value: string | undefined): string {
+export function valueWords(value: Value | undefined): string {
+  if (value === null) return NOT_KEPT;
   if (value === '') return '–';
   if (value === undefined) return '';
   return /^[A-Z][A-Z_]+$/.test(value) ? value.toLowerCase().replaceAll('_', ' ') : value;

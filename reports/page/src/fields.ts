@@ -1,5 +1,6 @@
 import { fieldWords, valueWords } from './field-words.ts';
-import type { Run, State } from './run.ts';
+import type { State } from './node-states.ts';
+import type { Run } from './run.ts';
 
 /** Fields with longer values appear only in the full state table. */
 const LONGEST_VALUE = 16;
@@ -20,14 +21,17 @@ export interface RankedField {
  * fields whose values it mentions, and fields that change. Constant fields are omitted.
  */
 export function rankedFields(run: Run): RankedField[] {
-  const { story, nodes, headline, events } = run.data;
+  const { story, nodes, headline } = run.data;
   const lanes = story.lanes.length > 0 ? story.lanes : [...nodes.keys()];
   const servers = lanes.filter((node) => nodes[node].kind === 'server');
   const moments =
     story.events.length > 0
       ? story.events
-      : Array.from({ length: SAMPLES }, (_, index) => Math.ceil((events * (index + 1)) / SAMPLES));
-  const states = moments.map((event) => run.statesAt(event));
+      : Array.from(
+          { length: SAMPLES },
+          (_, index) => run.steps.event[Math.ceil((run.steps.rows * (index + 1)) / SAMPLES) - 1],
+        );
+  const states = moments.map((event) => run.statesAt(event) ?? []);
   const facts = story.marks.map(({ words, node, event }) => ({
     words,
     state: states[moments.indexOf(event)]?.[node] ?? null,
@@ -43,7 +47,7 @@ export function rankedFields(run: Run): RankedField[] {
     contains(words, valueWords(state?.get(field))) &&
     (named.has(field) || ![...named].some((other) => state?.get(other) === state?.get(field)));
   const scored = fields.flatMap((field) => {
-    const seen = servers.map((node) => states.map((state) => state[node]?.get(field)));
+    const seen = servers.map((node) => states.map((state) => state[node]?.get(field) ?? undefined));
     const values = [...new Set(seen.flat())].filter((value) => value !== undefined);
     const isName = seen.every((row, index) =>
       row.every((value) => value === undefined || value === nodes[servers[index]].name),

@@ -1,16 +1,11 @@
-import { type Details, LOST, OPERATIONS, type RunData, STEPS } from './data.ts';
+import { type Details, LOST, OPERATIONS, type RunData, STATES, STEPS } from './data.ts';
 import type { NodeLogsData } from './node-logs/data.ts';
+import { NodeStates, type State } from './node-states.ts';
 import { type Table, unpack, unpackJson } from './table.ts';
-
-/** The state that a node exposes, by field name; null while the node is down. */
-export type State = Map<string, string> | null;
-
-/** All states are snapshotted after this many changes, so that any event is reached quickly. */
-const CHANGES_PER_SNAPSHOT = 2_000;
 
 /** A decompressed run, with lookups for the content, cause and effects of each event. */
 export class Run {
-  private readonly snapshots: State[][] = [];
+  private omitted?: { from: number; to: number }[];
   private effects?: { from: Int32Array; rows: Int32Array };
   private lostBy?: Map<number, number[]>;
   private begunBy?: Map<number, number[]>;
@@ -21,19 +16,22 @@ export class Run {
     readonly steps: Table<typeof STEPS>,
     readonly lost: Table<typeof LOST>,
     readonly operations: Table<typeof OPERATIONS>,
+    private readonly states: NodeStates,
     readonly details: Details,
     readonly logs: NodeLogsData | null,
   ) {}
 
   static async load(data: RunData): Promise<Run> {
-    const [steps, lost, operations, details, logs] = await Promise.all([
+    const [steps, lost, operations, changes, details, logs] = await Promise.all([
       unpack(data.steps, STEPS),
       unpack(data.lost, LOST),
       unpack(data.operations, OPERATIONS),
+      unpack(data.states, STATES),
       unpackJson<Details>(data.details),
       data.nodeLogs ? unpackJson<NodeLogsData>(data.nodeLogs) : null,
     ]);
-    return new Run(data, steps, lost, operations, details, logs);
+    const states = new NodeStates(data, changes, details.stateTexts);
+    return new Run(data, steps, lost, operations, states, details, logs);
   }
 
   /** Returns the row of an event, or -1 if it was omitted. */
@@ -120,42 +118,40 @@ export class Run {
     return { text: text[index] ?? '', result: result[index] ?? '' };
   }
 
-  /** Returns the state of each node after an event, by node index. */
-  statesAt(event: number): State[] {
-    const { states } = this.details;
-    const until = after(states.event, event);
-    if (this.snapshots.length === 0) {
-      this.snapshots.push(this.data.nodes.map(() => null));
-    }
-    const wanted = Math.floor(until / CHANGES_PER_SNAPSHOT);
-    while (this.snapshots.length <= wanted) {
-      const made = this.snapshots.length;
-      this.snapshots.push(
-        this.changed(
-          this.snapshots[made - 1],
-          (made - 1) * CHANGES_PER_SNAPSHOT,
-          made * CHANGES_PER_SNAPSHOT,
-        ),
-      );
-    }
-    return this.changed(this.snapshots[wanted], wanted * CHANGES_PER_SNAPSHOT, until);
+  /** Returns whether the facts, the content and the delays of an event were kept. */
+  hasDetails(event: number): boolean {
+    return this.details.events.some(([first, last]) => first <= event && event <= last);
   }
 
-  private changed(before: State[], from: number, to: number): State[] {
-    const result = before.map((state) => state && new Map(state));
-    const { states } = this.details;
-    for (let index = from; index < to; index++) {
-      const node = states.node[index];
-      const field = this.data.names[states.field[index]];
-      if (field === '') {
-        result[node] = null;
-      } else {
-        const state = result[node] ?? new Map<string, string>();
-        state.set(field, states.value[index]);
-        result[node] = state;
-      }
+  /** Returns whether every text of every event on the page was kept. */
+  hasAllDetails(): boolean {
+    const { events, operations } = this.details;
+    return (
+      events.some(([first]) => first <= 1) &&
+      events.every(([first], index) => index === 0 || first === events[index - 1][1] + 1) &&
+      operations.place.length === this.operations.rows
+    );
+  }
+
+  /** Returns the intervals of time whose events were omitted. */
+  omittedTimes(): { from: number; to: number }[] {
+    if (this.omitted) return this.omitted;
+    const { event, time, rows } = this.steps;
+    this.omitted = [];
+    for (let row = 0; row <= rows; row++) {
+      if ((event[row] ?? this.data.events + 1) > (event[row - 1] ?? 0) + 1)
+        this.omitted.push({ from: time[row - 1] ?? 0, to: time[row] ?? this.data.end });
     }
-    return result;
+    return this.omitted;
+  }
+
+  /**
+   * Returns the state of each node after an event, by node index. It is known only for the events
+   * on the page, and for the event before each of them.
+   */
+  statesAt(event: number): State[] | undefined {
+    if (this.row(event) < 0 && this.row(event + 1) < 0) return undefined;
+    return this.states.after(after(this.states.table.event, event));
   }
 }
 

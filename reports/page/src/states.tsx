@@ -4,7 +4,9 @@ import { measureOf } from './diagram/measure.ts';
 import type { Row } from './diagram/rows.ts';
 import { useSize } from './diagram/size.ts';
 import { MARGINS } from './diagram/story-layout.ts';
-import type { Run, State } from './run.ts';
+import { NOT_KEPT } from './field-words.ts';
+import type { State } from './node-states.ts';
+import type { Run } from './run.ts';
 
 /** The minimum width of the name column when the table stands alone. */
 const NAMES = 56;
@@ -80,8 +82,8 @@ export function States(props: {
                     <Values
                       columns={columns}
                       node={node}
-                      now={{ state: now[node], event }}
-                      then={{ state: then[node], event: before }}
+                      now={{ state: now?.[node], event }}
+                      then={{ state: then?.[node], event: before }}
                     />
                   ) : (
                     <td colSpan={columns.length} />
@@ -97,7 +99,8 @@ export function States(props: {
 }
 
 interface Moment {
-  state: State;
+  /** Undefined if the event is not on the page. */
+  state: State | undefined;
   event: number;
 }
 
@@ -105,19 +108,28 @@ function Values(props: { columns: Column[]; node: number; now: Moment; then: Mom
   const { columns, node, now, then } = props;
   if (!now.state) {
     return (
-      <td colSpan={columns.length} class={then.state ? 'changed' : 'down'}>
-        down
+      <td colSpan={columns.length} class={now.state === null && then.state ? 'changed' : 'down'}>
+        {now.state === null ? 'down' : NOT_KEPT}
       </td>
     );
   }
+  const { state } = now;
+  const since = then.event < now.event - 1 ? `Changed since event ${then.event}` : undefined;
   return (
     <>
       {columns.map(({ heading, long, value }) => {
-        const shown = value(now.state, node, now.event);
-        const old = value(then.state, node, then.event);
-        if (old === shown || (old === '' && !long)) return <td key={heading}>{shown}</td>;
+        const shown = value(state, node, now.event);
+        const old = value(then.state ?? null, node, then.event);
+        if (shown === NOT_KEPT)
+          return (
+            <td key={heading} class="down">
+              {shown}
+            </td>
+          );
+        if (old === shown || old === NOT_KEPT || (old === '' && !long))
+          return <td key={heading}>{shown}</td>;
         return (
-          <td key={heading} class="changed">
+          <td key={heading} class="changed" title={since}>
             {!long && <s>{`${old}\u00a0→ `}</s>}
             {shown}
           </td>

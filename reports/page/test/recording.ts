@@ -1,5 +1,6 @@
 import { deflateSync } from 'node:zlib';
 import {
+  CHANGES,
   type Details,
   type FaultData,
   type FiguresData,
@@ -10,6 +11,7 @@ import {
   OPERATIONS,
   type OperationState,
   type RunData,
+  STATES,
   STEPS,
 } from '../src/data.ts';
 import { pack } from './pack.ts';
@@ -140,7 +142,7 @@ export class Recording {
     keepDetailsOf = 20_000,
   ): Pick<
     RunData,
-    'nodes' | 'names' | 'steps' | 'lost' | 'operations' | 'details' | 'events' | 'end'
+    'nodes' | 'names' | 'steps' | 'lost' | 'operations' | 'states' | 'details' | 'events' | 'end'
   > {
     this.happenings.sort((a, b) => a.time - b.time);
     this.happenings.forEach((happening, place) => {
@@ -177,12 +179,21 @@ export class Recording {
       each.ends?.event ?? 0,
     ]);
     const details = this.details(keepDetailsOf);
+    const states = this.happenings.flatMap(({ event, node, down, state }) =>
+      down
+        ? [[event, node, 0, CHANGES.indexOf('down'), 0]]
+        : Object.entries(state).map(([field, value]) => [
+            ...[event, node, this.name(field), CHANGES.indexOf('text')],
+            details.stateTexts.push(value) - 1,
+          ]),
+    );
     return {
       nodes: this.nodes,
       names: [...this.names.keys()],
       steps: pack(STEPS, steps),
       lost: pack(LOST, lost),
       operations: pack(OPERATIONS, operations),
+      states: pack(STATES, states),
       details: deflateSync(JSON.stringify(details)).toString('base64'),
       events: this.happenings.length,
       end: this.happenings[this.happenings.length - 1].time,
@@ -191,23 +202,17 @@ export class Recording {
 
   private details(last: number): Details {
     const details: Details = {
+      events: [[Math.max(1, this.happenings.length - last + 1), this.happenings.length]],
       facts: { event: [], node: [], type: [], words: [] },
       contents: { event: [], text: [] },
-      states: { event: [], node: [], field: [], value: [] },
+      stateTexts: [],
       held: { event: [], time: [], why: [] },
       operations: { place: [], text: [], result: [] },
       scenario: 'name: sample\nseed: 1\nabout: </script><b>no markup</b>\n',
     };
-    const { facts, contents, states } = details;
+    const { facts, contents } = details;
     for (const each of this.happenings) {
       const { event, node } = each;
-      const changes = each.down ? [['', '']] : Object.entries(each.state);
-      for (const [field, value] of changes) {
-        states.event.push(event);
-        states.node.push(node);
-        states.field.push(this.name(field));
-        states.value.push(value);
-      }
       if (event <= this.happenings.length - last) continue;
       for (const [type, words] of each.facts) {
         facts.event.push(event);

@@ -1,7 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
-import { type Details, KINDS, LOST, OPERATIONS, type RunData, STEPS } from '../src/data.ts';
+import {
+  CHANGES,
+  type Details,
+  KINDS,
+  LOST,
+  OPERATIONS,
+  type RunData,
+  STATES,
+  STEPS,
+} from '../src/data.ts';
 import { Run } from '../src/run.ts';
 import { pack } from './pack.ts';
 
@@ -9,23 +18,22 @@ async function sample(): Promise<Run> {
   const details: Details = {
     facts: { event: [2, 2, 3], node: [0, 0, 1], type: [2, 2, 2], words: ['a', 'b', 'c'] },
     contents: { event: [3], text: ['Vote[term=1]'] },
-    states: {
-      event: [1, 2, 3, 3],
-      node: [0, 0, 1, 0],
-      field: [3, 3, 3, 0],
-      value: ['follower', 'leader', 'follower', ''],
-    },
+    events: [[2, 3]],
+    stateTexts: ['follower', 'leader'],
     held: { event: [], time: [], why: [] },
     operations: { place: [], text: [], result: [] },
     scenario: '',
   };
   const message = KINDS.indexOf('message');
+  const [down, up, notKept, text, increase, decrease] = CHANGES.keys();
   return Run.load({
     nodes: [
       { name: 'n1', kind: 'server' },
       { name: 'n2', kind: 'server' },
     ],
-    names: ['', 'Vote', 'BecameLeader', 'role'],
+    names: ['', 'Vote', 'BecameLeader', 'role', 'term'],
+    events: 8,
+    end: 80,
     steps: pack(STEPS, [
       [1, 10, 0, 0, 0, 0, 0],
       [2, 20, 0, message, 1, 1, 1],
@@ -34,6 +42,16 @@ async function sample(): Promise<Run> {
     ]),
     lost: pack(LOST, []),
     operations: pack(OPERATIONS, []),
+    states: pack(STATES, [
+      [1, 0, 3, text, 0],
+      [2, 0, 3, text, 1],
+      [2, 0, 4, increase, 7],
+      [2, 1, 0, up, 0],
+      [3, 1, 3, text, 0],
+      [3, 0, 0, down, 0],
+      [5, 0, 4, decrease, 9],
+      [5, 1, 3, notKept, 0],
+    ]),
     details: deflateSync(JSON.stringify(details)).toString('base64'),
   } as unknown as RunData);
 }
@@ -62,7 +80,32 @@ test('facts and contents belong to their event', async () => {
 
 test('states are what changed until then; a node that went down has none', async () => {
   const run = await sample();
-  assert.deepEqual(run.statesAt(2), [new Map([['role', 'leader']]), null]);
+  assert.deepEqual(run.statesAt(2), [
+    new Map([
+      ['role', 'leader'],
+      ['term', '7'],
+    ]),
+    new Map(),
+  ]);
   assert.deepEqual(run.statesAt(4), [null, new Map([['role', 'follower']])]);
   assert.deepEqual(run.statesAt(1), [new Map([['role', 'follower']]), null]);
+});
+
+test('state that was not kept is unknown, and never the last kept value', async () => {
+  const run = await sample();
+  assert.deepEqual(run.statesAt(5), [new Map([['term', '-2']]), new Map([['role', null]])]);
+  assert.equal(run.statesAt(6), undefined);
+});
+
+test('the run knows which events and texts it lacks', async () => {
+  const run = await sample();
+  assert.deepEqual(run.omittedTimes(), [
+    { from: 30, to: 50 },
+    { from: 50, to: 80 },
+  ]);
+  assert.deepEqual(
+    [1, 2, 3, 5].map((event) => run.hasDetails(event)),
+    [false, true, true, false],
+  );
+  assert.equal(run.hasAllDetails(), false);
 });

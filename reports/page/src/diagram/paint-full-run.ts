@@ -9,9 +9,9 @@ import { contradictionOf, paintContradiction } from './paint-contradiction.ts';
 import { paintDowntimes, paintFaultAreas } from './paint-faults.ts';
 import { paintMoment, paintNames } from './paint-frame.ts';
 import { paintGaps } from './paint-gaps.ts';
-import { paintLanes } from './paint-lanes.ts';
+import { paintLanes, pixelRange } from './paint-lanes.ts';
 import { paintDots, paintMarks } from './paint-marks.ts';
-import type { Pen } from './pen.ts';
+import { font, type Pen, write } from './pen.ts';
 import type { Scene } from './scene.ts';
 import type { Measure } from './story-scale.ts';
 import { densities, type VisibleRows, visibleRows } from './visible-rows.ts';
@@ -34,6 +34,7 @@ export function paintFullRun(
   const { data } = run;
   const level = visibleRows(run, frame.from, frame.to);
   const seen = data.faults.filter((fault) => fault.from <= frame.to && fault.to >= frame.from);
+  paintOmitted(pen, run, frame);
   if (!level.single) paintDensities(pen, run, frame, level);
   paintFaultAreas(pen, frame, seen, space);
   paintLanes(pen, frame, data.leaders, downtimesOf(seen), data.story.values);
@@ -49,6 +50,24 @@ export function paintFullRun(
   paintMoment(pen, frame, frame.scale.at(moment));
   paintStoryOnTop(pen, data, frame, scene, marks, wide ? data.story.contradiction : '', space);
   return level;
+}
+
+/** Shades the intervals whose events were omitted, which would otherwise look idle. */
+function paintOmitted(pen: Pen, run: Run, frame: Frame): void {
+  const { canvas, colours } = pen;
+  const top = frame.lanes[0].across - frame.gap / 2;
+  const bottom = top + frame.lanes.length * frame.gap;
+  const text = 'events not kept';
+  canvas.font = font();
+  const needed = pen.vertical ? 16 : canvas.measureText(text).width + 8;
+  for (const span of run.omittedTimes()) {
+    const [from, to] = pixelRange(frame, span);
+    if (to <= from) continue;
+    pen.area([from, top], [to, bottom], colours.soft);
+    if (to - from < needed) continue;
+    const [x, y] = pen.xy([(from + to) / 2, pen.vertical ? (top + bottom) / 2 : bottom - 8]);
+    write(canvas, text, x, y, { colour: colours.faint, align: 'center' });
+  }
 }
 
 function paintMessages(pen: Pen, run: Run, frame: Frame, { first, last }: VisibleRows): void {

@@ -111,6 +111,8 @@ interface Messages {
 export function messagesOf(run: Run): Messages[] {
   const lost = new Map<number, Map<number, number>>();
   for (let index = 0; index < run.lost.rows; index++) {
+    // Arrivals can be counted only in the events of the page, and losses must match them.
+    if (run.steps.rows < run.data.events && run.row(run.lost.event[index]) < 0) continue;
     const type = run.lost.type[index];
     const reasons = lost.get(type) ?? new Map<number, number>();
     lost.set(type, reasons);

@@ -58,6 +58,9 @@ function Contents({ run, row, choose, search }: Omit<ChosenProps, 'event'> & { r
         <b>{actor(run, row)}</b> <bdi>{action(run, row)}</bdi>
       </h3>
       <p class="faint">{`event ${event} · ${moment(steps.time[row])} s`}</p>
+      {!run.hasDetails(event) && (
+        <p class="faint">The facts, content and delays of this event were not kept.</p>
+      )}
       {facts.length > 0 && (
         <ul class="facts">
           {facts.map((index) => (
@@ -213,10 +216,12 @@ function Effects({ run, row, choose }: { run: Run; row: number; choose: Choose }
       <span class="faint">{whyLost(run.data.names[lost.why[index]])}</span>
     </span>
   ));
-  if (caused.length + gone.length === 0) return null;
+  const mayLackSome = run.omittedTimes().some(({ to }) => to > time);
+  if (caused.length + gone.length === 0 && !mayLackSome) return null;
   return (
     <Part name="Effects">
       <LongList name="Effects" items={[...gone, ...caused]} />
+      {mayLackSome && <p class="faint">Effects among the omitted events are not listed.</p>}
     </Part>
   );
 }

@@ -47,6 +47,11 @@ export function Events({ run, event, choose, filter, setFilter }: Props) {
         next={(step) => go(neighbour(found, chosen, step))}
       />
       <Count run={run} found={found} chosen={chosen} clear={() => setFilter(NO_FILTER)} />
+      {!run.hasAllDetails() && (
+        <p class="faint">
+          Facts and contents were kept for only some events; the search and its counts cover those.
+        </p>
+      )}
       <Rows run={run} found={found} searchText={searchText(run, filter)} chosen={chosen} go={go} />
     </>
   );
@@ -161,7 +166,8 @@ function Count({ run, found, chosen, clear }: CountProps) {
   if (found.length === all) {
     return (
       <p class="count" role="status">
-        {counted(all, 'event')}
+        {all < run.data.events && `${count(all)} of `}
+        {counted(run.data.events, 'event')}
         <span class="hint">click into the list to scroll it</span>
       </p>
     );

@@ -1,4 +1,6 @@
-import type { Run, State } from '../run.ts';
+import { NOT_KEPT } from '../field-words.ts';
+import type { State, Value } from '../node-states.ts';
+import type { Run } from '../run.ts';
 import { Part } from './part.tsx';
 import { nodeName } from './words.ts';
 
@@ -7,13 +9,11 @@ import { nodeName } from './words.ts';
  * nodes. With node -1, it shows only changes.
  */
 export function States({ run, event, node }: { run: Run; event: number; node: number }) {
-  const before = run.statesAt(event - 1);
-  const after = run.statesAt(event);
+  const before = run.statesAt(event - 1) ?? [];
+  const after = run.statesAt(event) ?? [];
   const shown = after.map((state, index) => ({
     index,
-    fields: fields(before[index], state).filter(
-      (field) => index === node || field.before !== field.after,
-    ),
+    fields: fields(before[index], state).filter((field) => index === node || field.changed),
   }));
   return (
     <>
@@ -24,17 +24,21 @@ export function States({ run, event, node }: { run: Run; event: number; node: nu
             {after[index] === null && <p>It is down; its in-memory state is lost.</p>}
             <table class="state">
               <tbody>
-                {fields.map(({ name, before, after }) => (
-                  <tr key={name} class={before === after ? '' : 'changed'}>
+                {fields.map(({ name, before, after, changed }) => (
+                  <tr key={name} class={changed ? 'changed' : ''}>
                     <th scope="row">{name}</th>
                     <td>
-                      {before !== after && before !== undefined && (
+                      {changed && before !== undefined && (
                         <>
                           <del>{before || '–'}</del>
                           {' → '}
                         </>
                       )}
-                      <ins>{after || '–'}</ins>
+                      {after === null ? (
+                        <span class="down">{NOT_KEPT}</span>
+                      ) : (
+                        <ins>{after || '–'}</ins>
+                      )}
                     </td>
                   </tr>
                 ))}
@@ -48,11 +52,16 @@ export function States({ run, event, node }: { run: Run; event: number; node: nu
 
 interface Field {
   name: string;
-  before?: string;
-  after?: string;
+  before?: Value;
+  after?: Value;
+  /** Whether the event is known to have changed it. */
+  changed: boolean;
 }
 
 function fields(before: State, after: State): Field[] {
   const names = new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])]);
-  return [...names].map((name) => ({ name, before: before?.get(name), after: after?.get(name) }));
+  return [...names].map((name) => {
+    const [old, now] = [before?.get(name), after?.get(name)];
+    return { name, before: old, after: now, changed: old !== null && old !== now };
+  });
 }

@@ -1,29 +1,22 @@
 package dev.faultline.reports.page;
 
 import static dev.faultline.reports.page.ReportPageData.micros;
-import static java.util.Objects.requireNonNull;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
-import dev.faultline.recording.StateChange;
 import dev.faultline.reports.page.ReportPageData.Contents;
 import dev.faultline.reports.page.ReportPageData.Details;
 import dev.faultline.reports.page.ReportPageData.Facts;
 import dev.faultline.reports.page.ReportPageData.Held;
 import dev.faultline.reports.page.ReportPageData.Operations;
-import dev.faultline.reports.page.ReportPageData.States;
 import dev.faultline.reports.story.Account;
 import dev.faultline.trace.TraceEntry.Reported;
-import dev.faultline.values.NodeId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** Builds the page's text tables: facts, message contents, node states, delays and operations. */
+/** Builds the page's text tables: facts, message contents, delays and operations. */
 record EventDetailTables(
     Account account, PageEventSelector selection, NodeIndex nodes, StringTable names) {
   /** Longer texts are truncated to this many characters. */
@@ -32,14 +25,18 @@ record EventDetailTables(
   /** The limit on facts per event: a restarting server may report thousands of similar ones. */
   private static final int MAX_FACTS_PER_EVENT = 100;
 
-  /** A state field that changes at most this often, such as a node's role, keeps every change. */
-  private static final int MAX_RARE_CHANGES = 500;
-
   /** The number of most recent operations whose descriptions the page keeps. */
   private static final int MAX_OPERATIONS = 5_000;
 
-  Details details(String scenario) {
-    return new Details(facts(), contents(), states(), held(), operations(), scenario);
+  Details details(List<String> stateTexts, String scenario) {
+    return new Details(
+        selection.detailedRanges(),
+        facts(),
+        contents(),
+        stateTexts,
+        held(),
+        operations(),
+        scenario);
   }
 
   static String shortened(String text) {
@@ -85,80 +82,6 @@ record EventDetailTables(
       }
     }
     return contents;
-  }
-
-  /** A field of one node's state. */
-  private static final class Field {
-    int changes;
-
-    /** Its latest change, if that has not been written. */
-    @Nullable StateChange pending;
-  }
-
-  /**
-   * Builds the table of changes in node state. A frequently changing field is written only at the
-   * events that are kept in detail, each time with its latest value.
-   */
-  private States states() {
-    List<StateChange> changes = account.recording().changes();
-    Field[] fields = fieldsOf(changes);
-    States states =
-        new States(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    List<Field> pending = new ArrayList<>();
-    for (int i = 0; i < fields.length; i++) {
-      StateChange change = changes.get(i);
-      boolean kept = selection.details(change.event());
-      if (kept) {
-        for (Field field : pending) {
-          add(states, change.event(), requireNonNull(field.pending));
-          field.pending = null;
-        }
-        pending.clear();
-      }
-      if (change.field().isEmpty()) {
-        discardPending(pending, change.node());
-      }
-      if (kept || fields[i].changes <= MAX_RARE_CHANGES) {
-        add(states, change.event(), change);
-      } else {
-        if (fields[i].pending == null) {
-          pending.add(fields[i]);
-        }
-        fields[i].pending = change;
-      }
-    }
-    return states;
-  }
-
-  /** Returns the field of each change. */
-  private static Field[] fieldsOf(List<StateChange> changes) {
-    Map<NodeId, Map<String, Field>> byNode = new HashMap<>();
-    Field[] fields = new Field[changes.size()];
-    for (int i = 0; i < fields.length; i++) {
-      StateChange change = changes.get(i);
-      fields[i] =
-          byNode
-              .computeIfAbsent(change.node(), node -> new HashMap<>())
-              .computeIfAbsent(change.field(), name -> new Field());
-      fields[i].changes++;
-    }
-    return fields;
-  }
-
-  private static void discardPending(List<Field> pending, NodeId stopped) {
-    for (Field field : pending) {
-      if (requireNonNull(field.pending).node().equals(stopped)) {
-        field.pending = null;
-      }
-    }
-    pending.removeIf(field -> field.pending == null);
-  }
-
-  private void add(States states, long event, StateChange change) {
-    states.event().add(event);
-    states.node().add(nodes.of(change.node()));
-    states.field().add(names.indexOf(change.field()));
-    states.value().add(shortened(change.text()));
   }
 
   private Held held() {

@@ -6,6 +6,7 @@ import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.FaultStartEventFinder;
 import dev.faultline.reports.story.Story;
 import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,6 +68,19 @@ final class PageEventSelector {
   /** Returns whether the event is kept with its details, such as message contents. */
   boolean details(long event) {
     return event > total - detailed || pinned.get((int) event);
+  }
+
+  /** Returns the first and last event of each range that is kept with its details. */
+  List<List<Long>> detailedRanges() {
+    List<List<Long>> ranges = new ArrayList<>();
+    int from = pinned.nextSetBit(0);
+    while (from >= 0 && from <= total - detailed) {
+      int end = pinned.nextClearBit(from);
+      ranges.add(List.of((long) from, Math.min(end - 1, total - detailed)));
+      from = pinned.nextSetBit(end);
+    }
+    ranges.add(List.of(total - detailed + 1, total));
+    return ranges;
   }
 
   /** Returns sentences that describe what was omitted. */

@@ -56,6 +56,7 @@ public record ReportPageData(int format, String program, String title) {
       Packed steps,
       Packed lost,
       Packed operations,
+      Packed states,
       String details) {}
 
   record Problems(String headline, List<String> details, String instruction, String yaml) {}
@@ -104,11 +105,12 @@ public record ReportPageData(int format, String program, String title) {
 
   record Check(String name, String verdict, long evaluations, String why, String reason) {}
 
-  /** The page's tables of texts and node states, each stored as columns of equal length. */
+  /** The page's tables of texts, each stored as columns of equal length. */
   record Details(
+      List<List<Long>> events,
       Facts facts,
       Contents contents,
-      States states,
+      List<String> stateTexts,
       Held held,
       Operations operations,
       String scenario) {}
@@ -116,8 +118,6 @@ public record ReportPageData(int format, String program, String title) {
   record Facts(List<Long> event, List<Integer> node, List<Integer> type, List<String> words) {}
 
   record Contents(List<Long> event, List<String> text) {}
-
-  record States(List<Long> event, List<Integer> node, List<Integer> field, List<String> value) {}
 
   record Held(List<Long> event, List<Long> time, List<String> why) {}
 

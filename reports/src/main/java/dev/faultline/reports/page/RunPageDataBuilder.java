@@ -83,8 +83,11 @@ final class RunPageDataBuilder {
     Task<Packed> lost = tasks.start(tables.lost()::packed);
     Task<Packed> operations =
         tasks.start(tables.operations(result.history(), result.readings().ledger())::packed);
+    NodeStateTable stateTable = new NodeStateTable(recording, selection, nodes, names, share);
+    Task<Packed> states = tasks.start(stateTable.columns()::packed);
     ReportPageData.Details texts =
-        new EventDetailTables(account, selection, nodes, names).details(run.scenarioText());
+        new EventDetailTables(account, selection, nodes, names)
+            .details(stateTable.texts(), run.scenarioText());
     Task<String> details = tasks.start(() -> Packed.deflatedJson(texts));
     return new ReportPageData.Run(
         run.label(),
@@ -125,6 +128,7 @@ final class RunPageDataBuilder {
         steps.get(),
         lost.get(),
         operations.get(),
+        states.get(),
         details.get());
   }
 

@@ -309,8 +309,16 @@ record ServiceLevelData(
     }
 
     private static Lane lane(List<SubjectOutage> own) {
+      String omission =
+          own.size() > MAX_OUTAGES_IN_LANE
+              ? " (the longest "
+                  + MAX_OUTAGES_IN_LANE
+                  + " of "
+                  + NumberFormats.count(own.size())
+                  + ")"
+              : "";
       return new Lane(
-          new OutageGroup(List.of(own.getFirst())).label(),
+          new OutageGroup(List.of(own.getFirst())).label() + omission,
           own.stream()
               .sorted(Comparator.comparingLong(outage -> -outage.length()))
               .limit(MAX_OUTAGES_IN_LANE)

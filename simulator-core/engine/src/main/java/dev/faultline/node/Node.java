@@ -38,7 +38,6 @@ public interface Node<M> {
    * search tells apart.
    */
   default Record view() {
-    // The debugger and the report page take a view without fields for a node that is down.
     record View(String state) {}
     return new View("not shown");
   }

@@ -39,16 +39,39 @@ final class NodeStateDiffTracker {
 
   void on(long event, NodeId node, Record view) {
     Record before = last.put(node, view);
-    compare(event, node, before, view);
+    if (!compare(event, node, before, view) && before != null) {
+      List<String> gone = fieldsOf(before);
+      gone.removeAll(fieldsOf(view));
+      gone.forEach(field -> changes.add(new StateChange(event, node, field, null)));
+    }
   }
 
-  /** Records the fields that differ between two state snapshots, flattening nested snapshots. */
-  private void compare(long event, NodeId node, @Nullable Record before, Record now) {
+  private static List<String> fieldsOf(Record view) {
+    List<String> fields = new ArrayList<>();
+    RecordShape shape = RecordShape.of(view.getClass());
+    for (int i = 0; i < shape.size(); i++) {
+      Record part = asView(shape.read(view, i));
+      fields.addAll(part == null ? List.of(shape.name(i)) : fieldsOf(part));
+    }
+    return fields;
+  }
+
+  private static @Nullable Record asView(@Nullable Object value) {
+    return value instanceof Record part && NodeStateViewDetector.isView(part) ? part : null;
+  }
+
+  /**
+   * Records the fields that differ between two state snapshots, flattening nested snapshots.
+   *
+   * @return whether both have the same types, and so the same fields
+   */
+  private boolean compare(long event, NodeId node, @Nullable Record before, Record now) {
     if (now == before) {
-      return;
+      return true;
     }
     RecordShape shape = RecordShape.of(now.getClass());
     Record same = before != null && before.getClass() == now.getClass() ? before : null;
+    boolean hasSameTypes = same != null;
     for (int i = 0; i < shape.size(); i++) {
       if (same != null
           && shape.isIntegral(i)
@@ -57,12 +80,15 @@ final class NodeStateDiffTracker {
       }
       Object value = shape.read(now, i);
       Object earlier = same == null ? null : shape.read(same, i);
-      if (value instanceof Record part && NodeStateViewDetector.isView(part)) {
-        compare(event, node, earlier instanceof Record one ? one : null, part);
+      Record part = asView(value);
+      if (part != null) {
+        hasSameTypes &= compare(event, node, earlier instanceof Record one ? one : null, part);
       } else if (same == null || !Objects.equals(value, earlier)) {
         changes.add(new StateChange(event, node, shape.name(i), value));
+        hasSameTypes &= asView(earlier) == null;
       }
     }
+    return hasSameTypes;
   }
 
   void stopped(long event, NodeId node) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param event the event after which the field had this value
  * @param field the name of the field; empty if the node stopped, which clears all its fields
+ * @param value null also if the view no longer has the field
  */
 public record StateChange(long event, NodeId node, String field, @Nullable Object value) {
   static StateChange stopped(long event, NodeId node) {

@@ -203,6 +203,14 @@ class RecordingTest {
             "4 length=1");
   }
 
+  @Test
+  void aFieldThatTheViewNoLongerHasLosesItsValue() {
+    recording.state(1, N1, new Picture(1, Optional.of("n2"), new LogView(5, 0)));
+    recording.state(2, N1, new LogView(5, 0));
+
+    assertThat(changes()).endsWith("2 length=5", "2 committed=0", "2 term=", "2 leader=");
+  }
+
   private List<String> changes() {
     return recording.changes().stream()
         .filter(change -> change.node().equals(N1))

@@ -71,8 +71,8 @@ final class InspectCommands {
     }
     NodeId node = runNames.node(name.get());
     NodeState state = state(node);
-    if (state.isEmpty()) {
-      printer.println(node + " is down");
+    if (state.parts().isEmpty()) {
+      printer.println(node + (state.isDown() ? " is down" : " is up"));
     }
     int width = state.parts().keySet().stream().mapToInt(String::length).max().orElse(0);
     state.parts().forEach((part, value) -> printer.row(part, width, value));

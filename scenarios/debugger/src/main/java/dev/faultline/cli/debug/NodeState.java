@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot of a node's view as ordered field names and values; empty while it is down. */
-record NodeState(Map<String, String> parts) {
+/** A snapshot of a node's view as ordered field names and values. */
+record NodeState(boolean isDown, Map<String, String> parts) {
   static NodeState of(NodeId node, Simulation run) {
     Map<String, String> parts = new LinkedHashMap<>();
-    run.view(node).ifPresent(view -> add(view, parts));
-    return new NodeState(parts);
+    Optional<Record> view = run.view(node);
+    view.ifPresent(present -> add(present, parts));
+    return new NodeState(view.isEmpty(), parts);
   }
 
   /** Adds the fields of a view, flattening nested views. */
@@ -42,7 +43,7 @@ record NodeState(Map<String, String> parts) {
 
   /** Returns the fields that are equal on all running nodes, if at least two are running. */
   static Map<String, String> common(Collection<NodeState> states) {
-    List<NodeState> full = states.stream().filter(state -> !state.isEmpty()).toList();
+    List<NodeState> full = states.stream().filter(state -> !state.isDown).toList();
     Map<String, String> common = new LinkedHashMap<>();
     if (full.size() > 1) {
       common.putAll(full.getFirst().parts);
@@ -55,8 +56,8 @@ record NodeState(Map<String, String> parts) {
   String without(Map<String, String> shown) {
     Map<String, String> own = new LinkedHashMap<>(parts);
     own.entrySet().removeAll(shown.entrySet());
-    if (isEmpty()) {
-      return "down";
+    if (parts.isEmpty()) {
+      return isDown ? "down" : "up";
     }
     return own.isEmpty() ? "like the others" : inLine(own);
   }
@@ -69,8 +70,8 @@ record NodeState(Map<String, String> parts) {
 
   /** Returns a line for each field that changed. */
   List<String> changesSince(NodeState before) {
-    if (isEmpty() != before.isEmpty()) {
-      return List.of(isEmpty() ? "is down" : "is up");
+    if (isDown != before.isDown) {
+      return List.of(isDown ? "is down" : "is up");
     }
     List<String> changes = new ArrayList<>();
     parts.forEach((part, value) -> {
@@ -80,9 +81,5 @@ record NodeState(Map<String, String> parts) {
       }
     });
     return changes;
-  }
-
-  boolean isEmpty() {
-    return parts.isEmpty();
   }
 }
