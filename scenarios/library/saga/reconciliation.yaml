@@ -9,6 +9,7 @@ system:
   config:
     initialBalance: 100000
     retry: 1s..1s
+    attemptTimeout: 1s
     steps:
       - { do: create-order, undo: cancel-order, at: orders }
       - do: charge

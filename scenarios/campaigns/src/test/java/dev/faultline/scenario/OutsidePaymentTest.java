@@ -196,7 +196,13 @@ class OutsidePaymentTest {
 
   @Test
   void withoutAnIdempotencyKeyEachRetryChargesAgain() {
-    Run run = run("saga", NO_KEY, CHARGE + "within=1s", "system.config.steps[2].refuses=0%");
+    Run run =
+        run(
+            "saga",
+            NO_KEY,
+            CHARGE + "within=1s",
+            "system.config.steps[2].refuses=0%",
+            "system.config.attemptTimeout=100ms");
 
     assertThat(run.violated()).containsExactly("saga/exactly-once");
     assertThat(run.figure("duplicatesKept")).isPositive().isEqualTo(run.overpaid() / PRICE);

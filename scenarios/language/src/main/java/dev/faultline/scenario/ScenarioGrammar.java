@@ -142,8 +142,11 @@ record ScenarioGrammar(
             ByzantineFaultSupport.of(deployment)
                 .map(ByzantineFaultSupport::lieNames)
                 .orElse(List.of()),
-            (effect, written) ->
-                PartitionFaultValidator.check(effect, written, protocol.name(), deployment)),
+            (effect, written) -> {
+              PartitionFaultValidator.check(effect, written, protocol.name(), deployment);
+              ErrorFaultValidator.check(
+                  effect, written, protocol.name(), deployment, codecs.roster());
+            }),
         new VirtualTimeCodec(end),
         fuzz,
         protocols.language());

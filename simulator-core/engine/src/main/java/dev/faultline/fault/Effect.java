@@ -463,7 +463,7 @@ public sealed interface Effect {
     }
   }
 
-  /** Makes containers fail a share of their requests, while they still pass their probes. */
+  /** Makes servers or pods fail a share of their requests, while they still pass their probes. */
   record Errors(Target target, Share share) implements Effect {
     @Override
     public String kind() {

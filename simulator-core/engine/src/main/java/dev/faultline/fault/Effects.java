@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -224,18 +223,15 @@ final class Effects {
                 : "");
   }
 
-  /** Makes containers fail a share of their requests. */
+  /** Makes servers or containers fail a share of their requests. */
   Undo errors(List<NodeId> nodes, Share share) {
-    if (!nodes.stream().allMatch(cluster.containers()::covers)) {
-      return undo(cause -> {}, () -> "it hit no pod");
-    }
     FaultedNodeActivityCounter failed =
         new FaultedNodeActivityCounter(NodeActivityKind.INJECTED_ERROR);
     return each(
             nodes,
             failed,
-            machine -> Objects.requireNonNull(machine.container()).injectErrors(share),
-            (machine, cause) -> Objects.requireNonNull(machine.container()).endErrors(share))
+            machine -> machine.injectErrors(share),
+            (machine, cause) -> machine.endErrors(share))
         .idleIf(
             failed::isZero, () -> "it failed no request; raise 'share', 'for' or 'workload.rate'");
   }

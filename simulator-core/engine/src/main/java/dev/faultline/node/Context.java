@@ -47,6 +47,24 @@ public interface Context<M> {
   Timer timer(String name, Runnable action);
 
   /**
+   * Like {@link #timer}, but its delay is work that this node does: it takes longer while the
+   * machine is slowed, stops while it is paused, and does not depend on the node's clock. Use
+   * {@link #workers} if jobs compete for a limited number of workers.
+   */
+  default Timer workTimer(String name, Runnable action) {
+    return timer(name, action);
+  }
+
+  /**
+   * Draws whether an {@code errors} fault makes the current request fail. Call it once for each
+   * request. Scenarios accept that fault for the servers that the deployment lists in {@code
+   * ServerTraits.errorTargets}.
+   */
+  default boolean drawInjectedError() {
+    return false;
+  }
+
+  /**
    * Runs an action at the end of the current handler, as part of it. Deferred actions run in call
    * order and may defer further ones. If no handler is running, the action runs as a separate
    * handler.

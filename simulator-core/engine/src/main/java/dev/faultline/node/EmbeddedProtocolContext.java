@@ -66,7 +66,21 @@ sealed class EmbeddedProtocolContext<N, M> implements Context<N> permits Session
 
   @Override
   public Timer timer(String timer, Runnable action) {
-    return outer.timer(name.isEmpty() ? timer : name + "/" + timer, action);
+    return outer.timer(prefixed(timer), action);
+  }
+
+  @Override
+  public Timer workTimer(String timer, Runnable action) {
+    return outer.workTimer(prefixed(timer), action);
+  }
+
+  private String prefixed(String timer) {
+    return name.isEmpty() ? timer : name + "/" + timer;
+  }
+
+  @Override
+  public boolean drawInjectedError() {
+    return outer.drawInjectedError();
   }
 
   @Override

@@ -21,11 +21,14 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Share;
 import dev.faultline.work.ContainerCpu;
 import dev.faultline.work.LoadMeter;
 import dev.faultline.work.ServerLoad;
 import dev.faultline.work.WorkHost;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -81,6 +84,11 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private @Nullable GracefulShutdown stopping;
   private boolean isFree;
   private int pauses;
+
+  /** The shares of the active {@code errors} faults; null until the first. */
+  private @Nullable List<Share> errorFaults;
+
+  private double errorRate;
 
   /** Null until a fault asks for a count. */
   private @Nullable NodeActivityCounts activity;
@@ -541,6 +549,29 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     if (containers != null) {
       containers.forEach(machine -> machine.drift(drift));
     }
+  }
+
+  // Injected errors.
+
+  /** Makes a share of the requests fail, independently of other such faults. */
+  public void injectErrors(Share share) {
+    changeErrors(shares -> shares.add(share));
+  }
+
+  public void endErrors(Share share) {
+    changeErrors(shares -> shares.remove(share));
+  }
+
+  private void changeErrors(Consumer<List<Share>> change) {
+    if (errorFaults == null) {
+      errorFaults = new ArrayList<>();
+    }
+    change.accept(errorFaults);
+    errorRate = 1 - errorFaults.stream().mapToDouble(s -> 1 - s.value()).reduce(1, (a, b) -> a * b);
+  }
+
+  double injectedErrorRate() {
+    return errorRate;
   }
 
   // The activity that faults act on.

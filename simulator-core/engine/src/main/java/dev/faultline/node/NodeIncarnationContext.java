@@ -36,6 +36,9 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
   private final World world;
   private final List<NodeTimer> timers = new ArrayList<>(4);
 
+  /** Created lazily, as few programs have any. */
+  private @Nullable List<NodeTimer> workTimers;
+
   /** The actions that the current handler deferred; created lazily, as few programs defer any. */
   private @Nullable Deque<Runnable> deferred;
 
@@ -159,11 +162,34 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
 
   @Override
   public Timer timer(String name, Runnable action) {
+    return addTimer(timers, name, action, null);
+  }
+
+  @Override
+  public Timer workTimer(String name, Runnable action) {
+    if (workTimers == null) {
+      workTimers = new ArrayList<>();
+    }
+    return addTimer(workTimers, name, action, new RemainingWork(machine));
+  }
+
+  private Timer addTimer(
+      List<NodeTimer> all, String name, Runnable action, @Nullable RemainingWork work) {
     requireAlive();
     Objects.requireNonNull(action, "the action of a timer must not be null");
-    NodeTimer timer = new NodeTimer(this, machine, world, name, action);
-    timers.add(timer);
+    NodeTimer timer = new NodeTimer(this, machine, world, name, action, work);
+    all.add(timer);
     return timer;
+  }
+
+  @Override
+  public boolean drawInjectedError() {
+    double rate = machine.injectedErrorRate();
+    boolean fails = rate > 0 && random().nextDouble() < rate;
+    if (fails) {
+      machine.count(NodeActivityKind.INJECTED_ERROR);
+    }
+    return fails;
   }
 
   @Override
@@ -247,6 +273,9 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
     if (workers != null) {
       workers.paceChanged();
     }
+    if (workTimers != null) {
+      workTimers.forEach(NodeTimer::rearm);
+    }
   }
 
   long backlogNanos() {
@@ -263,6 +292,9 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
 
   void end() {
     timers.forEach(NodeTimer::cancel);
+    if (workTimers != null) {
+      workTimers.forEach(NodeTimer::cancel);
+    }
     if (workers != null) {
       workers.crash();
     }

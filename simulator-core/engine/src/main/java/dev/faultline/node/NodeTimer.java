@@ -22,6 +22,9 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   private final TypeName type;
   private final Runnable action;
 
+  /** What the delay of a work timer measures; null for a timer on the node's clock. */
+  private final @Nullable RemainingWork work;
+
   private boolean running;
   private long fireAtElapsed;
   private long fireTime;
@@ -37,7 +40,9 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
       Machine<?> machine,
       World world,
       String name,
-      Runnable action) {
+      Runnable action,
+      @Nullable RemainingWork work) {
+    this.work = work;
     this.incarnation = incarnation;
     this.machine = machine;
     this.world = world;
@@ -53,13 +58,17 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
     incarnation.requireAlive();
     running = true;
     fired = null;
-    fireAtElapsed = machine.clock().elapsed() + Math.min(delayNanos, MAX_DELAY);
+    if (work == null) {
+      fireAtElapsed = machine.clock().elapsed() + Math.min(delayNanos, MAX_DELAY);
+    } else {
+      work.begin(delayNanos);
+    }
     sequence = world.engine().nextSequence();
     cause = world.recorder().current();
     arm();
   }
 
-  /** Recomputes the firing time after the speed of the clock has changed. */
+  /** Recomputes the firing time after the speed of the clock, or of the work, has changed. */
   void rearm() {
     if (running && fired == null) {
       arm();
@@ -67,8 +76,12 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   }
 
   private void arm() {
-    machine.count(NodeActivityKind.TIMER);
-    fireTime = Math.max(world.engine().now(), machine.clock().whenElapsed(fireAtElapsed));
+    if (work == null) {
+      machine.count(NodeActivityKind.TIMER);
+      fireTime = Math.max(world.engine().now(), machine.clock().whenElapsed(fireAtElapsed));
+    } else {
+      fireTime = work.reschedule();
+    }
     if (queued != null && queuedTime <= fireTime) {
       return;
     }
@@ -100,7 +113,8 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
     if (event != queued) {
       return;
     }
-    if (!running) {
+    // Paused work is armed again when its machine resumes.
+    if (!running || (work != null && machine.isPaused())) {
       queued = null;
     } else if (queuedTime != fireTime || queuedSequence != sequence) {
       queuedTime = fireTime;

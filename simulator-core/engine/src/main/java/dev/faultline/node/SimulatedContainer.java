@@ -5,12 +5,9 @@ import dev.faultline.engine.Receiver;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Share;
 import dev.faultline.work.ContainerCpu;
 import dev.faultline.work.CpuLimits;
 import dev.faultline.work.HostCpu;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -33,13 +30,11 @@ public final class SimulatedContainer<M> implements ContainerHandle<M>, Containe
   private final Machine<M> machine;
   private final ContainerCpu cpu;
   private final Runnable onRemoved;
-  private final List<Share> errorFaults = new ArrayList<>();
 
   private @Nullable BiFunction<Context<M>, ContainerContext, Node<M>> program;
   private @Nullable Runnable exited;
   private boolean isStartRequested;
   private boolean isRemoved;
-  private double errorRate;
 
   /** The latest event that handled a further copy of a message. */
   private long duplicateEvent = -1;
@@ -160,7 +155,7 @@ public final class SimulatedContainer<M> implements ContainerHandle<M>, Containe
 
   @Override
   public double injectedErrorRate() {
-    return errorRate;
+    return machine.injectedErrorRate();
   }
 
   @Override
@@ -233,21 +228,6 @@ public final class SimulatedContainer<M> implements ContainerHandle<M>, Containe
         machine.resume(cause);
       }
     };
-  }
-
-  /** Makes a share of the requests fail, independently of other such faults. */
-  public void injectErrors(Share share) {
-    errorFaults.add(share);
-    updateErrorRate();
-  }
-
-  public void endErrors(Share share) {
-    errorFaults.remove(share);
-    updateErrorRate();
-  }
-
-  private void updateErrorRate() {
-    errorRate = 1 - errorFaults.stream().mapToDouble(s -> 1 - s.value()).reduce(1, (a, b) -> a * b);
   }
 
   public Machine<M> machine() {

@@ -160,6 +160,11 @@ public interface ForwardingDeployment<M>
   }
 
   @Override
+  default List<NodeId> errorTargets() {
+    return ServerTraits.of(delegate()).errorTargets();
+  }
+
+  @Override
   default List<ReplicaSet> replicaSets() {
     return ServerTraits.of(delegate()).replicaSets();
   }

@@ -408,6 +408,11 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   }
 
   @Override
+  public List<NodeId> errorTargets() {
+    return violations.call(system, "errorTargets", () -> copy(traits().errorTargets()), List.of());
+  }
+
+  @Override
   public List<ReplicaSet> replicaSets() {
     return violations.call(system, "replicaSets", () -> copy(traits().replicaSets()), List.of());
   }

@@ -29,6 +29,14 @@ public interface ServerTraits {
   }
 
   /**
+   * Returns the servers on which a scenario may inject the fault {@code errors}. Each of them calls
+   * {@link dev.faultline.node.Context#drawInjectedError} for its requests.
+   */
+  default List<NodeId> errorTargets() {
+    return List.of();
+  }
+
+  /**
    * Returns all replica sets, if they never change and the system is available while each is. It
    * then survives more stopped servers than its budget if they share few replicas.
    */

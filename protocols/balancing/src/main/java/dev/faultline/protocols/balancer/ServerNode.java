@@ -89,7 +89,9 @@ public final class ServerNode implements Node<BalancerMessage> {
       context.send(from, call.reply(Answer.REFUSED));
     } else {
       long now = context.nanoTime();
-      boolean fails = errorShare > 0 && context.random().nextDouble() < errorShare;
+      boolean fails =
+          (errorShare > 0 && context.random().nextDouble() < errorShare)
+              || context.drawInjectedError();
       stats.began(now);
       Job job = new Job(from, call, now, fails);
       open.add(from, call, job);

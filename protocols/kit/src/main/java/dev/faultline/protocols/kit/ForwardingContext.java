@@ -52,6 +52,16 @@ public abstract class ForwardingContext<M> implements Context<M> {
   }
 
   @Override
+  public Timer workTimer(String name, Runnable action) {
+    return delegate.workTimer(name, action);
+  }
+
+  @Override
+  public boolean drawInjectedError() {
+    return delegate.drawInjectedError();
+  }
+
+  @Override
   public void defer(Runnable action) {
     delegate.defer(action);
   }

@@ -21,6 +21,9 @@ class ForwardingContextTest {
               new Class<?>[] {Context.class},
               (proxy, method, arguments) -> {
                 forwarded.add(method);
+                if (method.getReturnType() == boolean.class) {
+                  return false;
+                }
                 return method.getReturnType() == long.class ? 0L : null;
               });
   private final Context<String> context =

@@ -4,11 +4,9 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.business.Books.Entry;
 import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.Books.State;
-import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.Share;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -45,7 +43,7 @@ public class StepExecutor {
   private final Map<Execution, State> detached = new LinkedHashMap<>();
 
   /** The timers of all executions; null until a step has a duration. */
-  private @Nullable TimerQueue<Execution> workTimers;
+  private @Nullable StepTimers<Execution> workTimers;
 
   private final ReconciliationJob reconciliation;
   private long executions;
@@ -101,6 +99,21 @@ public class StepExecutor {
     books.toReconcile().forEach(effect -> reconciliation.schedule(plan.step(effect.step())));
   }
 
+  /**
+   * Draws whether a request for a step that has not begun meets an injected error. The request then
+   * has no effect, and must be retried.
+   */
+  public boolean failsTransiently(Txid id, Order order, Step step) {
+    return stateOf(id, step).isEmpty()
+        && !isInProgress(id, order, step)
+        && context.drawInjectedError();
+  }
+
+  /** Returns whether a step is being executed, or waits on a semantic lock. */
+  public boolean isInProgress(Txid id, Order order, Step step) {
+    return isWorking(id, step) || waiting.contains(new Request(id, order, step));
+  }
+
   /** Executes or refuses a step after its duration, unless it has to wait on a semantic lock. */
   public void carryOut(Txid id, Order order, Step step) {
     Request request = new Request(id, order, step);
@@ -146,12 +159,11 @@ public class StepExecutor {
 
   private Execution startTimer(Request request) {
     if (workTimers == null) {
-      workTimers = new TimerQueue<>(context, "step", this::finishWork);
+      workTimers = new StepTimers<>(context, this::finishWork);
     }
     Execution execution =
         new Execution(request, request.step().mayBeUnmatched() ? ++executions : 0);
-    long nanos = request.step().duration().orElseThrow().sample(context.random().nextLong());
-    workTimers.set(execution, Duration.ofNanos(nanos));
+    workTimers.start(execution, request.step());
     return execution;
   }
 
@@ -171,7 +183,7 @@ public class StepExecutor {
     }
   }
 
-  /** Returns whether a step is in progress for an order. */
+  /** Returns whether a step is being executed for an order. */
   public boolean isWorking(Txid id, Step step) {
     return !executionsOf(id, step).isEmpty();
   }

@@ -11,6 +11,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * @param <C> its configuration
  */
 public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
-    extends OrderServiceDeployment<M> implements MetricCollector.Provider {
+    extends OrderServiceDeployment<M> implements MetricCollector.Provider, ServerTraits {
   /** The time that a new order may wait until slow services have cleared their backlog. */
   protected static final Duration BACKLOG = Duration.ofSeconds(10);
 
@@ -73,6 +74,11 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
   /** Returns the server that accepts orders and waits for their steps. */
   protected NodeId frontend() {
     return first();
+  }
+
+  @Override
+  public final List<NodeId> errorTargets() {
+    return places().of(plan).stream().sorted().toList();
   }
 
   /** Returns the coverage goals of a saga. */

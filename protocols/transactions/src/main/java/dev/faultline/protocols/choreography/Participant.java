@@ -9,6 +9,7 @@ import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.RetryBackoff;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepExecutor;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
@@ -53,6 +54,9 @@ final class Participant implements Role<ChoreographyMessage> {
   /** Retries compensations that fail. */
   private final RequestRetrier<Compensation> undoing;
 
+  /** Retries steps that met a transient error. */
+  private final RetryBackoff<Execution> backoff;
+
   /** The failed attempts at each compensation; never iterated. */
   private final Map<Compensation, Integer> failures = new HashMap<>();
 
@@ -65,6 +69,8 @@ final class Participant implements Role<ChoreographyMessage> {
   private boolean ready;
 
   private record Compensation(Txid id, String step) {}
+
+  private record Execution(Txid id, String step) {}
 
   Participant(
       Context<ChoreographyMessage> context,
@@ -93,6 +99,7 @@ final class Participant implements Role<ChoreographyMessage> {
     this.gauges = new OrderGauges(context);
     this.relay = new EventSender(context, config, "outbox", Publish::new);
     this.undoing = new RequestRetrier<>(context, "undo", config.retry(), this::tryToUndo);
+    this.backoff = new RetryBackoff<>(context, config.retry(), task -> log.markChanged(task.id()));
     this.frontend =
         isOwn(plan.steps().getFirst())
             ? Optional.of(new OrderFrontend(context, config, plan, service, log))
@@ -161,7 +168,10 @@ final class Participant implements Role<ChoreographyMessage> {
     Optional<Order> order = state.order();
     if (state.isOver()) {
       // A step whose status is still being queried may have ended the order by refusing it.
-      own(plan.steps()).forEach(step -> stop(new Compensation(state.id(), step.name())));
+      for (Step step : own(plan.steps())) {
+        stop(new Compensation(state.id(), step.name()));
+        backoff.forget(new Execution(state.id(), step.name()));
+      }
       executor.settle(state.id());
     } else if (order.isPresent()) {
       advance(state, order.get());
@@ -177,7 +187,19 @@ final class Participant implements Role<ChoreographyMessage> {
     } else if (state.isAbandoned()) {
       own(plan.pivot().stream().toList()).forEach(step -> executor.refuse(state.id(), order, step));
     } else {
-      own(plan.ready(state.done())).forEach(step -> executor.carryOut(state.id(), order, step));
+      own(plan.ready(state.done())).forEach(step -> execute(state.id(), order, step));
+    }
+  }
+
+  private void execute(Txid id, Order order, Step step) {
+    Execution task = new Execution(id, step.name());
+    if (backoff.isWaiting(task)) {
+      return;
+    }
+    if (executor.failsTransiently(id, order, step)) {
+      backoff.failed(task);
+    } else {
+      executor.carryOut(id, order, step);
     }
   }
 

@@ -10,6 +10,7 @@ import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.OrderTimeoutClassifier;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.RetryBackoff;
 import dev.faultline.protocols.business.SagaGaugeTracker;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
@@ -24,8 +25,10 @@ import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.saga.SagaLog.Change;
 import dev.faultline.protocols.saga.SagaMessage.Answer;
+import dev.faultline.protocols.saga.SagaMessage.AttemptFailed;
 import dev.faultline.protocols.saga.SagaMessage.Do;
 import dev.faultline.protocols.saga.SagaMessage.Done;
+import dev.faultline.protocols.saga.SagaMessage.Probe;
 import dev.faultline.protocols.saga.SagaMessage.Refuse;
 import dev.faultline.protocols.saga.SagaMessage.Refused;
 import dev.faultline.protocols.saga.SagaMessage.Request;
@@ -64,6 +67,12 @@ final class Orchestrator implements Role<SagaMessage> {
   private final RequestRetrier<Call> calls;
   private final TimerQueue<Call> timeouts;
 
+  /** The steps between a failed attempt and their retry. */
+  private final RetryBackoff<Call> backoff;
+
+  /** When the current attempt at each probed step was sent; never iterated. */
+  private final Map<Call, Long> sentAt = new HashMap<>();
+
   /** The failed attempts at each compensation; never iterated. */
   private final Map<Call, Integer> failures = new HashMap<>();
 
@@ -92,6 +101,7 @@ final class Orchestrator implements Role<SagaMessage> {
     this.progress = new SagaGaugeTracker(context, plan);
     this.calls = new RequestRetrier<>(context, "retry", config.retry(), this::ask);
     this.timeouts = new TimerQueue<>(context, "time limit", this::onTimeout);
+    this.backoff = new RetryBackoff<>(context, config.retry(), calls::ask);
   }
 
   @Override
@@ -137,6 +147,7 @@ final class Orchestrator implements Role<SagaMessage> {
       switch (message) {
         case Submit submit -> submit(new Session(from, submit.life()), submit);
         case Done(Txid id, String step) -> done(id, step);
+        case AttemptFailed(Txid id, String step) -> attemptFailed(new Call.Execute(id, step));
         case Refused(Txid id, String step) -> refused(id, step);
         case Undone(Txid id, String step) -> undone(id, step);
         case Stuck(Txid id, String step) -> stuck(id, step);
@@ -193,7 +204,7 @@ final class Orchestrator implements Role<SagaMessage> {
     progress.forward(saga.id(), saga.done());
     for (Step step : plan.ready(saga.done())) {
       Call call = new Call.Execute(saga.id(), step.name());
-      if (!calls.isAsking(call)) {
+      if (!isPending(call)) {
         context.report(new Asked(saga.id(), step.name()));
         calls.ask(call);
         if (!plan.isBehindPivot(step)) {
@@ -206,7 +217,7 @@ final class Orchestrator implements Role<SagaMessage> {
   private void done(Txid id, String step) {
     Call call = new Call.Execute(id, step);
     Optional<Saga> saga = log.find(id).filter(Saga::isForward);
-    if (saga.isPresent() && calls.isAsking(call)) {
+    if (saga.isPresent() && isPending(call)) {
       stop(call);
       log.append(new Change.StepDone(id, step));
       if (isAllDone(saga.get())) {
@@ -226,7 +237,27 @@ final class Orchestrator implements Role<SagaMessage> {
 
   private void stop(Call call) {
     calls.stop(call);
+    forget(call);
+  }
+
+  private void forget(Call call) {
     timeouts.cancel(call);
+    backoff.forget(call);
+    sentAt.remove(call);
+  }
+
+  /** Returns whether a step has been requested, and has neither ended nor been given up. */
+  private boolean isPending(Call call) {
+    return calls.isAsking(call) || backoff.isWaiting(call);
+  }
+
+  /** Retries a step after the backoff. Its timeout goes on running. */
+  private void attemptFailed(Call call) {
+    if (calls.isAsking(call)) {
+      calls.stop(call);
+      sentAt.remove(call);
+      backoff.failed(call);
+    }
   }
 
   // Compensation.
@@ -274,7 +305,7 @@ final class Orchestrator implements Role<SagaMessage> {
 
   private void refused(Txid id, String step) {
     Call call = new Call.Execute(id, step);
-    if (calls.isAsking(call)) {
+    if (isPending(call)) {
       stop(call);
       log.find(id).filter(Saga::isForward).ifPresent(saga -> startCompensation(saga, step));
     }
@@ -284,10 +315,10 @@ final class Orchestrator implements Role<SagaMessage> {
     SequencedSet<String> asked = new LinkedHashSet<>(saga.done());
     for (Step step : plan.ready(saga.done())) {
       Call call = new Call.Execute(saga.id(), step.name());
-      if (calls.isAsking(call)) {
+      if (isPending(call)) {
         asked.add(step.name());
         calls.giveUp(call);
-        timeouts.cancel(call);
+        forget(call);
       }
     }
     log.append(new Change.CompensationStarted(saga.id(), by, rules.toUndo(plan, asked)));
@@ -387,7 +418,11 @@ final class Orchestrator implements Role<SagaMessage> {
         .ifPresent(saga -> {
           switch (call) {
             case Call.Execute(Txid id, String step) ->
-                context.send(serverOf(step), new Do(id, log.oldest(), saga.order(), step));
+                context.send(
+                    serverOf(step),
+                    beginsAttempt(call, plan.step(step))
+                        ? new Do(id, log.oldest(), saga.order(), step)
+                        : new Probe(id, log.oldest(), saga.order(), step));
             case Call.Compensate(Txid id, String step) ->
                 context.send(
                     serverOf(step),
@@ -396,6 +431,22 @@ final class Orchestrator implements Role<SagaMessage> {
                 context.send(server, new Settle(id, log.oldest()));
           }
         });
+  }
+
+  /** Begins an attempt at a step, unless the previous one may still be running. */
+  private boolean beginsAttempt(Call call, Step step) {
+    if (!SagaConfig.isProbed(step, context.semantics())) {
+      return true;
+    }
+    long now = context.nanoTime();
+    Long since = sentAt.get(call);
+    boolean begins =
+        since == null
+            || config.attemptTimeout().filter(limit -> now - since >= limit.toNanos()).isPresent();
+    if (begins) {
+      sentAt.put(call, now);
+    }
+    return begins;
   }
 
   private NodeId serverOf(String step) {

@@ -13,8 +13,10 @@ import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
+import dev.faultline.protocols.saga.SagaMessage.AttemptFailed;
 import dev.faultline.protocols.saga.SagaMessage.Do;
 import dev.faultline.protocols.saga.SagaMessage.Done;
+import dev.faultline.protocols.saga.SagaMessage.Probe;
 import dev.faultline.protocols.saga.SagaMessage.Refuse;
 import dev.faultline.protocols.saga.SagaMessage.Refused;
 import dev.faultline.protocols.saga.SagaMessage.Request;
@@ -95,12 +97,21 @@ final class Participant implements Role<SagaMessage> {
     switch (request) {
       case Do(Txid id, Txid oldest, Order order, String step) -> {
         Optional<Entry> before = books.entry(id, step);
-        if (plan.step(step).hasIdempotencyKey()) {
+        if (executor.failsTransiently(id, order, plan.step(step))) {
+          context.send(orchestrator, new AttemptFailed(id, step));
+        } else if (plan.step(step).hasIdempotencyKey()) {
           executor.carryOut(id, order, plan.step(step));
         } else {
           executor.carryOutWithoutKey(id, order, plan.step(step));
         }
         repeat(before, books.entry(id, step), Participant::answerToDo);
+      }
+      case Probe(Txid id, Txid oldest, Order order, String step) -> {
+        boolean awaitsSync =
+            books.entry(id, step).filter(entry -> entry.number() > lastReported).isPresent();
+        if (!awaitsSync && !executor.isInProgress(id, order, plan.step(step))) {
+          context.send(orchestrator, new AttemptFailed(id, step));
+        }
       }
       case Refuse(Txid id, Txid oldest, Order order, String step) -> {
         Optional<Entry> before = books.entry(id, step);

@@ -11,6 +11,7 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
+import dev.faultline.values.Semantics;
 import dev.faultline.values.Shared;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +37,11 @@ public record SagaConfig(
             "How long a client waits for a response before it retries; above 0. On a slow"
                 + " network the default is twenty round trips.")
         Duration clientRetry,
-    @About(SharedSettings.COMPACT_EVERY) @Alias("snapshotEvery") Optional<Integer> compactEvery)
+    @About(SharedSettings.COMPACT_EVERY) @Alias("snapshotEvery") Optional<Integer> compactEvery,
+    @About(
+            "How long an attempt at a step may run before the orchestrator sends the step again,"
+                + " at its next retry. If omitted, a step that is still running is not sent again.")
+        Optional<Duration> attemptTimeout)
     implements WorkflowConfig {
   public static final SagaConfig DEFAULT = fitting(Duration.ZERO);
 
@@ -77,6 +82,43 @@ public record SagaConfig(
         attempts,
         clientRetry,
         Optional.empty());
+  }
+
+  public SagaConfig(
+      List<String> services,
+      List<Step> steps,
+      long opening,
+      List<Countermeasure> isolation,
+      Duration patience,
+      DurationRange retry,
+      int attempts,
+      Duration clientRetry,
+      Optional<Integer> compactEvery) {
+    this(
+        services,
+        steps,
+        opening,
+        isolation,
+        patience,
+        retry,
+        attempts,
+        clientRetry,
+        compactEvery,
+        Optional.empty());
+  }
+
+  /**
+   * Returns whether the orchestrator probes a step that has no response, instead of sending it
+   * again. For an idempotent step that takes no time, the request is as good as a probe.
+   */
+  public static boolean isProbed(Step step, Semantics semantics) {
+    return semantics.isAtLeast(Semantics.V8)
+        && (step.duration().isPresent() || !step.hasIdempotencyKey());
+  }
+
+  /** Returns whether the orchestrator probes any step. */
+  public boolean hasProbedSteps(Semantics semantics) {
+    return steps.stream().anyMatch(step -> isProbed(step, semantics));
   }
 
   /** Returns the defaults for a network with this round-trip time. */

@@ -27,6 +27,12 @@ public sealed interface SagaMessage {
   /** Asks a service to execute a step. */
   record Do(Txid id, Txid oldest, Order order, String step) implements Request {}
 
+  /**
+   * Checks on a step that has no response yet, like the keep-alive of an open connection. The
+   * service replies only if it is not working on the step.
+   */
+  record Probe(Txid id, Txid oldest, Order order, String step) implements Request {}
+
   /** Asks a service to refuse a step that has timed out, unless it has been executed. */
   record Refuse(Txid id, Txid oldest, Order order, String step) implements Request {}
 
@@ -45,6 +51,12 @@ public sealed interface SagaMessage {
   }
 
   record Done(Txid id, String step) implements Reply {}
+
+  /**
+   * An attempt at a step ended in an error, or its request or response was lost. The step may have
+   * been executed.
+   */
+  record AttemptFailed(Txid id, String step) implements Reply {}
 
   /** The step was refused and will never be executed. */
   record Refused(Txid id, String step) implements Reply {}

@@ -120,9 +120,13 @@ final class Participant implements Role<TccMessage> {
 
   private void carryOut(Request request) {
     switch (request) {
-      case Try(Txid id, Txid oldest, Order order, String step) ->
+      case Try(Txid id, Txid oldest, Order order, String step) -> {
+        // An error needs no reply, because the coordinator retries a try after its backoff anyway.
+        if (!executor.failsTransiently(id, order, plan.step(step))) {
           answer(
               id, step, () -> executor.carryOut(id, order, plan.step(step)), Participant::replyFor);
+        }
+      }
       case Confirm(Txid id, Txid oldest, String step) ->
           answer(id, step, () -> executor.settle(id), entry -> new Confirmed(id, step));
       case Cancel(Txid id, Txid oldest, Order order, String step) ->

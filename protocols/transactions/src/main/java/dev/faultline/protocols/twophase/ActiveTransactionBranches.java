@@ -1,6 +1,8 @@
 package dev.faultline.protocols.twophase;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.StepTimers;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.commitment.Branch;
@@ -14,7 +16,6 @@ import dev.faultline.random.RandomValues;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,7 @@ final class ActiveTransactionBranches {
   private final WorkflowTransactionMapper workflow;
   private final ParticipantState state;
   private final LockWaitQueue<About> locks;
-  private final TimerQueue<Work> work;
+  private final StepTimers<Work> work;
   private final TimerQueue<Txid> expiries;
 
   /** Never iterated. */
@@ -81,7 +82,7 @@ final class ActiveTransactionBranches {
     this.workflow = workflow;
     this.state = state;
     this.locks = locks;
-    this.work = new TimerQueue<>(context, "step", this::finish);
+    this.work = new StepTimers<>(context, this::finish);
     this.expiries = new TimerQueue<>(context, "transaction timeout", onExpiry);
   }
 
@@ -119,13 +120,12 @@ final class ActiveTransactionBranches {
 
   private void start(Active branch, String step) {
     Work started = new Work(branch, step);
-    workflow
-        .plan()
-        .step(step)
-        .duration()
-        .ifPresentOrElse(
-            times -> work.set(started, Duration.ofNanos(times.sample(context.random().nextLong()))),
-            () -> finish(started));
+    Step planned = workflow.plan().step(step);
+    if (planned.duration().isPresent()) {
+      work.start(started, planned);
+    } else {
+      finish(started);
+    }
   }
 
   private void finish(Work done) {

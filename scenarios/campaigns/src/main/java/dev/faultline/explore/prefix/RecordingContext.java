@@ -20,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -94,16 +95,26 @@ final class RecordingContext<M> implements Context<M> {
 
   @Override
   public Timer timer(String name, Runnable action) {
-    return new RecordingTimer(name, action);
+    return new RecordingTimer(name, action, engine::timer);
+  }
+
+  @Override
+  public Timer workTimer(String name, Runnable action) {
+    return new RecordingTimer(name, action, engine::workTimer);
+  }
+
+  @Override
+  public boolean drawInjectedError() {
+    return engine.drawInjectedError();
   }
 
   private final class RecordingTimer implements Timer {
     private final String name;
     private final Timer timer;
 
-    RecordingTimer(String name, Runnable action) {
+    RecordingTimer(String name, Runnable action, BiFunction<String, Runnable, Timer> factory) {
       this.name = name;
-      this.timer = engine.timer(name, () -> fire(action));
+      this.timer = factory.apply(name, () -> fire(action));
     }
 
     private void fire(Runnable action) {

@@ -41,7 +41,7 @@ public enum FaultKind {
   CORRUPT(MessageFaultDescriptor.CORRUPT),
   ROLLOUT(new RolloutFaultDescriptor()),
   DRAIN(new DrainFaultDescriptor()),
-  ERRORS(new PodErrorFaultDescriptor()),
+  ERRORS(new ErrorFaultDescriptor()),
   TRAITOR(new ByzantineFaultDescriptor()),
   RESET(new ConnectionResetDescriptor()),
   STALL(new StallFaultDescriptor());

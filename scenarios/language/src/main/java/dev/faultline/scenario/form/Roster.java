@@ -167,7 +167,7 @@ public record Roster(
   }
 
   /** Describes nodes for messages: {@code "n1 to n5 or c1 to c8"}, {@code "n1"}. */
-  static String span(List<NodeId> first, List<NodeId> second) {
+  public static String span(List<NodeId> first, List<NodeId> second) {
     return WordListFormatter.either(
         Stream.of(first, second)
             .flatMap(nodes -> tiers(nodes).stream())

@@ -123,6 +123,11 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
   }
 
   @Override
+  public List<NodeId> errorTargets() {
+    return servers;
+  }
+
+  @Override
   public SequencedMap<String, List<NodeId>> groups() {
     SequencedMap<String, List<NodeId>> groups = new LinkedHashMap<>();
     groups.put(BalancerProtocol.SERVERS.name(), servers);

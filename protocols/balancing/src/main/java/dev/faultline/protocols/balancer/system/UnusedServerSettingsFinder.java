@@ -2,6 +2,7 @@ package dev.faultline.protocols.balancer.system;
 
 import static dev.faultline.simulation.InactiveSetting.unless;
 
+import dev.faultline.fault.Effect;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.Shedding;
 import dev.faultline.simulation.Healing;
@@ -14,7 +15,9 @@ import java.util.stream.Stream;
 /** Finds the server and recovery settings that have no effect. */
 record UnusedServerSettingsFinder(BalancerConfig config, RunSettings run) {
   Stream<InactiveSetting> all() {
-    boolean hasErrors = config.errors().values().stream().anyMatch(share -> !share.isNone());
+    boolean hasErrors =
+        config.errors().values().stream().anyMatch(share -> !share.isNone())
+            || run.effects().anyMatch(Effect.Errors.class::isInstance);
     return Stream.of(
             unless(config.coldStart().isPositive(), "coldStart above 0s", "coldSpeed"),
             unless(!config.coldSpeed().equals(Share.ALL), "coldSpeed below 100%", "coldStart"),

@@ -13,6 +13,7 @@ import dev.faultline.protocols.business.invariants.ReplyMatchesLedgerInvariant.S
 import dev.faultline.protocols.business.invariants.WorkflowInvariants;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.saga.SagaMessage.Answer;
+import dev.faultline.protocols.saga.SagaMessage.AttemptFailed;
 import dev.faultline.protocols.saga.SagaMessage.Done;
 import dev.faultline.protocols.saga.SagaMessage.Refused;
 import dev.faultline.protocols.saga.SagaMessage.Reply;
@@ -63,6 +64,7 @@ public final class SagaInvariants {
       case Refused(Txid id, String step) -> Optional.of(new Line(id, step, State.NOT_DONE));
       case Undone(Txid id, String step) -> Optional.of(new Line(id, step, State.NOT_DONE));
       case Stuck(Txid id, String step) -> Optional.of(new Line(id, step, State.STUCK));
+      case AttemptFailed failed -> Optional.empty();
       case Settled settled -> Optional.empty();
     };
   }

@@ -52,6 +52,9 @@ final class SagaDeployment extends WorkflowDeployment<SagaMessage, SagaConfig> {
   public Recovery recovery(Semantics semantics) {
     Duration waits = config.retry().max().plus(longestStep(semantics)).plus(config.clientRetry());
     Duration usual = waits.multipliedBy(2).plus(stepByStep(plan));
+    if (config.hasProbedSteps(semantics)) {
+      usual = usual.plus(config.retry().max()); // the backoff after a probe has found a loss
+    }
     return withDurations(usual.plus(BACKLOG), usual, failingToUndo(config.attempts(), semantics));
   }
 }

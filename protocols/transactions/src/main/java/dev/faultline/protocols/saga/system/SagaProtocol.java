@@ -8,12 +8,15 @@ import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.flawed.SagaFlaw;
 import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The protocol {@code saga}. */
 @BuiltInProtocol(SagaProtocol.NAME)
@@ -39,6 +42,17 @@ public final class SagaProtocol extends WorkflowProtocol<SagaConfig>
   @Override
   public SagaConfig defaults(Duration roundTrip) {
     return SagaConfig.fitting(roundTrip);
+  }
+
+  @Override
+  public List<InactiveSetting> inactiveSettings(SagaConfig config, RunSettings run) {
+    return Stream.concat(
+            super.inactiveSettings(config, run).stream(),
+            InactiveSetting.unless(
+                config.hasProbedSteps(run.semantics()),
+                "a step with a duration or with idempotencyKey: false",
+                "attemptTimeout"))
+        .toList();
   }
 
   @Override

@@ -5,16 +5,18 @@ import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.ExtraNodeNames;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.util.List;
 
-/** Describes the {@code errors} fault, a grey failure of pods. */
-record PodErrorFaultDescriptor() implements ContainerFaultDescriptor<Effect.Errors> {
+/** Describes the {@code errors} fault, a grey failure of servers or pods. */
+record ErrorFaultDescriptor() implements FaultDescriptor<Effect.Errors> {
 
   private record Errors(
-      @About("A service, or some of its pods.") Target target,
+      @About("Servers of a balancer, services of a saga, or a service or some of its pods.")
+          Target target,
       @About("The share of requests that fail; above 0%.") Share share) {
     Errors {
       if (share.isNone()) {
@@ -25,7 +27,7 @@ record PodErrorFaultDescriptor() implements ContainerFaultDescriptor<Effect.Erro
 
   @Override
   public String about() {
-    return "Makes pods fail a share of their requests, while they still pass their probes.";
+    return "Makes servers or pods fail a share of their requests, while they still pass their probes.";
   }
 
   @Override
@@ -49,15 +51,21 @@ record PodErrorFaultDescriptor() implements ContainerFaultDescriptor<Effect.Erro
           case Target.RandomOf(int count, String group) -> names.isGroup(group);
           default -> false;
         };
-    if (!isPods) {
+    if (!isPods && !names.groups().isEmpty()) {
       throw new IllegalArgumentException(
-          names.groups().isEmpty()
-              ? "the system runs no containers, which this fault needs"
-              : "expected a service, its pods, or { random: 1, of: "
-                  + names.groups().getFirst()
-                  + " }");
+          "expected a service, its pods, or { random: 1, of: " + names.groups().getFirst() + " }");
     }
     return target;
+  }
+
+  @Override
+  public boolean isPossible(Deployment<?> system, boolean upgradable) {
+    return ContainerFaultDescriptor.runsContainers(system);
+  }
+
+  @Override
+  public String whyNever(String protocol) {
+    return "campaigns generate it only for pods, and " + protocol + " has none";
   }
 
   @Override
