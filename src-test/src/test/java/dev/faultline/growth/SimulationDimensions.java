@@ -52,7 +52,7 @@ final class SimulationDimensions {
                 quorum.with("servers", 5, n -> List.of("system.nodes=" + n, rate(20 * n)))),
             kafka(),
             services(),
-            List.of(transactions(), balancer(), sessions(), shards(), mapReduce()))
+            List.of(decisions(), transactions(), balancer(), sessions(), shards(), mapReduce()))
         .flatMap(List::stream)
         .toList();
   }
@@ -77,6 +77,12 @@ final class SimulationDimensions {
   /** Every operation involves all servers, so the load stays the same. */
   private static Dimension replicas(Base store, String setting) {
     return store.with("servers", 5, n -> List.of(seconds(3), rate(100), setting + "=" + n));
+  }
+
+  /** The default keys, of which nearly every proposal takes a new one. */
+  private static Dimension decisions() {
+    return new Base("paxos/calm", "workload.keys=null", "checks=[linearizable, paxos]")
+        .with("duration", 4, n -> List.of(seconds(n)));
   }
 
   private static Dimension transactions() {

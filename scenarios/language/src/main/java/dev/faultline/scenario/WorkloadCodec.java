@@ -11,6 +11,7 @@ import dev.faultline.service.CustomService;
 import dev.faultline.service.DefaultLoad;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
+import dev.faultline.values.Capacity;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
@@ -31,7 +32,10 @@ record WorkloadCodec(
   static final int MAX_KEYS = 1_000_000;
   private static final int MAX_OPEN = 1_000_000;
 
-  private static final WorkloadSection.Keys KEYS = new WorkloadSection.Keys(16, Popularity.UNIFORM);
+  private static final WorkloadSection.Keys KEYS =
+      new WorkloadSection.Keys(new Capacity(16), Popularity.UNIFORM);
+  private static final WorkloadSection.Keys UNLIMITED_KEYS =
+      new WorkloadSection.Keys(Capacity.UNLIMITED, Popularity.UNIFORM);
 
   /** Returns the default workload: a closed loop with this number of clients. */
   WorkloadSettings usual(int clients) {
@@ -53,7 +57,11 @@ record WorkloadCodec(
             ? CustomService.withMix(
                 installed, value.get("mix").map(CustomOperationSyntax::names).orElse(List.of()))
             : installed;
-    RecordCodec<WorkloadSection> keys = record(new OperationMixCodec(List.of(service)));
+    RecordCodec<WorkloadSection> keys = record(List.of(service));
+    // A fixed number of such keys is soon used up, and later operations only read them.
+    if (service.usesUpKeys() && semantics.isAtLeast(Semantics.V8)) {
+      keys.orElse("keys", UNLIMITED_KEYS);
+    }
     if (service instanceof DefaultLoad load) {
       useDefaults(load, keys);
     }
@@ -67,23 +75,26 @@ record WorkloadCodec(
   private void useDefaults(DefaultLoad load, RecordCodec<WorkloadSection> keys) {
     keys.orElse("clients", Math.min(MAX_CLIENTS, load.defaultClients(servers)));
     load.defaultKeys()
-        .map(count -> new WorkloadSection.Keys(count, KEYS.distribution()))
-        .ifPresent(usual -> keys.with("keys", keys(usual)).orElse("keys", usual));
+        .map(count -> new WorkloadSection.Keys(new Capacity(count), KEYS.distribution()))
+        .ifPresent(usual -> keys.with("keys", keys(usual, false)).orElse("keys", usual));
   }
 
-  private Codec<WorkloadSection.Keys> keys(WorkloadSection.Keys usual) {
-    return codecs.record(usual).with("count", Codecs.count(1, MAX_KEYS));
+  private Codec<WorkloadSection.Keys> keys(WorkloadSection.Keys usual, boolean mayBeUnlimited) {
+    Codec<Capacity> count =
+        mayBeUnlimited
+            ? Codecs.capacity(1, MAX_KEYS)
+            : Codecs.count(1, MAX_KEYS).as(Capacity::new, Capacity::most);
+    return codecs.record(usual).with("count", count);
   }
 
   @Override
   public Tree write(WorkloadSettings value) {
-    return record(new OperationMixCodec(List.of(named(value.service())))).write(section(value));
+    return record(List.of(named(value.service()))).write(section(value));
   }
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    ObjectNode schema =
-        record(new OperationMixCodec(services)).leftOut("service").leftOut("mix").schema(schemas);
+    ObjectNode schema = record(services).leftOut("service").leftOut("mix").schema(schemas);
     return CustomOperationSyntax.restrictMix(schema, services, schemas);
   }
 
@@ -102,16 +113,16 @@ record WorkloadCodec(
         .orElseThrow();
   }
 
-  private RecordCodec<WorkloadSection> record(OperationMixCodec mix) {
+  private RecordCodec<WorkloadSection> record(List<Service> used) {
     return codecs
         .record(WorkloadSection.class)
         .with("service", names())
         .with("clients", Codecs.count(1, MAX_CLIENTS))
         .orElse("clients", 5)
         .with("open", Codecs.capacity(1, MAX_OPEN))
-        .with("keys", keys(KEYS))
+        .with("keys", keys(KEYS, used.stream().anyMatch(Service::usesUpKeys)))
         .orElse("keys", KEYS)
-        .with("mix", mix)
+        .with("mix", new OperationMixCodec(used))
         .with("timeout", Codecs.LENGTH)
         .orElse("timeout", defaultTimeout(services.getFirst()));
   }

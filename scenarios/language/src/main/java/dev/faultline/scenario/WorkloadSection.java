@@ -38,7 +38,9 @@ record WorkloadSection(
             "The time after which a client abandons an operation, whose outcome is then unknown. The services agreement, readings and jobs have longer defaults.")
         Duration timeout) {
   record Keys(
-      @About("The number of keys, named k1 onwards.") int count,
+      @About(
+              "The number of keys, named k1 onwards. Only a service that uses up its keys, such as decision, accepts unlimited, which is its default.")
+          Capacity count,
       @About(
               "The key popularity: uniform; zipf, which uses the k-th key in proportion to 1/k; hot, which uses k1 for half of the operations; or sequential, where each write takes the next key above count and reads favour the newest keys.")
           Popularity distribution) {}
@@ -58,7 +60,7 @@ record WorkloadSection(
         settings.arrivals(),
         settings.think(),
         settings.work(),
-        new Keys(settings.keys().count(), settings.keys().distribution()),
+        new Keys(new Capacity(settings.keys().count()), settings.keys().distribution()),
         new TreeMap<>(settings.mix()),
         settings.timeout());
   }
@@ -79,11 +81,15 @@ record WorkloadSection(
               + service
               + " take no processing time of their own; set system.serviceTime instead");
     }
+    if (keys.count().isUnlimited() && keys.distribution() != Popularity.UNIFORM) {
+      throw new IllegalArgumentException(
+          "keys.distribution: needs a number of keys, such as count: 1000");
+    }
     return new WorkloadSettings(
         service,
         clients,
         rate,
-        new WorkloadSettings.Keys(keys.count(), keys.distribution()),
+        new WorkloadSettings.Keys(keys.count().most(), keys.distribution()),
         mix,
         timeout,
         open.orElse(multiplexes ? Capacity.UNLIMITED : Capacity.ONE),

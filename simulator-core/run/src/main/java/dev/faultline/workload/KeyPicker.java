@@ -7,20 +7,31 @@ import java.util.Set;
 
 /** Draws keys {@code k1}, {@code k2}, … by popularity. */
 final class KeyPicker {
+  /**
+   * With unlimited keys, the share of writes that use the newest key instead of a new one, so that
+   * some compete for a key.
+   */
+  private static final double CONTENDING_SHARE = 0.25;
+
+  /** Keeps the unlimited keys of the load after the faults apart from all earlier ones. */
+  private static final long FIRST_AFTER_FAULTS = 1_000_000_000_000L;
+
   private final String[] names;
 
   /** The cumulative probability of each key, in (0, 1]. */
   private final double[] upTo;
 
   private final boolean isSequential;
+  private final boolean isUnlimited;
 
-  /** How many keys the writes of a sequential workload have added. */
+  /** How many keys the writes of a sequential or unlimited workload have added. */
   private long added;
 
   KeyPicker(WorkloadSettings.Keys keys) {
-    isSequential = keys.distribution() == WorkloadSettings.Popularity.SEQUENTIAL;
-    names = new String[keys.count()];
-    upTo = new double[keys.count()];
+    isUnlimited = keys.isUnlimited();
+    isSequential = isUnlimited || keys.distribution() == WorkloadSettings.Popularity.SEQUENTIAL;
+    names = new String[isUnlimited ? 1 : keys.count()];
+    upTo = new double[names.length];
     double total = 0;
     for (int i = 0; i < names.length; i++) {
       names[i] = "k" + (i + 1);
@@ -38,7 +49,7 @@ final class KeyPicker {
   }
 
   String pick(long bits, boolean writes) {
-    if (isSequential && writes) {
+    if (isSequential && writes && !(isUnlimited && RandomValues.unit(bits) < CONTENDING_SHARE)) {
       added++;
       return name(0);
     }
@@ -47,7 +58,7 @@ final class KeyPicker {
 
   /** Starts the sequence of added keys again. */
   void reset() {
-    added = 0;
+    added = isUnlimited ? FIRST_AFTER_FAULTS : 0;
   }
 
   /** Returns the key of a rank; 0 is the most popular one. */
@@ -69,6 +80,10 @@ final class KeyPicker {
 
   /** Returns a key not chosen yet, ignoring popularity; empty if there is none. */
   Optional<String> pickOther(Set<String> chosen, long bits) {
+    if (isUnlimited) {
+      added++;
+      return Optional.of(name(0));
+    }
     if (chosen.size() >= names.length) {
       return Optional.empty();
     }

@@ -161,6 +161,14 @@ public record WorkloadSettings(
     public Keys {
       Require.atLeast(1, "count", count);
     }
+
+    /**
+     * Returns whether keys never run out, which {@link Integer#MAX_VALUE} states. Three in four
+     * writes then take a new key, and all other operations use the newest one.
+     */
+    public boolean isUnlimited() {
+      return count == Integer.MAX_VALUE;
+    }
   }
 
   /** How often each key is used. */
