@@ -53,6 +53,7 @@ class DetectionGateTest extends GateScenarios {
             run(
                 FOUR_SERVERS,
                 "system.config={ health: { check: { interval: 1s, timeout: 500ms } } }",
+                "network.tcp=false",
                 "faults=[{ at: 5s, for: 20s, "
                     + fault
                     + " }, { at: 5.5s, for: 3s, kill: { target: s2 } }]",
@@ -94,6 +95,7 @@ class DetectionGateTest extends GateScenarios {
             run(
                 FOUR_SERVERS,
                 "system.config={ health: { check: { interval: 500ms, timeout: 200ms } } }",
+                "network.tcp=false",
                 "faults=[{ at: 5s, for: 20s, network: { from: b1, to: s1, loss: 30% } }]",
                 "checks=[{ timeToDetect: \"< 5s\" }]"))
         .startsWith("PASS");

@@ -76,7 +76,7 @@ class WritesGateTest extends GateScenarios {
             run(
                 FOUR_SERVERS,
                 "duration=6s",
-                "network={ latency: 100us, loss: 0.1% }",
+                "network={ latency: 100us, loss: 0.1%, tcp: false }",
                 "system.config={ workers: 8, clients: { attemptTimeout: 4s, retries: { on: [timeout] } } }",
                 "workload={ clients: 4, rate: 10000/s, work: 1ms, timeout: 10s }",
                 "checks=[{ executedTwice: \"< 90\" }]"))
