@@ -1,5 +1,7 @@
 package dev.faultline.laws;
 
+import dev.faultline.fault.EffectKind;
+import java.util.SplittableRandom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
@@ -55,6 +57,26 @@ class AttributionLawTest {
     for (FaultImpact impact : Scenarios.run(harmless.load("network.loss=0%")).impacts()) {
       assertThat(impact.recover()).as(harmless.yaml()).isEqualTo(TimeTo.NO_DIP);
       assertThat(impact.lost()).as(harmless.yaml()).isZero();
+    }
+  }
+
+  /** None of these systems reads the wall clock. */
+  @ParameterizedTest
+  @MethodSource("scenarios")
+  void aHarmlessFaultTakesNothingFromAnother(CoreScenario scenario) {
+    String jump =
+        "{ at: %sms, for: 2s, clock: { target: %s, jump: 1ms } }"
+            .formatted(new SplittableRandom(scenario.seed()).nextInt(5_200, 9_000), scenario.setup().targets().getLast());
+    CoreScenario both = scenario.withFaults(List.of(scenario.faults().getFirst(), jump));
+    List<FaultImpact> alone = Scenarios.run(scenario.load()).impacts();
+    List<FaultImpact> together = Scenarios.run(both.load()).impacts();
+
+    assertThat(together)
+        .as(both.yaml())
+        .filteredOn(impact -> impact.fault().effectKind() == EffectKind.CLOCK)
+        .allMatch(impact -> impact.lost() == 0 && impact.recover().nanos() == 0);
+    if (!alone.isEmpty()) {
+      assertThat(together.getFirst().recover()).as(both.yaml()).isEqualTo(alone.getFirst().recover());
     }
   }
 

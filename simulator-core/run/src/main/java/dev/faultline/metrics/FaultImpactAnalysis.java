@@ -35,19 +35,16 @@ public final class FaultImpactAnalysis {
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
   private final Symptoms symptoms;
   private final ServiceLevels levels;
-  private final boolean isClosedLoop;
+  
   private final long measured;
   private final long planned;
   private final List<Tally.Span> outages;
   private final EarlierFaults earlier;
   private final DipAttribution dips;
   private final long[] periodEnds;
-
-  private final List<FaultImpact> perFault;
+ private final CausedCounts counts;
+ private final List<FaultImpact> perFault;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
-
-  /** For each start of a fault, since when the operations that are open then count for it. */
-  private final Map<Long, Long> openSince = new HashMap<>();
 
   /** Returns the analysis of a run, which is computed once; empty if no fault had an effect. */
   static Optional<FaultImpactAnalysis> of(Ending ending) {
@@ -65,14 +62,14 @@ public final class FaultImpactAnalysis {
     symptoms = ending.readings().symptoms();
     suspicions = suspicionsByTime(ending);
     levels = Traffic.of(ending).serviceLevels();
-    isClosedLoop = ending.readings().ledger().closedLoops() > 0;
+    
     measured = ending.duration();
     planned = Math.max(measured, ending.readings().period().until());
     outages = levels.outageSpans();
     earlier = new EarlierFaults(faults, levels);
     dips = new DipAttribution(faults, levels, earlier, ServiceLevels::dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
-    findOpenSince();
+    counts = new CausedCounts(faults, periodEnds, levels, earlier, dips);
     perFault = List.copyOf(measureAll());
   }
 
@@ -89,21 +86,13 @@ public final class FaultImpactAnalysis {
 
   /** Returns the slow successes that a fault caused. */
   public static long slow(FaultImpact impact, Ending ending) {
-    return of(ending).orElseThrow().slow(impact, 0);
+    FaultImpactAnalysis all = of(ending).orElseThrow();
+ return all.counts.slow(all.indexOf(impact));
   }
 
   /** Counts also the successes that became slow because the fault began while they were open. */
   long slowOrDelayed(FaultImpact impact) {
-    long from = impact.fault().from();
-    return slow(impact, Math.min(levels.objective().nanos(), from - openSince(from)));
-  }
-
-  private long slow(FaultImpact impact, long lead) {
-    long start = impact.fault().from();
-    return caused(
-        indexOf(impact),
-        impact.until(),
-        (run, from, to) -> levels.slowIn(run, from == start ? from - lead : from, to));
+    return counts.slowOrDelayed(indexOf(impact));
   }
 
   /**
@@ -118,79 +107,6 @@ public final class FaultImpactAnalysis {
 
   private int indexOf(FaultImpact impact) {
     return Objects.requireNonNull(indexes.get(impact.fault()));
-  }
-
-  /**
-   * An operation stays with an earlier fault if it began in its dip or in a period that is over, or
-   * if it was already late.
-   */
-  private void findOpenSince() {
-    NavigableSet<Long> periodsOver = new TreeSet<>(List.of(-1L));
-    NavigableMap<Long, Long> dipEnds = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
-    for (int i = 0; i < faults.size(); i++) {
-      long from = faults.get(i).from();
-      long dipEnd = Math.min(from, dipEnds.lowerEntry(from).getValue());
-      long since = Math.max(dipEnd, Objects.requireNonNull(periodsOver.lower(from)));
-      if (periodsOver.last() >= from && levels.lostWhileOpenAt(since, from) > 0) {
-        since = Math.max(since, from - (levels.measuresOutages() ? levels.objective().nanos() : 0));
-      }
-      openSince.putIfAbsent(from, since);
-      periodsOver.add(periodEnds[i]);
-      dips.dipsOf(i).forEach(dip -> dipEnds.put(dip.from(), dip.to()));
-    }
-  }
-
-  private long openSince(long time) {
-    return openSince.getOrDefault(time, time);
-  }
-
-  /** A loss that is open when a fault starts counts from that start. */
-  private long lost(ServiceLevels run, long from, long to) {
-    return run.lost(from, to)
-        + run.lostWhileOpenAt(openSince(from), from)
-        - run.lostWhileOpenAt(openSince(to), to);
-  }
-
-  /** Counts something in a period of a run. */
-  private interface Counter {
-    long count(ServiceLevels run, long from, long to);
-  }
-
-  /**
-   * Returns how much of a count a fault caused until a time. Outside its dips, only a significant
-   * difference counts.
-   */
-  private long caused(int fault, long until, Counter counter) {
-    long from = faults.get(fault).from();
-    List<Dip> own = dips.dipsOf(fault);
-    long back = own.isEmpty() ? from : Math.clamp(own.getLast().to(), from, until);
-    return excess(from, from, back, counter, (count, usual) -> count > usual)
-        + excess(from, back, until, counter, Significance::exceeds);
-  }
-
-  /** Compares the runs with and without the fault that has a start, both without later faults. */
-  private long excess(
-      long start, long from, long to, Counter counter, BiPredicate<Long, Long> exceeds) {
-    long count = from < to ? counter.count(levels, from, to) : 0;
-    long next = levels.faults().startAfter(start);
-    if (next < to && earlier.isExact(next) && counter.count(levels, Math.max(from, next), to) > 0) {
-      count = Math.min(count, counter.count(earlier.before(next).orElse(levels), from, to));
-    }
-    if (count <= 0) {
-      return 0;
-    }
-    ServiceLevels without = earlier.before(start).orElseGet(levels::baseline);
-    // A run that cannot be repeated is its own baseline.
-    long usual = without == levels ? 0 : counter.count(without, from, to);
-    if (isClosedLoop && operations(without, from, to) > operations(levels, from, to)) {
-      // Blocked clients send less, so fewer of their operations would have been bad anyway.
-      usual = usual * operations(levels, from, to) / operations(without, from, to);
-    }
-    return exceeds.test(count, usual) ? count - usual : 0;
-  }
-
-  private static long operations(ServiceLevels run, long from, long to) {
-    return run.succeeded(from, to) + run.lost(from, to);
   }
 
   private List<FaultImpact> measureAll() {
@@ -221,19 +137,12 @@ public final class FaultImpactAnalysis {
         until,
         overlaps,
         served,
-        caused(index, Math.max(until, fault.from() + 1), this::lost),
+        counts.lost(index),
         outagesIn(dips.dipsOf(index), fault.from(), until),
         detection(fault, until, recovery),
         recovery,
-        symptoms
-            .executedTwice()
-            .map(counts ->
-                caused(
-                    index,
-                    next,
-                    (run, from, to) ->
-                        (run == levels ? counts : run.duplicates()).between(from, to))),
-        symptoms.writesLost().map(counts -> counts.between(fault.from(), next)));
+        symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
+symptoms.writesLost().map(all -> all.between(fault.from(), next)));
   }
 
   private long impactPeriodEnd(int index) {

@@ -119,7 +119,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return settings.measuresOutages();
   }
 
-  boolean isClosedLoop() {
+  public boolean isClosedLoop() {
     return settings.isClosedLoop();
   }
 

@@ -1,0 +1,130 @@
+package dev.faultline.metrics;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Symptoms;
+import dev.faultline.servicelevel.Dip;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.Significance;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+
+/** Counts the bad operations of each fault, by its index, net of the run without it. */
+final class CausedCounts {
+  private final List<FaultSpan> faults;
+  private final long[] periodEnds;
+  private final ServiceLevels levels;
+  private final EarlierFaults earlier;
+  private final DipAttribution dips;
+
+  /** For each start of a fault, since when the operations that are open then count for it. */
+  private final Map<Long, Long> openSince = new HashMap<>();
+
+  CausedCounts(List<FaultSpan> faults, long[] periodEnds, ServiceLevels levels, EarlierFaults earlier, DipAttribution dips) {
+    this.faults = faults;
+    this.periodEnds = periodEnds;
+    this.levels = levels;
+    this.earlier = earlier;
+    this.dips = dips;
+    findOpenSince();
+  }
+
+  long lost(int fault) {
+    // Even a fault without a duration has the operations that it interrupted.
+    return caused(fault, Math.max(periodEnds[fault], faults.get(fault).from() + 1), this::lost);
+  }
+
+  long slow(int fault) {
+    return caused(fault, periodEnds[fault], levels::slowIn);
+  }
+
+  /** Counts also the successes that became slow because the fault began while they were open. */
+  long slowOrDelayed(int fault) {
+    long start = faults.get(fault).from();
+    long since = Math.max(openSince(start), start - levels.objective().nanos());
+    return caused(fault, periodEnds[fault], (run, from, to) -> levels.slowIn(run, from == start ? since : from, to));
+  }
+
+  long executedTwice(int fault, long until, Symptoms.Counts inRun) {
+    return caused(fault, until, (run, from, to) -> (run == levels ? inRun : run.duplicates()).between(from, to));
+  }
+
+  /**
+   * An operation stays with an earlier fault if it began in its dip or in a period that is over, or
+   * if it was already late.
+   */
+  private void findOpenSince() {
+    NavigableSet<Long> periodsOver = new TreeSet<>(List.of(-1L));
+    NavigableMap<Long, Long> dipEnds = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+    for (int i = 0; i < faults.size(); i++) {
+      long from = faults.get(i).from();
+      long dipEnd = Math.min(from, dipEnds.lowerEntry(from).getValue());
+      long since = Math.max(dipEnd, Objects.requireNonNull(periodsOver.lower(from)));
+      if (periodsOver.last() >= from && levels.lostWhileOpenAt(since, from) > 0) {
+        since = Math.max(since, from - (levels.measuresOutages() ? levels.objective().nanos() : 0));
+      }
+      openSince.putIfAbsent(from, since);
+      periodsOver.add(periodEnds[i]);
+      dips.dipsOf(i).forEach(dip -> dipEnds.put(dip.from(), dip.to()));
+    }
+  }
+
+  private long openSince(long time) {
+    return openSince.getOrDefault(time, time);
+  }
+
+  /** A loss that is open when a fault starts counts from that start. */
+  private long lost(ServiceLevels run, long from, long to) {
+    return run.lost(from, to)
+        + run.lostWhileOpenAt(openSince(from), from)
+        - run.lostWhileOpenAt(openSince(to), to);
+  }
+
+  /** Counts something in a period of a run. */
+  private interface Counter {
+    long count(ServiceLevels run, long from, long to);
+  }
+
+  /**
+   * Returns how much of a count a fault caused until a time. Outside its dips, only a significant
+   * difference counts.
+   */
+  private long caused(int fault, long until, Counter counter) {
+    long from = faults.get(fault).from();
+    List<Dip> own = dips.dipsOf(fault);
+    long back = own.isEmpty() ? from : Math.clamp(own.getLast().to(), from, until);
+    return excess(from, from, back, counter, (count, usual) -> count > usual)
+        + excess(from, back, until, counter, Significance::exceeds);
+  }
+
+  /** Compares the runs with and without the fault that has a start, both without later faults. */
+  private long excess(
+      long start, long from, long to, Counter counter, BiPredicate<Long, Long> exceeds) {
+    long count = from < to ? counter.count(levels, from, to) : 0;
+    long next = levels.faults().startAfter(start);
+    if (next < to && earlier.isExact(next) && counter.count(levels, Math.max(from, next), to) > 0) {
+      count = Math.min(count, counter.count(earlier.before(next).orElse(levels), from, to));
+    }
+    if (count <= 0) {
+      return 0;
+    }
+    ServiceLevels without = earlier.before(start).orElseGet(levels::baseline);
+    // A run that cannot be repeated is its own baseline.
+    long usual = without == levels ? 0 : counter.count(without, from, to);
+    if (levels.isClosedLoop() && operations(without, from, to) > operations(levels, from, to)) {
+      // Blocked clients send less, so fewer of their operations would have been bad anyway.
+      usual = usual * operations(levels, from, to) / operations(without, from, to);
+    }
+    return exceeds.test(count, usual) ? count - usual : 0;
+  }
+
+  private static long operations(ServiceLevels run, long from, long to) {
+    return run.succeeded(from, to) + run.lost(from, to);
+  }
+}
