@@ -123,12 +123,14 @@ export interface SummaryData {
   highlights: { name: string; text: string }[];
 }
 
-/** Counts of the operations that were scheduled in the fault phase, after the warm-up. */
+/** Counts of the operations that were scheduled in the fault phase, after warm-up and start-up. */
 export interface FiguresData {
   due: number;
   succeeded: number;
   /** The length of the warm-up. */
   warmUp?: number;
+  /** The end of the start-up, if that outlasts the warm-up. */
+  startUp?: number;
 }
 
 /** Measurements per window, from the start until `measured`. */

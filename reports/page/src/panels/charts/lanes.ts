@@ -76,10 +76,15 @@ function leadership({ data }: Run, term: number): string {
   return term === 0 && words === LEADS_TERM ? 'leads' : `${words} ${term}`;
 }
 
+/** Returns the end and the name of the time before the figures count. */
+export function unmeasured({ warmUp = 0, startUp }: Run['data']['figures']) {
+  return startUp ? { to: startUp, text: 'start-up' } : { to: warmUp, text: 'warm-up' };
+}
+
 /** Returns the warm-up and the recovery phase, unless they are too short to be seen. */
 function phasesOf({ data: { figures, measured, end } }: Run): Span[] {
   return [
-    { from: 0, to: figures.warmUp ?? 0, text: 'warm-up', short: '' },
+    { from: 0, ...unmeasured(figures), short: '' },
     { from: measured, to: end, text: 'recovery phase', short: 'recovery' },
   ]
     .filter(({ from, to }) => to - from > measured / 100)

@@ -4,6 +4,7 @@ import { duration } from '../../time.ts';
 import { count, nodeName, operationText } from '../words.ts';
 import type { Chart } from './chart.ts';
 import { gradeColour, gradeCss, gradeNames, gradesOf } from './grades.ts';
+import { unmeasured } from './lanes.ts';
 
 /** Half the size of a marker, in pixels. */
 const HALF = 3;
@@ -25,7 +26,8 @@ export function latencyChart(run: Run): Chart {
   const range = decades(least, most, limits);
   // The counts exclude the warm-up and the recovery phase, as availability does, unless a grade
   // occurs only there.
-  const inWarmUp = (row: number) => due[row] < (figures.warmUp ?? 0);
+  const before = unmeasured(figures);
+  const inWarmUp = (row: number) => due[row] < before.to;
   const inRecovery = (row: number) => due[row] >= measured && measured < end;
   const legend = (grade: number) => {
     const among = (test: (row: number) => boolean) =>
@@ -33,7 +35,7 @@ export function latencyChart(run: Run): Chart {
     const counted = among((row) => !inWarmUp(row) && !inRecovery(row));
     if (counted > 0) return `${count(counted)} ${names[grade]}`;
     const [early, late] = [among(inWarmUp), among(inRecovery)];
-    const phases = [early > 0 && 'warm-up', late > 0 && 'recovery phase'].filter(Boolean);
+    const phases = [early > 0 && before.text, late > 0 && 'recovery phase'].filter(Boolean);
     return `${count(early + late)} ${names[grade]} in the ${phases.join(' and ')}`;
   };
   return {

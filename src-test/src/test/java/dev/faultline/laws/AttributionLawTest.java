@@ -1,10 +1,9 @@
 package dev.faultline.laws;
 
-import dev.faultline.fault.EffectKind;
-import java.util.SplittableRandom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
@@ -12,6 +11,7 @@ import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +66,9 @@ class AttributionLawTest {
   void aHarmlessFaultTakesNothingFromAnother(CoreScenario scenario) {
     String jump =
         "{ at: %sms, for: 2s, clock: { target: %s, jump: 1ms } }"
-            .formatted(new SplittableRandom(scenario.seed()).nextInt(5_200, 9_000), scenario.setup().targets().getLast());
+            .formatted(
+                new SplittableRandom(scenario.seed()).nextInt(5_200, 9_000),
+                scenario.setup().targets().getLast());
     CoreScenario both = scenario.withFaults(List.of(scenario.faults().getFirst(), jump));
     List<FaultImpact> alone = Scenarios.run(scenario.load()).impacts();
     List<FaultImpact> together = Scenarios.run(both.load()).impacts();
@@ -76,7 +78,9 @@ class AttributionLawTest {
         .filteredOn(impact -> impact.fault().effectKind() == EffectKind.CLOCK)
         .allMatch(impact -> impact.lost() == 0 && impact.recover().nanos() == 0);
     if (!alone.isEmpty()) {
-      assertThat(together.getFirst().recover()).as(both.yaml()).isEqualTo(alone.getFirst().recover());
+      assertThat(together.getFirst().recover())
+          .as(both.yaml())
+          .isEqualTo(alone.getFirst().recover());
     }
   }
 

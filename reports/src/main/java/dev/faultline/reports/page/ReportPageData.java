@@ -61,7 +61,7 @@ public record ReportPageData(int format, String program, String title) {
 
   record Problems(String headline, List<String> details, String instruction, String yaml) {}
 
-  record Figures(long due, long succeeded, long warmUp) {}
+  record Figures(long due, long succeeded, long warmUp, long startUp) {}
 
   record Node(String name, String kind, String note) {}
 

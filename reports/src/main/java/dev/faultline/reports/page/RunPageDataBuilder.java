@@ -26,6 +26,7 @@ import dev.faultline.reports.story.NodeLogExcerpt;
 import dev.faultline.reports.story.PartitionSideFinder;
 import dev.faultline.reports.story.RestartTimeFinder;
 import dev.faultline.reports.story.Story;
+import dev.faultline.servicelevel.StartUp;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
@@ -189,7 +190,8 @@ final class RunPageDataBuilder {
     return new ReportPageData.Figures(
         counts.counted(),
         counts.of(OperationClass.SUCCEEDED),
-        micros(result.readings().period().from()));
+        micros(result.readings().period().from()),
+        micros(result.traffic().serviceLevels().startUp().map(StartUp::until).orElse(0L)));
   }
 
   private ReportPageData.StoryData storyData() {

@@ -26,7 +26,12 @@ final class CausedCounts {
   /** For each start of a fault, since when the operations that are open then count for it. */
   private final Map<Long, Long> openSince = new HashMap<>();
 
-  CausedCounts(List<FaultSpan> faults, long[] periodEnds, ServiceLevels levels, EarlierFaults earlier, DipAttribution dips) {
+  CausedCounts(
+      List<FaultSpan> faults,
+      long[] periodEnds,
+      ServiceLevels levels,
+      EarlierFaults earlier,
+      DipAttribution dips) {
     this.faults = faults;
     this.periodEnds = periodEnds;
     this.levels = levels;
@@ -48,11 +53,17 @@ final class CausedCounts {
   long slowOrDelayed(int fault) {
     long start = faults.get(fault).from();
     long since = Math.max(openSince(start), start - levels.objective().nanos());
-    return caused(fault, periodEnds[fault], (run, from, to) -> levels.slowIn(run, from == start ? since : from, to));
+    return caused(
+        fault,
+        periodEnds[fault],
+        (run, from, to) -> levels.slowIn(run, from == start ? since : from, to));
   }
 
   long executedTwice(int fault, long until, Symptoms.Counts inRun) {
-    return caused(fault, until, (run, from, to) -> (run == levels ? inRun : run.duplicates()).between(from, to));
+    return caused(
+        fault,
+        until,
+        (run, from, to) -> (run == levels ? inRun : run.duplicates()).between(from, to));
   }
 
   /**

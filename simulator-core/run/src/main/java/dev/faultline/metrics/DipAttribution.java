@@ -163,6 +163,12 @@ final class DipAttribution {
 
   private boolean isWorse(ServiceLevels with, ServiceLevels without, long from, long to) {
     long end = Math.min(to, timeline.until());
+    // Rare errors can be significant only because a fault starts among them.
+    if (with.lost(from, end) <= without.lost(from, end)
+        && with.slow(from, end) <= without.slow(from, end)
+        && with.succeeded(from, end) >= without.succeeded(from, end)) {
+      return false;
+    }
     ToLongFunction<ServiceLevels> nanos =
         run -> within(run, from, end).stream().mapToLong(dip -> dip.to() - dip.from()).sum();
     return (double) nanos.applyAsLong(without) < SAME_DIP * (double) nanos.applyAsLong(with)

@@ -17,12 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -35,15 +32,15 @@ public final class FaultImpactAnalysis {
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
   private final Symptoms symptoms;
   private final ServiceLevels levels;
-  
+
   private final long measured;
   private final long planned;
   private final List<Tally.Span> outages;
   private final EarlierFaults earlier;
   private final DipAttribution dips;
   private final long[] periodEnds;
- private final CausedCounts counts;
- private final List<FaultImpact> perFault;
+  private final CausedCounts counts;
+  private final List<FaultImpact> perFault;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
 
   /** Returns the analysis of a run, which is computed once; empty if no fault had an effect. */
@@ -62,7 +59,7 @@ public final class FaultImpactAnalysis {
     symptoms = ending.readings().symptoms();
     suspicions = suspicionsByTime(ending);
     levels = Traffic.of(ending).serviceLevels();
-    
+
     measured = ending.duration();
     planned = Math.max(measured, ending.readings().period().until());
     outages = levels.outageSpans();
@@ -87,7 +84,7 @@ public final class FaultImpactAnalysis {
   /** Returns the slow successes that a fault caused. */
   public static long slow(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
- return all.counts.slow(all.indexOf(impact));
+    return all.counts.slow(all.indexOf(impact));
   }
 
   /** Counts also the successes that became slow because the fault began while they were open. */
@@ -142,7 +139,7 @@ public final class FaultImpactAnalysis {
         detection(fault, until, recovery),
         recovery,
         symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
-symptoms.writesLost().map(all -> all.between(fault.from(), next)));
+        symptoms.writesLost().map(all -> all.between(fault.from(), next)));
   }
 
   private long impactPeriodEnd(int index) {

@@ -5,6 +5,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.metrics.OutageExtent;
+import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
@@ -38,7 +39,9 @@ public final class ComparisonSummary {
                 .orElse("the fault rules")
             + " · "
             + NumberFormats.duration(first.duration()));
-    rows.sentences("warm-up", warmUp(sides));
+    rows.sentences("warm-up", onceOrForEach(sides, WarmUpFormatter::of));
+    rows.sentences(
+        "start-up", onceOrForEach(sides, result -> new ServiceLevelFormatter(result).startUp()));
     Stream<String> work =
         WorkloadMismatchFormatter.of(sides).stream()
             .flatMap(text -> Rows.wrap(text, Rows.VALUE_WIDTH).stream());
@@ -74,9 +77,10 @@ public final class ComparisonSummary {
         : run.result().traffic().outcomes().total();
   }
 
-  /** Describes the warm-up once if all runs have the same, and otherwise that of each. */
-  private static List<String> warmUp(List<Side> sides) {
-    Function<Side, Optional<String>> words = side -> WarmUpFormatter.of(side.run().result());
+  /** Describes a phase once if all runs have the same, and otherwise that of each. */
+  private static List<String> onceOrForEach(
+      List<Side> sides, Function<RunResult, Optional<String>> phase) {
+    Function<Side, Optional<String>> words = side -> phase.apply(side.run().result());
     return sides.stream().map(words).distinct().count() == 1
         ? words.apply(sides.getFirst()).stream().toList()
         : sides.stream()
