@@ -118,18 +118,19 @@ final class MaelstromFaultGenerator {
         random.at("interval").logUniform(Math.max(1, end / 20.0), Math.max(1, end / 1.5));
     double pause = interval * random.at("pause").pick(List.of(0.05, 0.5, 1.0));
     long time = (long) (random.at("start").uniform() * Math.min(2 * interval, end / 2.0));
+    List<JepsenPartitions> shapes =
+        JepsenPartitions.thatCut(
+            List.of(
+                JepsenPartitions.ONE,
+                JepsenPartitions.ONE,
+                JepsenPartitions.MAJORITY,
+                JepsenPartitions.MAJORITY,
+                JepsenPartitions.MAJORITIES_RING),
+            scene.members());
     for (int round = 0; time < end; round++) {
       SeededRandom own = random.at("round", round);
       long length = 1 + (long) (2 * interval * own.at("for").uniform());
-      JepsenPartitions shape =
-          own.at("shape")
-              .pick(
-                  List.of(
-                      JepsenPartitions.ONE,
-                      JepsenPartitions.ONE,
-                      JepsenPartitions.MAJORITY,
-                      JepsenPartitions.MAJORITY,
-                      JepsenPartitions.MAJORITIES_RING));
+      JepsenPartitions shape = own.at("shape").pick(shapes);
       for (Cut cut : shape.draw(scene.members(), own.at("order"))) {
         add(time, length, new Effect.Partition(cut));
       }

@@ -43,6 +43,10 @@ enum MaelstromOption {
       "--consistency-models",
       "MODELS",
       "for transactions: the isolation levels to check (default: strict-serializable)"),
+  JEPSEN_COMPATIBLE(
+      "--jepsen-compatible",
+      "",
+      "for transactions and lin-kv: gives Maelstrom's verdict, which passes some violations, such as a read of a value that nobody wrote"),
   AVAILABILITY(
       "--availability",
       "SHARE",

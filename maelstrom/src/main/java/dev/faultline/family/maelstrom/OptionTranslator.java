@@ -5,6 +5,7 @@ import static dev.faultline.family.maelstrom.MaelstromOption.AVAILABILITY;
 import static dev.faultline.family.maelstrom.MaelstromOption.BIN;
 import static dev.faultline.family.maelstrom.MaelstromOption.CONCURRENCY;
 import static dev.faultline.family.maelstrom.MaelstromOption.CONSISTENCY_MODELS;
+import static dev.faultline.family.maelstrom.MaelstromOption.JEPSEN_COMPATIBLE;
 import static dev.faultline.family.maelstrom.MaelstromOption.KEY_COUNT;
 import static dev.faultline.family.maelstrom.MaelstromOption.LATENCY;
 import static dev.faultline.family.maelstrom.MaelstromOption.LATENCY_DIST;
@@ -128,6 +129,10 @@ final class OptionTranslator {
     setting(TOPOLOGY, "topology", values.word(TOPOLOGY, topologies));
     setting(MAX_TXN_LENGTH, "maxTxnLength", values.count(MAX_TXN_LENGTH));
     setting(MAX_WRITES_PER_KEY, "maxWritesPerKey", values.count(MAX_WRITES_PER_KEY));
+    setting(
+        JEPSEN_COMPATIBLE,
+        "jepsenCompatible",
+        values.hasAny(JEPSEN_COMPATIBLE) ? Optional.of(true) : Optional.empty());
 
     List<String> names =
         IntStream.range(0, nodes).limit(values.items(NODES).size()).mapToObj(i -> "n" + i).toList();
@@ -192,8 +197,7 @@ final class OptionTranslator {
     Optional<Integer> clients = values.text(CONCURRENCY).map(this::clients);
     Optional<Integer> keys = values.count(KEY_COUNT);
     if (stated.filter(rate -> rate.signum() == 0).isPresent()) {
-      notes.add(
-          RATE + " 0: the nodes get only init, and there are no clients or final reads to check");
+      notes.add(RATE + " 0: the nodes get only init, and without clients the run is undecided");
       return false;
     }
     String rate = stated.map(BigDecimal::toPlainString).orElse("5") + "/s";
@@ -241,6 +245,9 @@ final class OptionTranslator {
       campaignNotes.add(
           NEMESIS_INTERVAL
               + " holds in the seeds that run the test as written; the others draw their own intervals");
+    }
+    if (kinds.contains("partition") && nodes == 1) {
+      notes.add(NEMESIS + " partition has no effect on one node, as clients are never cut off");
     }
     add(NEMESIS, "faults:");
     kinds.forEach(kind -> add(NEMESIS_INTERVAL, "  - " + fault(kind, interval)));

@@ -19,6 +19,7 @@ import dev.faultline.simulation.ConsistencyGuarantees;
 import dev.faultline.simulation.DefaultLatencies;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.ObservedByClients;
 import dev.faultline.simulation.OnDemandNodes;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunDependentDeployment;
@@ -44,6 +45,7 @@ public record MaelstromDeployment(
         ConsistencyGuarantees,
         DefaultLatencies,
         MetricCollector.Provider,
+        ObservedByClients,
         OnDemandNodes,
         RunDependentDeployment,
         ScriptedRecovery,

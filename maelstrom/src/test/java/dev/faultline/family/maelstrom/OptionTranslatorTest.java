@@ -3,6 +3,7 @@ package dev.faultline.family.maelstrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Verdict;
 import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.maelstrom.system.MaelstromConfig;
@@ -11,6 +12,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.Pacing;
@@ -74,7 +76,7 @@ class OptionTranslatorTest {
             "-w txn-list-append --node-count 3 --time-limit 7 --rate 2.5 --concurrency 4n --latency 20"
                 + " --latency-dist exponential --nemesis partition --nemesis-interval 1.5 --key-count 2"
                 + " --max-txn-length 6 --max-writes-per-key 9 --consistency-models PL-2,serializable"
-                + " --availability 0.995");
+                + " --availability 0.995 --jepsen-compatible");
     MaelstromConfig config = (MaelstromConfig) scenario.system().config();
 
     assertThat(scenario.system().nodes()).hasSize(3);
@@ -87,6 +89,7 @@ class OptionTranslatorTest {
     assertThat(scenario.faults())
         .map(Fault::effect)
         .containsExactly(new PartitionNemesis(Duration.ofMillis(1_500)).asEffect());
+    assertThat(config.options().jepsenCompatible()).isTrue();
     assertThat(config.options().maxTxnLength()).isEqualTo(6);
     assertThat(config.options().maxWritesPerKey()).isEqualTo(9);
     assertThat(scenario.checks())
@@ -104,6 +107,25 @@ class OptionTranslatorTest {
                 new DurationRange(Duration.ofNanos(100_000), Duration.ofNanos(19_900_000))));
     assertThat(load("-w echo --latency 0.1 --latency-dist uniform").network().latency().sample(7))
         .isEqualTo(100_000);
+  }
+
+  @Test
+  void aRunWithoutRequestsIsUndecided() {
+    RunResult run = cluster.run(load("-w echo --rate 0 --time-limit 2"));
+
+    assertThat(run.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(run.undecided()).singleElement().asString().startsWith("nothing happened");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void aPartitionCutsALinkAlthoughTheRunIsShorterThanTheInterval(int nodes) {
+    for (int seed = 1; seed <= 12; seed++) {
+      String options = "-w echo --nemesis partition --time-limit 0.5 --node-count " + nodes;
+
+      assertThat(cluster.run(MaelstromCommands.translate(options).text(), "seed=" + seed).faults())
+          .anyMatch(span -> span.affected().nodes().size() > 1);
+    }
   }
 
   @Test
@@ -129,6 +151,8 @@ class OptionTranslatorTest {
     "-w echo --nodes n1, --nodes gives only the number of nodes",
     "-w echo --nodes n0 --node-count 2, --nodes has no effect",
     "-w lin-kv --rate 0 --concurrency 2n, --rate 0: ",
+    "-w echo --jepsen-compatible, --jepsen-compatible has no effect on the workload echo",
+    "-w echo --node-count 1 --nemesis partition, --nemesis partition has no effect on one node",
     "-w echo --log-stderr, --log-stderr prints nothing",
     "-w echo --log-net-recv, --log-net-recv prints nothing"
   })

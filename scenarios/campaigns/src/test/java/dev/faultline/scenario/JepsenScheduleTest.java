@@ -93,7 +93,19 @@ class JepsenScheduleTest {
   void aSingleServerCannotBePartitioned() {
     assertThat(Scenarios.run(Scenarios.parse(PACED, NEMESIS, "system.nodes=1")).idleFaults())
         .map(IdleFault::why)
-        .containsExactly("the shapes that were drawn need more servers");
+        .containsExactly("a partition needs at least two servers");
+  }
+
+  @Test
+  void everyRoundCutsALinkOfTwoServersFromSemantics8() {
+    int now = Scenarios.run(Scenarios.parse(PACED, NEMESIS, "system.nodes=2")).faults().size();
+    int before =
+        Scenarios.run(Scenarios.parse(PACED, NEMESIS, "system.nodes=2", "semantics=7"))
+            .faults()
+            .size();
+
+    assertThat(now).isEqualTo(Scenarios.run(Scenarios.parse(PACED, NEMESIS)).faults().size());
+    assertThat(before).isLessThan(now);
   }
 
   @ParameterizedTest

@@ -29,15 +29,20 @@ public final class LinearizabilityValidation implements Validation {
 
   @Override
   public Judgement judge(Ending ending) {
-    if (ending.history().stream().noneMatch(LinearizabilityValidation::returned)) {
+    return judge(ending.history());
+  }
+
+  /** Checks the history of a run. */
+  public Judgement judge(List<Operation> history) {
+    if (history.stream().noneMatch(LinearizabilityValidation::returned)) {
       return new Judgement(
           Verdict.UNDECIDED, 0, Optional.of("no operation returned a result"), Optional.empty());
     }
-    Report report = checker.check(ending.history());
+    Report report = checker.check(history);
     return new Judgement(
         report.verdict(),
         report.operations(),
-        why(report, ending.history()),
+        why(report, history),
         report.counterexample().map(LinearizabilityValidation::violation));
   }
 

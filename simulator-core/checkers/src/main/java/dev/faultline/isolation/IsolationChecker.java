@@ -31,6 +31,7 @@ import org.apiguardian.api.API;
 public final class IsolationChecker implements HistoryChecker {
   private static final long BASE_STEPS = 50_000_000;
   private static final long STEPS_PER_TRANSACTION = 1_000;
+  private static final Function<Operation, Transaction> AS_RECORDED = IsolationChecker::transaction;
 
   private enum Mode {
     /** The exhaustive check if it stays within its limits, and else Elle's. */
@@ -69,7 +70,7 @@ public final class IsolationChecker implements HistoryChecker {
         Set.of(),
         Mode.STRONGEST_WITHIN_LIMITS,
         OptionalLong.empty(),
-        IsolationChecker::transaction);
+        AS_RECORDED);
   }
 
   /** Returns a checker for transactions that read and write registers. */
@@ -80,7 +81,7 @@ public final class IsolationChecker implements HistoryChecker {
         assumptions,
         Mode.STRONGEST_WITHIN_LIMITS,
         OptionalLong.empty(),
-        IsolationChecker::transaction);
+        AS_RECORDED);
   }
 
   /**
@@ -181,8 +182,10 @@ public final class IsolationChecker implements HistoryChecker {
   }
 
   private String missedByElle(HistoryReport violation) {
+    // A service, which decodes its own operations, starts empty in every run.
     boolean mayBeInitial =
         type == KeyDataType.REGISTER
+            && decoder.equals(AS_RECORDED)
             && initialValues.equals(InitialValues.NONE)
             && violation.anomalyTypes().contains(AnomalyType.GARBAGE_READ.key);
     return "Elle does not report this violation; --jepsen-compatible gives its verdict."

@@ -3,10 +3,10 @@ package dev.faultline.service;
 import dev.faultline.check.Validation;
 
 /**
- * A {@link Service} whose state also changes without operations, so that its histories can be
- * checked only together with the facts that its servers report.
+ * A {@link Service} with its own check of linearizability, because the check uses more than the
+ * results of operations: the facts that servers report, or the errors that they answer with.
  */
 public interface FactAwareService {
-  /** Creates the check {@code linearizable} for one run; it is also a {@code FactObserver}. */
+  /** Creates the check {@code linearizable} for one run. */
   Validation linearizability();
 }

@@ -16,6 +16,16 @@ public enum JepsenPartitions {
   /** Each server hears a majority, and no two hear the same one. */
   MAJORITIES_RING;
 
+  /** Returns those of the shapes that cut a link between the servers, or all if none does. */
+  public static List<JepsenPartitions> thatCut(
+      List<JepsenPartitions> shapes, List<NodeId> servers) {
+    // Whether a shape cuts a link depends only on the number of servers.
+    SeededRandom anyOrder = SeededRandom.of("order", 0);
+    List<JepsenPartitions> cutting =
+        shapes.stream().filter(shape -> !shape.draw(servers, anyOrder).isEmpty()).toList();
+    return cutting.isEmpty() ? shapes : cutting;
+  }
+
   /** Returns the cuts that make up such a partition; none if there are too few servers for it. */
   public List<Cut> draw(List<NodeId> servers, SeededRandom random) {
     List<NodeId> order =

@@ -1,11 +1,13 @@
 package dev.faultline.fault;
 
 import dev.faultline.engine.Engine;
+import dev.faultline.node.ContainerRuntime;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Decision;
 import dev.faultline.random.RandomValues;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.values.Hash;
+import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +52,7 @@ final class PartitionNemesisScheduler {
     long now = engine.now();
     long healed = Math.min(until, now + drawInterval(0));
     SeededRandom random = SeededRandom.of(PartitionNemesis.KEY, bits(1));
-    JepsenPartitions shape = random.at("shape").pick(List.of(JepsenPartitions.values()));
+    JepsenPartitions shape = random.at("shape").pick(shapes());
     for (Cut cut : shape.draw(cluster.members(), random.at("order"))) {
       injector.begin(
           new FaultAction(
@@ -65,8 +67,20 @@ final class PartitionNemesisScheduler {
     if (next < until) {
       injector.at(next, () -> partition(until));
     } else if (cuts == 0) {
-      injector.skip(action, "the shapes that were drawn need more servers");
+      injector.skip(
+          action,
+          cluster.members().size() < 2
+              ? "a partition needs at least two servers"
+              : "the shapes that were drawn need more servers");
     }
+  }
+
+  /** Before semantics 8, a round could draw a shape that cuts no link between so few servers. */
+  private List<JepsenPartitions> shapes() {
+    List<JepsenPartitions> all = List.of(JepsenPartitions.values());
+    return ContainerRuntime.semantics(cluster.servers().getFirst()).isAtLeast(Semantics.V8)
+        ? JepsenPartitions.thatCut(all, cluster.members())
+        : all;
   }
 
   /** Returns whole milliseconds, uniformly distributed up to twice the mean. */

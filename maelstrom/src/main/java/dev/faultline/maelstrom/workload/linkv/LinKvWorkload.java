@@ -2,6 +2,7 @@ package dev.faultline.maelstrom.workload.linkv;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Model;
+import dev.faultline.check.Validation;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.message.ReplySchema;
 import dev.faultline.maelstrom.message.Schema;
@@ -9,9 +10,11 @@ import dev.faultline.maelstrom.workload.ClientSession;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
 import dev.faultline.maelstrom.workload.NumberedArguments;
 import dev.faultline.maelstrom.workload.Step;
+import dev.faultline.maelstrom.workload.WorkloadOptions;
 import dev.faultline.maelstrom.workload.linkv.LinKvOperation.Cas;
 import dev.faultline.maelstrom.workload.linkv.LinKvOperation.Read;
 import dev.faultline.maelstrom.workload.linkv.LinKvOperation.Write;
+import dev.faultline.service.FactAwareService;
 import dev.faultline.service.KvResult;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -24,7 +27,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /** The workload {@code lin-kv}. */
-public final class LinKvWorkload implements MaelstromWorkload, OperationGenerator.Provider {
+public final class LinKvWorkload
+    implements MaelstromWorkload, OperationGenerator.Provider, FactAwareService {
   /** The shares are those of a group with reserved readers, to the nearest percent. */
   private static final List<Kind> KINDS =
       List.of(
@@ -45,18 +49,35 @@ public final class LinKvWorkload implements MaelstromWorkload, OperationGenerato
               choose -> LinKvGenerator.cas(NumberedArguments.key(choose), choose)));
 
   private final int nodes;
+  private final WorkloadOptions options;
 
   public LinKvWorkload() {
-    this(1);
+    this(1, WorkloadOptions.DEFAULT);
   }
 
-  private LinKvWorkload(int nodes) {
+  private LinKvWorkload(int nodes, WorkloadOptions options) {
     this.nodes = nodes;
+    this.options = options;
   }
 
   @Override
   public LinKvWorkload forNodes(List<NodeId> all) {
-    return new LinKvWorkload(all.size());
+    return new LinKvWorkload(all.size(), options);
+  }
+
+  @Override
+  public LinKvWorkload with(WorkloadOptions other) {
+    return new LinKvWorkload(nodes, other);
+  }
+
+  @Override
+  public List<String> optionNames() {
+    return List.of("jepsenCompatible");
+  }
+
+  @Override
+  public Validation linearizability() {
+    return new LinKvCheck(options.jepsenCompatible());
   }
 
   @Override
@@ -116,7 +137,7 @@ public final class LinKvWorkload implements MaelstromWorkload, OperationGenerato
     return new LinKvGenerator(settings, nodes, settings.mix().equals(defaultMix()));
   }
 
-  /** As in Maelstrom, errors 20 and 22 only fail an operation: they are no observations. */
+  /** As in Maelstrom, an error fails an operation. {@link LinKvCheck} interprets error 20. */
   @Override
   public ClientSession newSession() {
     return operation ->

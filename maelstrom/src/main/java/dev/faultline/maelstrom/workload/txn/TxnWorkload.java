@@ -80,7 +80,7 @@ abstract class TxnWorkload<T extends Record & TxnWorkload.Steps>
 
   @Override
   public List<String> optionNames() {
-    return List.of("maxTxnLength", "maxWritesPerKey", "exhaustive");
+    return List.of("maxTxnLength", "maxWritesPerKey", "exhaustive", "jepsenCompatible");
   }
 
   @Override
@@ -164,7 +164,10 @@ abstract class TxnWorkload<T extends Record & TxnWorkload.Steps>
   @Override
   public List<HistoryChecker> checkers() {
     IsolationChecker checker = isolationChecker().withTransactions(this::transaction);
-    return List.of(options.exhaustive() ? checker.exhaustive() : checker.elleCompatible());
+    if (options.jepsenCompatible()) {
+      return List.of(checker.elleCompatible());
+    }
+    return List.of(options.exhaustive() ? checker.exhaustive() : checker);
   }
 
   /** The operations of an anomaly have the checker's own description, with what they read. */

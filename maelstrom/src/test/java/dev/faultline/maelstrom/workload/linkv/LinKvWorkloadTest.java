@@ -61,10 +61,10 @@ class LinKvWorkloadTest {
     return Json.body("read_ok").set("value", value);
   }
 
-  private static RunResult readAfterWrite(ObjectNode reply) {
+  private static RunResult readAfterWrite(ObjectNode reply, String... overrides) {
     return new FakeCluster(
             node -> node.answer("write", in -> Json.body("write_ok")).answer("read", in -> reply))
-        .run(WRITE_THEN_READ);
+        .run(WRITE_THEN_READ, overrides);
   }
 
   private static long key(Operation operation) {
@@ -92,8 +92,21 @@ class LinKvWorkloadTest {
   }
 
   @Test
-  void anErrorIsNoObservation() {
-    assertThat(readAfterWrite(ErrorCode.KEY_DOES_NOT_EXIST.body("absent")).violations()).isEmpty();
+  void aLostKeyIsAViolationUnlessMaelstromsVerdictIsWanted() {
+    for (ObjectNode lost :
+        List.of(ErrorCode.KEY_DOES_NOT_EXIST.body("absent"), readOk(Json.parse("null")))) {
+      assertThat(readAfterWrite(lost).violations())
+          .extracting(Violation::check)
+          .containsExactly("linearizable");
+      assertThat(readAfterWrite(lost, "system.config.jepsenCompatible=true").violations())
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void anotherErrorIsNoObservation() {
+    assertThat(readAfterWrite(ErrorCode.TEMPORARILY_UNAVAILABLE.body("no leader")).violations())
+        .isEmpty();
   }
 
   @Test

@@ -30,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
 class TxnWorkloadTest {
+  private static final String AS_JEPSEN = "system.config.jepsenCompatible=true";
   private static final FakeCluster UNREPLICATED = new FakeCluster(TxnWorkloadTest::unreplicated);
 
   /** Executes each transaction on the node's own state. */
@@ -133,16 +134,17 @@ class TxnWorkloadTest {
           missed own write   | w 1 1, r 1=null; r 1=1                   | PASS      | PASS
           value from nowhere | r 1=0, w 1 1; r 1=1                      | PASS      | PASS
           """)
-  void weakLevelsHaveEllesVerdict(
+  void weakLevelsHaveEllesVerdictOnRequest(
       String anomaly, String history, Verdict uncommitted, Verdict committed) {
-    assertThat(replay(history, "read-uncommitted").verdict()).isEqualTo(uncommitted);
-    assertThat(replay(history, "read-committed").verdict()).isEqualTo(committed);
+    assertThat(replay(history, "read-uncommitted", AS_JEPSEN).verdict()).isEqualTo(uncommitted);
+    assertThat(replay(history, "read-committed", AS_JEPSEN).verdict()).isEqualTo(committed);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"w 1 1, r 1=null; r 1=1", "r 1=0, w 1 1; r 1=1"})
-  void whatElleMissesIsARemarkUnlessTheCheckIsExhaustive(String history) {
-    assertThat(replay(history, "read-committed").checks())
+  void whatElleMissesIsAViolationUnlessItsVerdictIsWanted(String history) {
+    assertThat(replay(history, "read-committed").verdict()).isEqualTo(Verdict.VIOLATION);
+    assertThat(replay(history, "read-committed", AS_JEPSEN).checks())
         .anySatisfy(
             check -> assertThat(check.why().orElse("")).contains("check finds a violation"));
     assertThat(replay(history, "read-committed", "system.config.exhaustive=true").verdict())
