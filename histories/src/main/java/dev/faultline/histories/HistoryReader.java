@@ -148,6 +148,14 @@ public final class HistoryReader {
   }
 
   /**
+   * Returns a copy for which this order of the events counts. By default, a history whose times or
+   * indexes contradict its lines is undecided unless all of these orders give the same verdict.
+   */
+  public HistoryReader withOrder(EventOrder order) {
+    return with(HistoryReaderOptions.ORDER, changed -> changed.order = order);
+  }
+
+  /**
    * Reads a file.
    *
    * @throws HistoryInputException if it is missing, malformed, too large, or outside the model
@@ -158,7 +166,7 @@ public final class HistoryReader {
 
   /** Starts to record a history in memory. */
   public HistoryRecorder recorder() {
-    options.refuse("a recorder", HistoryReaderOptions.COMPLETIONS_ONLY);
+    options.refuse("a recorder", HistoryReaderOptions.COMPLETIONS_ONLY, HistoryReaderOptions.ORDER);
     ParsedValueHelpers.require(
         options.format == null, "--format has no effect on a HistoryRecorder");
     return new HistoryRecorder(new JepsenHistoryBuilder(model, options));
@@ -173,6 +181,9 @@ public final class HistoryReader {
             && changed.has(HistoryReaderOptions.JEPSEN_COMPATIBLE)),
         "--exhaustive contradicts --jepsen-compatible, which gives the verdict of Elle's"
             + " inference; use one of them");
+    if (changed.has(HistoryReaderOptions.COMPLETIONS_ONLY)) {
+      changed.refuse("a history without invocations", HistoryReaderOptions.ORDER);
+    }
     // Refuses the option now, and not after a long file has been read.
     model.validate(changed);
     return new HistoryReader(model, changed);

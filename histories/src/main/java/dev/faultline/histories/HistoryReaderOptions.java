@@ -18,6 +18,7 @@ final class HistoryReaderOptions {
   static final String SETTLE_TIME = "--settle-time";
   static final String INDEPENDENT = "--independent";
   static final String COMPLETIONS_ONLY = "--completions-only";
+  static final String ORDER = "--order";
   static final String STRICT = "--strict";
   static final String JEPSEN_COMPATIBLE = "--jepsen-compatible";
   static final String TOTAL_AMOUNT = "--total-amount";
@@ -30,6 +31,7 @@ final class HistoryReaderOptions {
   @Nullable HistoryFormat format;
   @Nullable Object initial;
   Set<VersionOrderAssumption> assumptions = Set.of();
+  EventOrder order = EventOrder.LINES;
   long maxSteps;
   Duration settleTime = Duration.ZERO;
   OptionalLong totalAmount = OptionalLong.empty();
@@ -41,6 +43,7 @@ final class HistoryReaderOptions {
     copy.format = format;
     copy.initial = initial;
     copy.assumptions = assumptions;
+    copy.order = order;
     copy.maxSteps = maxSteps;
     copy.settleTime = settleTime;
     copy.totalAmount = totalAmount;

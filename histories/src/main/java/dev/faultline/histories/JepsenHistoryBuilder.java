@@ -118,15 +118,23 @@ final class JepsenHistoryBuilder implements HistoryBuilder {
   @Override
   public RecordedHistory build(String source) {
     release();
-    OperationsWithLineNumbers operations = pairing.operations();
+    OperationsWithLineNumbers operations = pairing.operations(options.order);
+    boolean isOrderOpen = !options.has(HistoryReaderOptions.ORDER);
+    if (isOrderOpen) {
+      pairing.warnOfIgnoredFields();
+    }
     ParsedValueHelpers.require(
         operations.hasRealTimes() || options.settleTime.isZero(),
-        "a --settle-time above 0 needs a time on every event, in the order of the file");
+        "a --settle-time above 0 needs a time on every event, in the order of the file or with --order time");
     HistorySpecification specification = decoder.specification().configure(options, model);
     return new RecordedHistory(
         source,
         options,
         operations,
+        // Knossos and Elle go by the lines.
+        isOrderOpen && !options.has(HistoryReaderOptions.JEPSEN_COMPATIBLE)
+            ? pairing.conflicts()
+            : List.of(),
         specification,
         decoder instanceof JepsenIndependentKeyDecoder,
         decoder.nilReads(),

@@ -23,6 +23,7 @@ public final class RecordedHistory {
   private final String source;
   private final HistoryReaderOptions options;
   private final OperationsWithLineNumbers operations;
+  private final List<ConflictingOrder> conflicts;
   private final HistorySpecification specification;
   private final HarnessSanityCheck observations;
   private final NilRegisterReads nilReads;
@@ -33,6 +34,7 @@ public final class RecordedHistory {
       String source,
       HistoryReaderOptions options,
       OperationsWithLineNumbers operations,
+      List<ConflictingOrder> conflicts,
       HistorySpecification specification,
       boolean perKey,
       NilRegisterReads nilReads,
@@ -40,6 +42,7 @@ public final class RecordedHistory {
     this.source = source;
     this.options = options;
     this.operations = operations;
+    this.conflicts = conflicts;
     this.specification = perKey ? specification.perKey() : specification;
     this.observations = new HarnessSanityCheck(specification.model(), operations.list());
     this.nilReads = nilReads;
@@ -110,9 +113,14 @@ public final class RecordedHistory {
   private HistoryReport check(HistoryChecker checker, ConsistencyModel model) {
     try {
       Function<List<Operation>, HistoryReport> check = history -> checker.check(history, model);
-      return options.has(HistoryReaderOptions.JEPSEN_COMPATIBLE)
-          ? withObservations(nilReads.checkAsKnossos(operations(), check))
-          : requireResults(nilReads.check(operations(), check));
+      if (options.has(HistoryReaderOptions.JEPSEN_COMPATIBLE)) {
+        return withObservations(nilReads.checkAsKnossos(operations(), check));
+      }
+      HistoryReport report = requireResults(nilReads.check(operations(), check));
+      for (ConflictingOrder other : conflicts) {
+        report = other.confirm(report, check);
+      }
+      return report;
     } catch (IndexOutOfBoundsException | ClassCastException e) {
       if (e instanceof ClassCastException || !specification.custom()) {
         rejectMismatchedResult(model);
@@ -135,10 +143,13 @@ public final class RecordedHistory {
   }
 
   /**
-   * Measures how far reads lag behind writes, if the data type allows it. Ages are meaningful only
-   * with {@linkplain #hasRealTimes real times}.
+   * Measures how far reads lag behind writes, if the data type allows it and the order of the
+   * events is not in doubt. Ages are meaningful only with {@linkplain #hasRealTimes real times}.
    */
   public Optional<Staleness> staleness() {
+    if (!conflicts.isEmpty()) {
+      return Optional.empty();
+    }
     return explainingFailures(
         () -> specification.model().flatMap(model -> Staleness.measure(model, operations())));
   }

@@ -33,6 +33,9 @@ final class RunHistoryBuilder implements HistoryBuilder {
         HistoryReaderOptions.INDEPENDENT,
         HistoryReaderOptions.COMPLETIONS_ONLY,
         HistoryReaderOptions.JEPSEN_COMPATIBLE);
+    ParsedValueHelpers.require(
+        !options.has(HistoryReaderOptions.ORDER) || options.order == EventOrder.TIME,
+        "--order: the history of a run has a line for each operation, so only its times give an order");
     options.refuseThoseOfBank("the history of a run");
     service =
         model
@@ -147,6 +150,7 @@ final class RunHistoryBuilder implements HistoryBuilder {
         source,
         options,
         operations,
+        List.of(),
         specification,
         /* perKey= */ false,
         NilRegisterReads.NONE,

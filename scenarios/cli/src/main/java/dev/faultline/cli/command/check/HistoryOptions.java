@@ -3,6 +3,7 @@ package dev.faultline.cli.command.check;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.VirtualTimeConverter;
+import dev.faultline.histories.EventOrder;
 import dev.faultline.histories.HistoryFormat;
 import dev.faultline.histories.HistoryReader;
 import dev.faultline.isolation.VersionOrderAssumption;
@@ -69,6 +70,14 @@ final class HistoryOptions {
       names = "--completions-only",
       description = "reads a history without invocations; all operations count as concurrent")
   private boolean completionsOnly;
+
+  @Option(
+      names = "--order",
+      paramLabel = "ORDER",
+      description =
+          "what orders the events: lines, time or index (default: lines, but undecided if a field"
+              + " contradicts them and changes the verdict)")
+  private @Nullable String order;
 
   @Option(
       names = "--assume",
@@ -203,6 +212,10 @@ final class HistoryOptions {
       reader =
           reader.withFormat(
               oneOf("--format", format, List.of(HistoryFormat.values()), HistoryFormat::key));
+    }
+    if (order != null) {
+      reader =
+          reader.withOrder(oneOf("--order", order, List.of(EventOrder.values()), EventOrder::key));
     }
     if (independent) {
       reader = reader.independent();
