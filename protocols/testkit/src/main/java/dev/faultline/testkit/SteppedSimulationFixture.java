@@ -136,8 +136,9 @@ public abstract class SteppedSimulationFixture<S extends SteppedSimulationFixtur
   }
 
   public S begin() {
-    simulation =
-        new Simulation(system(), settings(), Options.DEFAULT.keepGoing(true).tracing(trace::add));
+    Deployment<?> system = system();
+    Options invariants = Options.DEFAULT.checking(Optional.of(system.invariants()), List.of());
+    simulation = new Simulation(system, settings(), invariants.keepGoing(true).tracing(trace::add));
     return self();
   }
 

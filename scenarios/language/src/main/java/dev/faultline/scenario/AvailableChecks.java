@@ -44,7 +44,7 @@ public record AvailableChecks(
    * deadlock.
    */
   private static final List<String> ENGINE_CHECKS =
-      List.of(Violation.DETERMINISM, "exception", "liveness", ScheduleRunner.DEADLOCK);
+      List.of(Violation.DETERMINISM, Violation.EXCEPTION, "liveness", ScheduleRunner.DEADLOCK);
 
   /** Creates the checks for a service that supports no model other than linearizability. */
   public AvailableChecks(

@@ -40,6 +40,10 @@ public record Violation(
   /** The name of the check that a run depends only on its scenario and its seed. */
   public static final String DETERMINISM = "determinism";
 
+  /** The name of the check that an exception in a handler violates. */
+  @API(status = API.Status.INTERNAL)
+  public static final String EXCEPTION = "exception";
+
   /** The text in a violation's message that precedes the evidence of overload, if there is any. */
   public static final String OVERLOADED = "; the system is overloaded: ";
 
@@ -202,7 +206,7 @@ public record Violation(
    */
   public static Violation thrown(String what, Throwable thrown, long time, long event) {
     return new Violation(
-        "exception", what, time, event, List.of(), Optional.of(StackTraceFormatter.of(thrown)));
+        EXCEPTION, what, time, event, List.of(), Optional.of(StackTraceFormatter.of(thrown)));
   }
 
   /**

@@ -46,7 +46,7 @@ final class ContractViolations {
       }
       String what = returnedNull(target, method);
       byMethod.putIfAbsent(
-          what, new Violation("exception", what, time, event, List.of(), Optional.empty()));
+          what, new Violation(Violation.EXCEPTION, what, time, event, List.of(), Optional.empty()));
     } catch (IllegalArgumentException refusal) {
       throw refusal;
     } catch (Throwable thrown) { // Whatever it is, it comes from the protocol.

@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * Options for checking and observing a run. Only {@code choices} changes what happens in it.
+ * Options for checking and observing a run. Only {@code choices} and the check {@code eventual},
+ * which adds final reads, change what happens in it.
  *
  * @param invariants the invariants to check; empty for all that the deployment lists
- * @param validations the checks that run at the end
+ * @param validations the checks that run at the end. If there are none and {@code invariants} is
+ *     empty too, they are those of a scenario that lists no checks
  * @param keepGoing whether the run continues after a violation
  * @param withContents whether message contents are included in the fingerprint
  * @param trace gets every step, if given
@@ -35,7 +37,10 @@ public record Options(
     Optional<Choices> choices,
     List<FactObserver> observers,
     Optional<Tape> tape) {
-  /** Checks all invariants, with no validations, trace or observers. */
+  /**
+   * Has the checks of a scenario that lists none: all invariants, the rules of the service, and the
+   * consistency models that the system guarantees. It has no trace or observers.
+   */
   public static final Options DEFAULT =
       new Options(
           Optional.empty(), List.of(), false, false, Optional.empty(), Optional.empty(), List.of());

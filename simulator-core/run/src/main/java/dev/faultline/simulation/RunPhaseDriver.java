@@ -103,6 +103,9 @@ final class RunPhaseDriver {
       validate(validation, ending);
     }
 
+    if (verdict() == Verdict.PASS && checks.isEmpty() && lacksClients()) {
+      undecided.add("nothing happened: the run has no clients, and nothing else is checked");
+    }
     long planned = settings.duration().toNanos();
     RunResult result =
         RunResult.builder(settings.seed(), verdict(), ending)
@@ -115,6 +118,14 @@ final class RunPhaseDriver {
             .build()
             .withDiagnosis(diagnosis);
     return simulation.schedule().map(runner -> result.with(runner.progress())).orElse(result);
+  }
+
+  /** Whoever selects no checks on purpose, as for a program that checks itself, gets a pass. */
+  private boolean lacksClients() {
+    return simulation.workload() == null
+        && simulation.schedule().isEmpty()
+        && (simulation.hasDefaultChecks()
+            || simulation.deployment().capability(ObservedByClients.class).isPresent());
   }
 
   /** Under a schedule, an operation that was never invoked still prevents quiescence. */

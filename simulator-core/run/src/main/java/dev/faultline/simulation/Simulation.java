@@ -45,6 +45,7 @@ public final class Simulation {
   private final Deployment<?> deployment;
   private final RunSettings settings;
   private final Options options;
+  private final boolean hasDefaultChecks;
   private final SimulationAssembler wiring;
   private final Engine engine;
   private final Recorder recorder;
@@ -62,6 +63,9 @@ public final class Simulation {
 
   private BooleanSupplier cancelled = () -> false;
 
+  /** Whether the caller has asked for the violations or the result since the run stopped. */
+  private boolean knowsWhyStopped;
+
   /** A pending wait for a fact that matches a predicate. */
   private static final class FactWatch {
     private final Predicate<Fact> wanted;
@@ -75,18 +79,27 @@ public final class Simulation {
   /**
    * Sets a run up and starts its nodes; no virtual time passes.
    *
-   * @throws IllegalArgumentException when the settings name nodes or a service that do not exist
+   * @throws IllegalArgumentException when the settings name nodes or a service that do not exist,
+   *     or list operations without a workload
    */
   public Simulation(Deployment<?> deployment, RunSettings settings, Options options) {
     this(deployment, settings, options, () -> {});
   }
 
-  Simulation(
-      Deployment<?> deployment, RunSettings settings, Options options, Runnable onSetUpStep) {
+  Simulation(Deployment<?> deployment, RunSettings settings, Options given, Runnable onSetUpStep) {
+    if (settings.workload().isEmpty() && !settings.operations().isEmpty()) {
+      throw new IllegalArgumentException(
+          "listed operations need a workload, which names their service and the number of clients;"
+              + " add one with RunSettings.with(WorkloadSettings)");
+    }
     this.onSetUpStep = onSetUpStep;
     this.deployment = deployment;
     this.settings = settings;
-    this.options = options;
+    this.hasDefaultChecks = DefaultChecks.applyTo(given);
+    this.options =
+        hasDefaultChecks
+            ? given.checking(Optional.empty(), DefaultChecks.validations(deployment, settings))
+            : given;
     this.faultFree = new FaultFreeRuns(deployment, settings, options.choices());
     this.wiring = new SimulationAssembler(deployment, settings, options, this::onFact, onSetUpStep);
     this.engine = wiring.engine;
@@ -114,6 +127,7 @@ public final class Simulation {
 
   /** Runs to the end and returns the checked result. */
   public RunResult run() {
+    knowsWhyStopped = true;
     try {
       return contract.thread().during(() -> new RunPhaseDriver(this).toEnd());
     } catch (RuntimeException | Error thrown) {
@@ -124,6 +138,7 @@ public final class Simulation {
 
   /** Ends the run now and checks what has happened so far. */
   public RunResult finish() {
+    knowsWhyStopped = true;
     return contract.thread().during(() -> new RunPhaseDriver(this).endNow());
   }
 
@@ -364,8 +379,26 @@ public final class Simulation {
     return Duration.ofNanos(engine.now());
   }
 
-  /** Returns a snapshot of a node's state; empty while it is down. */
+  /**
+   * Returns a snapshot of a node's state; empty while it is down.
+   *
+   * @throws IllegalStateException if a handler's exception has stopped a run with the default
+   *     checks, and the caller has asked for neither its {@link #violations} nor its result. A test
+   *     that asserts only on states would otherwise pass
+   */
   public Optional<Record> view(NodeId node) {
+    if (hasDefaultChecks && !knowsWhyStopped && isStopped()) {
+      for (Violation violation : invariantRunner.violations()) {
+        if (violation.check().equals(Violation.EXCEPTION)) {
+          throw new IllegalStateException(
+              "the run stopped at "
+                  + Durations.format(violation.time())
+                  + ": "
+                  + violation.message()
+                  + violation.stack().map("\n"::concat).orElse(""));
+        }
+      }
+    }
     return wiring.cluster.get(node).view();
   }
 
@@ -376,6 +409,7 @@ public final class Simulation {
 
   /** Returns the violations found so far. */
   public List<Violation> violations() {
+    knowsWhyStopped |= isStopped();
     return invariantRunner.violations();
   }
 
@@ -470,6 +504,10 @@ public final class Simulation {
 
   Options options() {
     return options;
+  }
+
+  boolean hasDefaultChecks() {
+    return hasDefaultChecks;
   }
 
   Engine engine() {

@@ -1,6 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.check.FactObserver;
+import dev.faultline.check.HintedValidation;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
@@ -80,6 +81,7 @@ final class SimulationAssembler {
   private final Deployment<?> deployment;
   private final RunSettings settings;
   private final FactObserver[] observers;
+  private final HintedValidation[] hinted;
   private final Consumer<Fact> listener;
   private final Runnable onSetUpStep;
   private final MetricCollectorGroup collectors;
@@ -177,6 +179,11 @@ final class SimulationAssembler {
     this.observers =
         Stream.concat(observersOf(options), DefinedTrigger.observers(settings, faults))
             .toArray(FactObserver[]::new);
+    this.hinted =
+        options.validations().stream()
+            .filter(HintedValidation.class::isInstance)
+            .map(HintedValidation.class::cast)
+            .toArray(HintedValidation[]::new);
     for (FactObserver observer : observers) {
       if (observer instanceof CodeProfiler profiler) {
         faults.calls().profileInto(profiler.profile());
@@ -289,6 +296,12 @@ final class SimulationAssembler {
     }
   }
 
+  private void hint(Fact fact, long time) {
+    for (HintedValidation check : hinted) {
+      check.hint(fact, time);
+    }
+  }
+
   private final class FactRouter implements Recorder.FactListener {
     private final FactObserver invariants;
     private final boolean isCollected;
@@ -310,6 +323,7 @@ final class SimulationAssembler {
       for (FactObserver observer : observers) {
         observer.on(fact, node, time, event);
       }
+      hint(fact, time);
       faults.on(fact, node, time);
       if (fact instanceof SetUpPhase.SetUpCompleted) {
         faults.release();
@@ -329,6 +343,7 @@ final class SimulationAssembler {
       if (isCollected) {
         passToCollectors(fact, node, time);
       }
+      hint(fact, time);
       int before = invariantRunner.violationCount();
       invariants.on(fact, node, time, event);
       Tape tape = recorder.tape();

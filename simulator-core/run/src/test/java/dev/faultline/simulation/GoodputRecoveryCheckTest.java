@@ -113,6 +113,11 @@ class GoodputRecoveryCheckTest {
   /** A system that asks for goodput only in the overload that takes a semantics version. */
   private record Versioned(OneQueue system) implements Deployment<OneQueue.Message> {
     @Override
+    public boolean isLinearizable(String service) {
+      return system.isLinearizable(service);
+    }
+
+    @Override
     public Node<OneQueue.Message> node(Context<OneQueue.Message> context) {
       return system.node(context);
     }

@@ -66,9 +66,7 @@ class RecoveryPhaseTest {
                 .fault(fault("loss", 1800, loss(1)))
                 .fault(fault("pause", 1900, pause("n2"))));
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
-    CheckResult liveness = result.checks().get(result.checks().size() - 1);
-    assertThat(liveness.name()).isEqualTo("liveness");
-    assertThat(liveness.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(result.checks()).map(CheckResult::name).contains("liveness");
     assertThat(result.end()).isBetween(2_000 * MILLI + 1, 3_000 * MILLI);
     assertThat(result.faults()).allMatch(span -> span.to() == 2_000 * MILLI);
     assertThat(result.operations())

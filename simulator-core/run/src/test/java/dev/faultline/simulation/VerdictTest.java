@@ -159,14 +159,14 @@ class VerdictTest {
           }
         });
     RunResult result = stage.play(new Runs()).run();
-    assertThat(result.verdict()).isEqualTo(Verdict.PASS);
     assertThat(result.checks()).isEmpty();
   }
 
   @Test
-  @DisplayName("a run without checks, clients and faults passes")
+  @DisplayName("a run without clients passes if its options select no checks on purpose")
   void nothingToJudge() {
-    assertThat(stage.play(new Runs()).run().verdict()).isEqualTo(Verdict.PASS);
+    Options none = Options.DEFAULT.checking(Optional.of(List.of()), List.of());
+    assertThat(stage.play(new Runs(), none).run().verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test

@@ -187,6 +187,12 @@ record ScriptedSystem(Script script) implements Deployment<ScriptedSystem.Inject
     return List.of();
   }
 
+  /** It stores nothing. */
+  @Override
+  public boolean isLinearizable(String name) {
+    return false;
+  }
+
   @Override
   public FaultBudget budget() {
     return FaultBudget.majority(servers().size());
