@@ -9,5 +9,5 @@ operations:
   - { at: 1s, client: c1, update: { write: [k1, k2], value: v1 } }
 faults:
   - { on: { fact: PreCommitted, node: n2 }, for: 1s, crash: { target: n1 } }
-checks: [linearizable, three-phase-commit, { gauge: { inDoubt: { lasts: "< 500ms" } } }]
+checks: [linearizable, three-phase-commit, { figure: { longestInDoubt: "< 500ms" } }]
 expect: pass

@@ -11,5 +11,5 @@ operations:
 faults:
   - { at: 0s, drop: { from: n1, to: n3, message: Decision } }
   - { on: { fact: Finished, node: n2, nth: 2 }, for: 1s, crash: { target: n1 } }
-checks: [linearizable, two-phase-commit, { gauge: { inDoubt: { lasts: "< 200ms" } } }]
+checks: [linearizable, two-phase-commit, { figure: { longestInDoubt: "< 200ms" } }]
 expect: pass

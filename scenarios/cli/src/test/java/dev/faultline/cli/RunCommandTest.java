@@ -120,6 +120,24 @@ class RunCommandTest {
   }
 
   @Test
+  void theFirstLineOfAnUndecidedRunNamesTheCheckAndNotWhatNoGateCovers() {
+    Path scenario =
+        shell.write(
+            "in-doubt.yaml",
+            """
+            duration: 2s
+            system: { protocol: two-phase-commit, nodes: 3 }
+            workload: { service: txn, clients: 2, rate: 50/s, timeout: 100ms }
+            faults: [{ on: { fact: VotedYes, node: n3, nth: 20 }, crash: { target: n1 } }]
+            checks: [{ figure: { longestInDoubt: "< 5s" } }]
+            """);
+
+    assertThat(shell.run("run", scenario.toString(), "--no-files").out())
+        .startsWith("UNDECIDED  the check figure.longestInDoubt reached no verdict\n")
+        .contains("availability was");
+  }
+
+  @Test
   void anExpectedViolationIsAsExpected() {
     Path scenario = shell.scenario(FORGETTING, "expect: { violation: probe/versions-grow }");
     Answer answer = run(scenario, "--no-files");

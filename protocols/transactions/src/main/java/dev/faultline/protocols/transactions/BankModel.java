@@ -7,6 +7,7 @@ import dev.faultline.protocols.transactions.BankResult.Balances;
 import dev.faultline.protocols.transactions.BankResult.Transferred;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The sequential model of a bank. Its state holds the accounts that have been used. */
 final class BankModel implements Model<ImmutableKeyValueState<Long>, BankOperation, BankResult> {
@@ -20,13 +21,18 @@ final class BankModel implements Model<ImmutableKeyValueState<Long>, BankOperati
   @Override
   public Optional<ImmutableKeyValueState<Long>> step(
       ImmutableKeyValueState<Long> state, BankOperation operation, BankResult result) {
-    BankResult right =
-        switch (operation) {
-          case Transfer transfer -> new Transferred(hasEnough(state, transfer));
-          case Audit(List<String> accounts) ->
-              new Balances(accounts.stream().map(account -> balance(state, account)).toList());
-        };
-    return right.equals(result) ? Optional.of(stepUnseen(state, operation)) : Optional.empty();
+    return result(operation, account -> balance(state, account)).equals(result)
+        ? Optional.of(stepUnseen(state, operation))
+        : Optional.empty();
+  }
+
+  /** Returns what an operation returns when the accounts have these balances. */
+  static BankResult result(BankOperation operation, Function<String, Long> balances) {
+    return switch (operation) {
+      case Transfer transfer ->
+          new Transferred(balances.apply(transfer.from()) >= transfer.amount());
+      case Audit(List<String> accounts) -> new Balances(accounts.stream().map(balances).toList());
+    };
   }
 
   @Override
@@ -45,7 +51,7 @@ final class BankModel implements Model<ImmutableKeyValueState<Long>, BankOperati
   }
 
   private static boolean hasEnough(ImmutableKeyValueState<Long> state, Transfer transfer) {
-    return balance(state, transfer.from()) >= transfer.amount();
+    return result(transfer, account -> balance(state, account)).equals(new Transferred(true));
   }
 
   private static long balance(ImmutableKeyValueState<Long> state, String account) {

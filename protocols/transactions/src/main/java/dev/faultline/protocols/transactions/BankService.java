@@ -1,15 +1,17 @@
 package dev.faultline.protocols.transactions;
 
 import dev.faultline.check.Model;
+import dev.faultline.check.Validation;
 import dev.faultline.protocols.transactions.BankOperation.Audit;
 import dev.faultline.protocols.transactions.BankOperation.Transfer;
+import dev.faultline.service.FactAwareService;
 import dev.faultline.service.Service;
 import dev.faultline.values.Share;
 import java.util.List;
 import java.util.Optional;
 
 /** The service {@code bank}: transfers between accounts, which conserve money. */
-public final class BankService implements Service {
+public final class BankService implements Service, FactAwareService {
   public static final String NAME = "bank";
 
   private static final long MAX_AMOUNT = 2 * BankOperation.OPENING / 3;
@@ -50,5 +52,10 @@ public final class BankService implements Service {
   @Override
   public Optional<Model<?, ?, ?>> model() {
     return Optional.of(new BankModel());
+  }
+
+  @Override
+  public Validation linearizability() {
+    return new BankCheck();
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.reports.problems.UncheckedProblems;
@@ -8,6 +9,7 @@ import dev.faultline.schedule.ScheduleProgress;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
+import java.util.Optional;
 
 /** Prints the first lines of a run's summary: the verdict, what it does not cover, and the run. */
 record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
@@ -20,18 +22,45 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
   void write(Rows rows) {
     String word = word();
     String verdict = ComparisonTable.coloured(run, problems, word, ink) + GAP;
-    if (problems.isEmpty()) {
+    Optional<String> headline = undecidedChecks().or(this::uncheckedProblems);
+    if (headline.isEmpty()) {
       identify(rows, verdict, word.length() + GAP.length());
       return;
     }
-    String conjunction = run.result().verdict() == Verdict.PASS ? "but " : "";
-    List<String> lines =
-        Rows.wrap(conjunction + problems.headline(), Rows.WIDTH - word.length() - GAP.length());
+    List<String> lines = Rows.wrap(headline.get(), Rows.WIDTH - word.length() - GAP.length());
     rows.line(0, verdict + ink.doubtful(lines.getFirst()));
     lines.stream()
         .skip(1)
         .forEach(line -> rows.line(word.length() + GAP.length(), ink.doubtful(line)));
     identify(rows, GAP, GAP.length());
+  }
+
+  /**
+   * Names the checks that made a run undecided, unless the run itself gave them nothing to judge.
+   */
+  private Optional<String> undecidedChecks() {
+    RunResult result = run.result();
+    if (result.verdict() != Verdict.UNDECIDED || !result.undecided().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> names =
+        result.checks().stream()
+            .filter(check -> check.verdict() == Verdict.UNDECIDED)
+            .map(CheckResult::name)
+            .distinct()
+            .toList();
+    return names.stream()
+        .findFirst()
+        .map(first ->
+            "the check "
+                + first
+                + (names.size() == 1 ? "" : " and " + (names.size() - 1) + " more")
+                + " reached no verdict");
+  }
+
+  private Optional<String> uncheckedProblems() {
+    String conjunction = run.result().verdict() == Verdict.PASS ? "but " : "";
+    return problems.isEmpty() ? Optional.empty() : Optional.of(conjunction + problems.headline());
   }
 
   /** Adds the name and the statistics after a prefix, on two lines if the name is long. */

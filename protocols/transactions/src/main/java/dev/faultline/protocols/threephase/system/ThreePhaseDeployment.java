@@ -3,6 +3,7 @@ package dev.faultline.protocols.threephase.system;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.DiskSettings;
+import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.client.Waits;
@@ -18,6 +19,7 @@ import dev.faultline.protocols.threephase.invariants.ThreePhaseInvariants;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
+import dev.faultline.protocols.transactions.commitment.InDoubtTimeCollector;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.TransactionClient;
 import dev.faultline.random.Distribution;
@@ -40,7 +42,9 @@ record ThreePhaseDeployment(
     ThreePhaseConfig config,
     List<NodeId> servers,
     Shards shards)
-    implements DeclaredDeployment<ThreePhaseMessage>, ConsistencyGuarantees {
+    implements DeclaredDeployment<ThreePhaseMessage>,
+        ConsistencyGuarantees,
+        MetricCollector.Provider {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
   /**
@@ -82,6 +86,11 @@ record ThreePhaseDeployment(
             ThreePhaseClientCodec.patience(config),
             Translation.of(service, ThreePhaseProtocol.NAME))
         .withParticipants(service, shards);
+  }
+
+  @Override
+  public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+    return List.of(new InDoubtTimeCollector(warmUpNanos, durationNanos));
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.faultline.protocols.transactions.BankService;
 import dev.faultline.protocols.transactions.Translation;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
+import dev.faultline.protocols.transactions.commitment.InDoubtTimeCollector;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.TransactionClient;
 import dev.faultline.protocols.twophase.DecisionLog;
@@ -122,12 +123,14 @@ record TwoPhaseDeployment(
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+    MetricCollector inDoubt = new InDoubtTimeCollector(warmUpNanos, durationNanos);
     return workflow
         .map(own ->
             List.of(
                 new WorkflowMetricCollector(warmUpNanos, durationNanos),
-                new StepTimeoutMetricCollector(own.plan(), /* runsLateSteps= */ false)))
-        .orElse(List.of());
+                new StepTimeoutMetricCollector(own.plan(), /* runsLateSteps= */ false),
+                inDoubt))
+        .orElse(List.of(inDoubt));
   }
 
   @Override

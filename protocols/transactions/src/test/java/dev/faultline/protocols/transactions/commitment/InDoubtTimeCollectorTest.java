@@ -1,0 +1,71 @@
+package dev.faultline.protocols.transactions.commitment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.figures.MetricValue;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.Scenarios;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class InDoubtTimeCollectorTest {
+  private static final String ONE_TRANSACTION =
+      """
+      duration: 10s
+      system: { protocol: two-phase-commit, nodes: 3 }
+      operations:
+        - { at: 500ms, client: c1, update: { write: [k1, k2], value: a } }
+        - { at: 1s, client: c1, update: { write: [k1, k2], value: b } }
+      checks: [{ figure: { longestInDoubt: "< 2s" } }]
+      """;
+  private static final String AFTER_THE_VOTES = "on: { fact: VotedYes, node: n3, nth: 2 }";
+
+  private static RunResult run(String... overrides) {
+    return Scenarios.run(Scenarios.parse(ONE_TRANSACTION, overrides));
+  }
+
+  private static MetricValue figure(RunResult run) {
+    return run.measurements().value("longestInDoubt").orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"two-phase-commit", "three-phase-commit"})
+  void transactionsThatOverlapDoNotAddUp(String protocol) {
+    String busy =
+        """
+        duration: 2s
+        system: { protocol: %s, nodes: 5 }
+        network: { latency: 5ms }
+        workload: { service: txn, clients: 8, rate: 600/s, open: unlimited, keys: { count: 100000 } }
+        checks: [{ figure: { longestInDoubt: "< 100ms" } }]
+        """;
+
+    assertThat(figure(Scenarios.runPassing(Scenarios.parse(busy.formatted(protocol)))).amount())
+        .isBetween(10e6, 30e6);
+  }
+
+  @Test
+  void aRestartOfTheParticipantsDoesNotRestartTheTime() {
+    RunResult run =
+        run(
+            "faults=[{ %s, for: 3s, crash: { target: n1 } }, { at: 2500ms, for: 200ms, crash: { target: [n2, n3] } }]"
+                .formatted(AFTER_THE_VOTES));
+
+    assertThat(run.verdict()).isEqualTo(Verdict.VIOLATION);
+    assertThat(figure(run).isExact()).isTrue();
+    assertThat(figure(run).amount()).isBetween(3e9, 3.5e9);
+  }
+
+  @Test
+  void aTransactionThatIsStillInDoubtCountsAsALowerBound() {
+    String crash = "faults=[{ " + AFTER_THE_VOTES + ", crash: { target: n1 } }]";
+    RunResult run = run(crash);
+
+    assertThat(run.verdict()).isEqualTo(Verdict.VIOLATION);
+    assertThat(figure(run).isLowerBound()).isTrue();
+    assertThat(figure(run).knownAmount().orElseThrow()).isBetween(8.9e9, 9e9);
+    assertThat(run(crash, "duration=2s").verdict()).isEqualTo(Verdict.UNDECIDED);
+  }
+}
