@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: balancer-ejection-cascade
+about: Three servers of ten are down for two seconds at 80% load. The others overflow and are ejected for it, and so is each that returns. The outage outlasts its cause.
+seed: 1
+duration: 30s
+system:
+  protocol: balancer
+  nodes: 10
+  config:
+    queue: 5
+    recoverWithin: 10s
+    health:
+      outliers: { consecutiveErrors: 3, interval: 250ms, baseEjectionTime: 4s, maxShare: 90% }
+      panicThreshold: 0%
+network: { latency: 100us }
+workload: { clients: 4, rate: 400/s, work: { lognormal: { median: 18ms, p99: 50ms } }, timeout: 500ms }
+faults:
+  - { at: 8s, for: 2s, crash: { target: [s1, s2, s3] } }
+checks: [balancer]
+fuzz: { keep: [system, network, workload, faults] }
+expect: { violation: liveness }

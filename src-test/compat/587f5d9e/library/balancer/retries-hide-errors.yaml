@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: balancer-retries-hide-errors
+about: One server of five answers only with errors. A retry goes to another, so no client notices.
+seed: 1
+duration: 10s
+system:
+  protocol: balancer
+  nodes: 5
+  config:
+    errors: { s1: 100% }
+    balancers: { retries: { attempts: 2, on: [error] } }
+network: { latency: 100us }
+workload: { clients: 4, rate: 200/s, work: { exponential: { mean: 10ms } }, timeout: 1s }
+checks: [balancer, { availability: { atLeast: 100% } }]
+expect: pass

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: balancer-retry-throttling
+about: Servers fail nine requests of ten, and both clients and balancer retry. That would be six attempts a request; throttled, it is one.
+seed: 1
+duration: 10s
+system:
+  protocol: balancer
+  nodes: 2
+  config:
+    errors: { s1: 90%, s2: 90% }
+    workers: 4
+    clients: { retries: { attempts: 3 }, throttle: { maxTokens: 10, tokenRatio: 0.1 } }
+    balancers: { retries: { attempts: 3 }, throttle: { maxTokens: 10, tokenRatio: 0.1 } }
+network: { latency: 100us }
+workload: { clients: 4, rate: 200/s, work: 5ms, timeout: 1s }
+expect: pass

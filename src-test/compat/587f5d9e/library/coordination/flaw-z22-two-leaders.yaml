@@ -1,0 +1,13 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: coordination-flaw-z22-two-leaders
+about: The leader of an election is cut off and waits to be told that its session has ended. Nobody can tell it, so it goes on beside its successor.
+seed: 1
+duration: 6s
+system: { protocol: coordination, nodes: 3, flaw: Z22 }
+workload: { service: tree, clients: 2, timeout: 5s }
+operations:
+  - { at: 1s, client: c1, elect: { election: scheduler, work: 2.5s } }
+  - { at: 1.1s, client: c2, elect: { election: scheduler, work: 1s } }
+faults:
+  - { at: 1.5s, for: 3s, partition: [[c1], [servers]] }
+expect: { violation: coordination/one-holder }

@@ -1,0 +1,10 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: multi-paxos-calm
+about: With nothing going wrong, one leader serves every operation after one phase 1 for all slots.
+seed: 1
+duration: 30s
+system: { protocol: multi-paxos, nodes: 5 }
+network: { latency: { lognormal: { median: 1ms, p99: 4ms } } }
+workload: { service: kv, clients: 8, rate: 200/s, keys: { count: 16 } }
+checks: [linearizable, multi-paxos, { availability: { atLeast: 99.9% } }, { latency: { p99: "< 100ms" } }]
+expect: pass

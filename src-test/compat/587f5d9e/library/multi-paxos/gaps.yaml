@@ -1,0 +1,14 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: multi-paxos-gaps
+about: Leaders crash with a slot that nobody else has before others that somebody has; the next ones fill the hole with nothing.
+seed: 1
+duration: 40s
+system: { protocol: multi-paxos, nodes: 3, config: { entriesPerAppend: 1, pipeline: 8 } }
+network: { latency: 1ms..10ms }
+workload: { service: kv, clients: 16, rate: 200/s, keys: { count: 16 }, mix: { get: 20%, put: 80% }, timeout: 1s }
+faults:
+  # Nobody else gets the value of one slot, and the leader crashes with the next ones on their way.
+  - { every: 3s, from: 2s, drop: { message: Accept, count: 2 } }
+  - { every: 3s, from: 2.025s, for: 1s, crash: { target: leader } }
+checks: [linearizable, multi-paxos, { availability: { atLeast: 95% } }]
+expect: pass

@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: multi-paxos-lease-through-turnover
+about: Two members miss that others took their places and elect a leader of their own. Whoever has heard the real leader gives it no support, so that the real one's lease holds.
+seed: 1
+duration: 15s
+system:
+  protocol: multi-paxos
+  nodes: 3
+  spares: 2
+  config: { reads: lease, electionTimeout: 1s..1200ms, clientRetry: 50ms }
+network: { latency: 1ms }
+workload: { service: kv, clients: 40, rate: 400/s, keys: { count: 1 }, mix: { get: 90%, put: 10% }, timeout: 1s }
+faults:
+  - { at: 3s, transfer: { target: n3 } }
+  - { at: 6s, members: { target: [n3, n4, n5] } }
+  # n1 and n2 are cut off just as the others begin to govern,
+  - { on: { fact: MembersGovern, nth: 1 }, for: 890ms, partition: [[n1, n2], [n3, n4, n5]] }
+  # and the leader as soon as they are back.
+  - { at: 6950ms, for: 3s, partition: [[n3], [n1, n2, n4, n5]] }
+checks: [linearizable, multi-paxos]
+expect: pass

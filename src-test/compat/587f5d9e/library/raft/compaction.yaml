@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: raft-compaction
+about: Servers take a snapshot every twenty entries and give up the log so far; they crash, come back and go on from their snapshots.
+seed: 1
+duration: 60s
+system: { protocol: raft, nodes: 3, config: { snapshotEvery: 20 } }
+network: { latency: 1ms..5ms, loss: 0.1%, duplicate: 0.1% }
+workload: { service: kv, clients: 8, rate: 100/s, keys: { count: 16, distribution: zipf }, mix: { get: 40%, put: 50%, cas: 10% }, timeout: 1s }
+faults:
+  - { every: 6s, from: 4s, for: 1s, crash: { target: { random: 1 } } }
+expect: pass

@@ -1,0 +1,14 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: raft-flaw-r29-lease-kept-in-transfer
+about: A leader that told another to take over keeps answering from its lease, and misses that the other leads already (openraft, pull request 1748).
+seed: 1
+duration: 30s
+system: { protocol: raft, nodes: 3, flaw: R29, config: { reads: lease } }
+network: { latency: 1ms..3ms }
+workload: { service: kv, clients: 6, rate: 200/s, keys: { count: 2 }, timeout: 1s }
+faults:
+  - { every: 1s, from: 1s, for: 400ms, transfer: { target: follower } }
+  # The message that tells the successor to stand is out; that it stands, the leader does not hear.
+  - { each: { fact: TransferStarted, chance: 100%, after: 1ms..10ms }, for: 300ms, partition: { isolate: reporter } }
+fuzz: { config: { sessions: 0, reads: lease, clientRetry: 50ms }, keep: [faults] }
+expect: { violation: linearizable }

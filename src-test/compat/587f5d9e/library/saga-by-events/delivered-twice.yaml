@@ -1,0 +1,12 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: saga-by-events-delivered-twice
+about: Many receipts are lost, and the broker delivers events again that have arrived. Services recognise them, and nobody pays twice.
+seed: 1
+duration: 20s
+system: { protocol: saga-by-events, nodes: 5 }
+network: { duplicate: 10% }
+workload: { service: orders, clients: 10, rate: 50/s, keys: { count: 100 } }
+faults:
+  - { every: 20ms, drop: { message: Delivered } }
+checks: [saga-by-events, { availability: { atLeast: 99% } }]
+expect: pass

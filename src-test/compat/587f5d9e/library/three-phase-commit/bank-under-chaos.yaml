@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: three-phase-commit-bank-under-chaos
+about: Servers crash while money moves. Messages are slow but arrive in time, and what audits see is always what one bank would hold.
+seed: 1
+duration: 60s
+system: { protocol: three-phase-commit, nodes: 5 }
+network: { latency: 1ms..10ms, duplicate: 1% }
+workload: { service: bank, clients: 5, rate: 10/s, keys: { count: 10 } }
+faults:
+  - { random: 10/m, from: 1s, for: 100ms..1s, crash: { target: { random: 1 } } }
+expect: pass

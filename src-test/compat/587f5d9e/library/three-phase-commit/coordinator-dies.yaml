@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: three-phase-commit-coordinator-dies
+about: The coordinator dies after all have voted. Participants notice, one takes over, and clients go on with another server. In two-phase commit they wait until the coordinator is back.
+seed: 1
+duration: 20s
+system: { protocol: three-phase-commit, nodes: 4 }
+workload: { service: txn, clients: 5, rate: 100/s }
+faults:
+  - { on: { fact: VotedYes, node: n4, nth: 100 }, for: 5s, crash: { target: n1 } }
+checks: [linearizable, three-phase-commit, { level: { inDoubt: { lasts: "< 500ms" } } }]
+expect: pass

@@ -1,0 +1,13 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: try-confirm-cancel-cancel-overtakes-try
+about: The request to reserve a piece takes longer than anybody waits. The cancel comes first and gives nothing back, and the request that follows it is refused.
+seed: 1
+duration: 2s
+system: { protocol: try-confirm-cancel, nodes: 5, config: { patience: 100ms, retry: 500ms } }
+operations:
+  - { at: 1ms, client: c1, order: { customer: k1, item: k2 } }
+  - { at: 1s, client: c1, order: { customer: k1, item: k2 } }
+faults:
+  - { at: 0s, delay: { from: n1, to: n4, message: Try, by: 200ms } }
+checks: [try-confirm-cancel, { level: { held: { lasts: "< 200ms" } } }]
+expect: pass

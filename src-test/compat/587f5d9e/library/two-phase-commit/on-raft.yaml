@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: two-phase-commit-on-raft
+about: Three servers keep the coordinator's decisions by Raft. The one that coordinates, n1 with this seed, crashes for ten seconds, and another goes on after half a second.
+seed: 3
+duration: 30s
+system: { protocol: two-phase-commit, nodes: 6, config: { coordinator: raft } }
+workload: { service: txn, clients: 5, rate: 100/s }
+faults:
+  - { at: 10s, for: 10s, crash: { target: leader } }
+checks: [linearizable, two-phase-commit]
+expect: pass

@@ -1,0 +1,16 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: balancer-fast-failures
+about: One of ten servers returns errors in 1ms, while real work takes 20ms. It looks fastest and gets far more than a tenth of the requests.
+seed: 1
+duration: 15s
+system:
+  protocol: balancer
+  nodes: 10
+  config:
+    policy: peak-ewma
+    errors: { s1: 100% }
+    errorTime: 1ms
+network: { latency: 100us }
+workload: { clients: 4, rate: 300/s, work: { lognormal: { median: 20ms, p99: 40ms } }, timeout: 10s }
+checks: [balancer, { availability: { atLeast: 88% } }]
+expect: { violation: availability }

@@ -1,0 +1,15 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: controller-deposed-controller
+about: A controller is partitioned from the service and from one worker, which misses its last command. When it reaches that worker again it has been replaced, and the command is rejected.
+seed: 1
+duration: 7s
+system: { protocol: controller, nodes: { servers: 3, controllers: 2, workers: 3 } }
+workload: { service: fleet, clients: 1, timeout: 3s }
+operations:
+  - { at: 2s, client: c1, deploy: { release: v1 } }
+  - { at: 3s, client: c1, deploy: { release: v2 } }
+faults:
+  - { at: 0s, for: 1s, crash: { target: m2 } }
+  - { at: 1.9s, for: 2.5s, partition: [[m1], [w3]] }
+  - { at: 2.2s, for: 4s, partition: [[m1], [servers]] }
+expect: pass

@@ -1,0 +1,12 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: primary-backup-cluster
+about: The keys are sharded over three groups. While one is down the others accept its writes, and hand them off when it returns.
+seed: 1
+duration: 15s
+system: { protocol: primary-backup, nodes: 9, config: { groups: 3, whenUnreachable: diverge } }
+network: { latency: { lognormal: { median: 1ms, p99: 4ms } } }
+workload: { service: kv, clients: 16, rate: 100/s, keys: { count: 64 }, timeout: 2s }
+faults:
+  - { at: 3s, for: 7s, crash: { target: group2 } }
+checks: [primary-backup, { availability: { atLeast: 99% } }]
+expect: pass

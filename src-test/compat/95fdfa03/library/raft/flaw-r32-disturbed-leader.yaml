@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: raft-flaw-r32-disturbed-leader
+about: Without pre-vote, servers that cannot hear the leader keep deposing it, although a majority is fully connected (Howard and Abraham, 2020).
+seed: 1
+duration: 40s
+system: { protocol: raft, nodes: 5, flaw: R32, config: { preVote: true, checkQuorum: true } }
+network: { latency: 1ms..3ms }
+workload: { service: kv, clients: 4, rate: 100/s, timeout: 1s }
+faults:
+  - at: 5s
+    for: 30s
+    partition: { links: [[n4, n1], [n4, n3], [n4, n5], [n5, n1], [n5, n2]] }
+checks: [linearizable, raft, { latency: { p90: "< 20ms" } }]
+# If only a majority heals, servers that reach just part of it stay disruptive to the end.
+fuzz:
+  nodes: { between: [5, 7] }
+  config: { preVote: { oneOf: [true] }, checkQuorum: { oneOf: [true] } }
+  faults: [partition, crash]
+expect: { violation: latency.p90 }

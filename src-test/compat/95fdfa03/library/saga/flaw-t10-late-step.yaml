@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: saga-flaw-t10-late-step
+about: The charge request is delayed beyond the timeout. It arrives after its compensation and is still executed.
+seed: 1
+duration: 2s
+system: { protocol: saga, nodes: 5, flaw: T10, config: { timeout: 100ms, retry: 500ms } }
+operations:
+  - { at: 1ms, client: c1, order: { customer: k1, item: k2 } }
+faults:
+  - { at: 0s, delay: { from: n1, to: n3, message: Do, by: 200ms } }
+expect: { violation: saga/exactly-once }

@@ -1,0 +1,10 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: saga-orchestrator-dies
+about: The orchestrator crashes with many orders in progress. After its restart it resumes each where it stopped, and no step takes effect twice.
+seed: 1
+duration: 20s
+system: { protocol: saga, nodes: 5 }
+workload: { service: orders, clients: 20, rate: 50/s, keys: { count: 100 } }
+faults:
+  - { at: 5s, for: 3s, crash: { target: orchestrator } }
+expect: pass

@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: saga-stock-is-away
+about: One service of a shop is down for three seconds. Use this scenario to compare the protocols that process orders.
+seed: 1
+duration: 20s
+system: { protocol: saga, nodes: 5 }
+network: { latency: { lognormal: { median: 5ms, p99: 10ms } } }
+workload: { service: orders, clients: 60, rate: 50/s, keys: { count: 100 } }
+faults:
+  - { at: 8s, for: 3s, crash: { target: n4 } }
+expect: pass

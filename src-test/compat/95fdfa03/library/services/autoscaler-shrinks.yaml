@@ -1,0 +1,30 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: services-autoscaler-shrinks
+about: The network to a database slows down. Threads wait, CPU use falls, and the autoscaler removes pods from a service that is already saturated.
+seed: 1
+duration: 5m
+system:
+  protocol: services
+  nodes: 3
+  config:
+    services:
+      web:
+        replicas: 6
+        resources: { requests: { cpu: 250m } }
+        threads: 20
+        queue: 40
+        preStop: 3s
+        autoscaler:
+          minReplicas: 2
+          maxReplicas: 24
+          # A waiting thread uses no CPU, so saturation looks like low load.
+          cpuUtilization: 50
+          # The default of 300 s only delays the first step down.
+          behavior: { scaleDown: { stabilizationWindowSeconds: 60 } }
+        endpoints: { page: { cpu: 3.6ms, calls: [db] } }
+      db: {}
+workload: { clients: 2, rate: 200/s, timeout: 5s }
+faults:
+  - { at: 30s, for: 4m, network: { from: db, to: web, latency: 1s } }
+checks: [services, { availability: { atLeast: 90% } }]
+expect: { violation: availability }

@@ -1,0 +1,20 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: sharded-store-flaw-m02-invalidate-first
+about: A writer invalidates the key before it writes, so a reader in between can cache the old value.
+seed: 1
+duration: 5s
+system:
+  protocol: sharded-store
+  nodes: { servers: 3, caches: 1 }
+  flaw: M02
+  config:
+    shards: 1
+    table: { columns: [a] }
+    cache: true
+workload: { service: table, clients: 3 }
+operations:
+  - { at: 1s, client: c1, get: { key: k1, column: a } }
+  - { at: 1100ms, client: c2, put: { key: k1, column: a, value: new } }
+  - { at: 4s, client: c3, get: { key: k1, column: a } }
+checks: [sharded-store]
+expect: { violation: cache/writes-invalidate }

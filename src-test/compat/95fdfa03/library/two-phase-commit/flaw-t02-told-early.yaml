@@ -1,0 +1,12 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: two-phase-commit-flaw-t02-told-early
+about: The coordinator announces its decision before persisting it, loses it in a crash, and gives an in-doubt participant the opposite one (infinispan issue 18143).
+seed: 1
+duration: 1s
+system: { protocol: two-phase-commit, flaw: T02 }
+operations:
+  - { at: 1ms, client: c1, update: { write: [k1, k2], value: v1 } }
+faults:
+  - { on: { fact: Decided }, for: 5ms, crash: { target: n1 } }
+  - { at: 0s, drop: { from: n1, to: n3, message: Decision } }
+expect: { violation: two-phase-commit/one-outcome }
