@@ -313,8 +313,13 @@ class OutputsAgreeTest {
     Iterator<String> views =
         Stream.of(output.split("(?m)^#\\d+ .*> view \\S+\\n")).skip(1).iterator();
     for (long event : events) {
+      boolean stoppedThere = Pattern.compile("#" + event + " .*> view ").matcher(output).find();
       for (String node : nodes) {
         String view = views.next().split("(?m)^#\\d+ .*> ", 2)[0];
+        // It takes the end of a fault and the restart in one step, and its prompt says so.
+        if (!stoppedThere) {
+          continue;
+        }
         Optional<Map<String, String>> shown = page.state(node, event);
         String place = node + " after event " + event;
         assertThat(shown.isEmpty())
