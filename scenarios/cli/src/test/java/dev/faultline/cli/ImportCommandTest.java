@@ -339,6 +339,15 @@ class ImportCommandTest extends ImportFixture {
             "env: [{ name: N, value: db }, { name: A, value: 'http://$(N):80' }]",
             "env: [{ name: A, value: 'dns:///db.shop:80' }]",
             "env: [{ name: A, value: 'db-0.db.shop.svc.cluster.local' }]",
+            "env: [{ name: A, value: 'dns://192.0.2.53:53/db.shop:80' }]",
+            "env: [{ name: A, value: 'dns:db:80' }]",
+            "env: [{ name: A, value: 'dns+db.shop:80' }]",
+            "args: ['--endpoint=dnssrv+_grpc._tcp.db.shop:80']",
+            "args: ['--store=dnssrvnoa+_grpc._tcp.db.shop.svc.cluster.local.']",
+            "args: ['--peers=dnssrvnoa+http://_web._tcp.db.shop/api']",
+            "env: [{ name: A, value: 'dnssrv+db' }]",
+            "env: [{ name: A, value: '_grpc._tcp.db' }]",
+            "env: [{ name: A, value: 'mongodb+srv://me:hunter@db.shop.svc.cluster.local/x' }]",
             "env: [{ name: A, value: 'db-0.db.shop.svc' }]",
             "env: [{ name: A, value: 'db.svc' }, { name: B, value: 'unix:///run/x' }]",
             "env: [{ name: DB_URL, value: 'jdbc:postgresql://db/x?schema=public' }]",
@@ -349,6 +358,32 @@ class ImportCommandTest extends ImportFixture {
           .contains("- db # guess")
           .doesNotContain("its host", "hunter");
     }
+  }
+
+  @Test
+  void anAddressThatLeadsNowhereIsListed() {
+    for (String address :
+        List.of("dnssrv+_grpc._tcp.gone.shop", "dns+my_db:80", "other+db.shop:80", "my_db:80")) {
+      assertThat(imported(workload("api", 1, "args: ['--endpoint=" + address + "']")))
+          .as(address)
+          .contains("args of api", "its host is");
+    }
+  }
+
+  @Test
+  void ofRepeatedObjectsTheLastCounts() {
+    String once = workload("api", 2, "");
+    Answer same = shell.run("import", "kubernetes", shell.write("a.yaml", once + once).toString());
+    Answer changed =
+        shell.run(
+            "import",
+            "kubernetes",
+            shell.write("b.yaml", once + workload("api", 7, "")).toString());
+
+    assertThat(same.out()).contains("replicas: 2");
+    assertThat(same.err()).doesNotContain("left out");
+    assertThat(changed.out()).contains("replicas: 7");
+    assertThat(changed.err()).contains("Deployment", "api is left out", "replaces it");
   }
 
   @Test
@@ -423,7 +458,6 @@ class ImportCommandTest extends ImportFixture {
         workload("api", 1, "resources: { limits: { cpu: lots } }"), "limits.cpu: expected cores");
     assertRefused(
         workload("a1", 1, "") + workload("api", 20_000, ""), ":11:1: cannot be simulated");
-    assertRefused(workload("api", 1, "") + workload("api", 1, ""), "is given twice");
     assertRefused("kind: Secret\n", "found no Deployment");
     String jobs =
         IntStream.range(0, 4000)

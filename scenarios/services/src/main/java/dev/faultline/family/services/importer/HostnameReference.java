@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param key the name of that variable or entry
  * @param readings the Services that it could be, the likeliest first; none outside any cluster
- * @param port empty if it is unknown
+ * @param port a number or a name; empty if it is unknown
  * @param isTelemetry whether the key or the port is that of a receiver of telemetry
  */
 record HostnameReference(
@@ -68,6 +68,21 @@ record HostnameReference(
   /** SQL Server's prefix for the protocol, as in {@code Server=tcp:sql,1433}. */
   private static final Pattern TCP_PREFIX = Pattern.compile("^tcp:(?=[a-z])");
 
+  /** How Thanos, Cortex, Mimir and Loki mark a name that they look up in the DNS. */
+  private static final Pattern LOOKUP_PREFIX = Pattern.compile("^dns(srv(noa)?)?\\+");
+
+  /** What precedes the host in a target of gRPC: a scheme, and a name server or nothing. */
+  private static final Pattern GRPC_SCHEME =
+      Pattern.compile("^((dns|xds|kubernetes|passthrough)://[^/]*+/(?=.)|dns:(?=[a-z_]))");
+
+  /** The labels before the host in the name of an SRV record; the first is a port's name. */
+  private static final Pattern SRV_LABELS =
+      Pattern.compile("^_([a-z0-9$-]++)\\._(tcp|udp|sctp)\\.");
+
+  /** A word that is no valid host, but is meant as an address. */
+  private static final Pattern ADDRESS_LIKE =
+      Pattern.compile("(?=[^:]*[.+])[a-z_][\\w.+$-]*+:[0-9]{2,5}|[\\w.+$-]*\\.svc\\b[\\w.:-]*+");
+
   private static final Pattern IPV6 =
       Pattern.compile("\\[(?=[0-9a-fA-F]*+:[0-9a-fA-F]*+:)[0-9a-fA-F:]++]");
   private static final Pattern WORD = Pattern.compile("[^\\s,;=\"'()\\[\\]{}<>]++");
@@ -96,17 +111,26 @@ record HostnameReference(
     for (Word found : words(text)) {
       String previous = found.previous();
       // Host names ignore case.
-      String word = found.text().toLowerCase(Locale.ROOT);
+      String written = found.text().toLowerCase(Locale.ROOT);
+      String word =
+          GRPC_SCHEME.matcher(LOOKUP_PREFIX.matcher(written).replaceFirst("")).replaceFirst("");
       int scheme = word.indexOf("://");
-      // The targets of gRPC have an empty authority before the host.
-      int start = scheme < 0 ? 0 : scheme + (word.matches("(dns|xds|kubernetes):///.*") ? 4 : 3);
-      String address =
-          withoutCredentials(TCP_PREFIX.matcher(word.substring(start)).replaceFirst(""));
+      String target =
+          withoutCredentials(
+              TCP_PREFIX.matcher(word.substring(scheme < 0 ? 0 : scheme + 3)).replaceFirst(""));
+      Matcher srv = SRV_LABELS.matcher(target);
+      boolean isSrv = srv.find();
+      String address = isSrv ? target.substring(srv.end()) : target;
+      boolean isMarked = scheme >= 0 || isSrv || !word.equals(written);
       Matcher host = HOST.matcher(address);
       boolean isTelemetry = TELEMETRY_KEY.matcher(key + " " + optionName(previous)).find();
       if (!host.matches()) {
         // A URL without a host names a file or a socket.
-        if (scheme >= 0 && !address.matches("([/:].*)?")) {
+        if (isMarked
+            ? !address.matches("([/:].*)?")
+            : ADDRESS_LIKE.matcher(address).matches()
+                || ((isAddressKey || isAddressKey(previous))
+                    && address.matches("[a-z_][\\w-]*+:[0-9]{2,5}"))) {
           byHost.putIfAbsent(
               address, new HostnameReference(key, Form.UNREADABLE, List.of(), "", isTelemetry));
         }
@@ -116,7 +140,7 @@ record HostnameReference(
       String port = Optional.ofNullable(host.group(2)).orElse("");
       boolean isCertain =
           isAddressKey
-              || scheme >= 0
+              || isMarked
               || port.matches(":[0-9]+")
               || name.contains(".svc")
               || HOST_KEY.matcher(optionName(previous)).find();
@@ -129,7 +153,7 @@ record HostnameReference(
                   key,
                   form,
                   readings(name),
-                  port(port, word),
+                  isSrv && port.isEmpty() ? srv.group(1) : port(port, word),
                   isTelemetry || TELEMETRY_PORT.matcher(port).matches()))
           .ifPresent(reference -> byHost.merge(name, reference, HostnameReference::stronger));
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,6 +108,22 @@ final class ManifestField {
 
   static ManifestField of(Tree object) {
     return new ManifestField(object, object.place(), "");
+  }
+
+  /** Compares the values, whatever their places and the order of their keys. */
+  boolean hasSameContentAs(ManifestField other) {
+    return content(value).equals(content(other.value));
+  }
+
+  private static Object content(@Nullable Tree tree) {
+    return switch (tree) {
+      case null -> "";
+      case Tree.Scalar scalar -> scalar.kind() == Tree.Kind.NOTHING ? "" : scalar.text();
+      case Tree.Sequence list -> list.items().stream().map(ManifestField::content).toList();
+      case Tree.Mapping mapping ->
+          mapping.entries().stream()
+              .collect(Collectors.toMap(Tree.Entry::key, entry -> content(entry.value())));
+    };
   }
 
   boolean isPresent() {

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,10 +30,6 @@ final class ManifestFiles {
 
   private static final Pattern REPEATED_KEY =
       Pattern.compile("is given twice, first in line [0-9]+$");
-
-  /** Two of these with one name are a base and its overlay, or alternatives. */
-  private static final Set<String> UNIQUE =
-      Set.of("Service", "HorizontalPodAutoscaler", "PodDisruptionBudget");
 
   /** The API groups of kinds that App Mesh, Gloo or OpenKruise also have, with other fields. */
   private static final Map<String, String> GROUPS =
@@ -205,23 +200,28 @@ final class ManifestFiles {
     if (earlier == null) {
       return;
     }
-    if (object.isWorkload() || UNIQUE.contains(object.kind())) {
-      throw root.invalid(
-          object
-              + " is given twice, first at "
-              + earlier.root().place()
-              + "; render overlays first, with kubectl kustomize"
-              + (object.namespace().isEmpty()
-                  ? ", or give each file its namespace, as NAMESPACE=PATH"
-                  : ""));
+    Place first = earlier.root().place();
+    if (earlier.root().hasSameContentAs(root)) {
+      leaveOut(earlier.toString(), first, "it is repeated at " + root.place());
+      return;
     }
     String reason = "the one at " + root.place() + " replaces it, as with kubectl apply";
-    leaveOut(earlier.toString(), earlier.root().place(), reason);
-    if (object
-        .kind()
-        .matches("ConfigMap|VirtualService|DestinationRule|Ingress|.*Route|PrometheusRule")) {
-      warnings.add(earlier.root().place() + ": " + earlier + " is left out: " + reason);
-    }
+    leaveOut(earlier.toString(), first, reason);
+    warnings.add(
+        first
+            + ": "
+            + earlier
+            + " is left out: "
+            + reason
+            + (object.isWorkload() ? alternatives(object) : ""));
+  }
+
+  /** Two workloads of one name are often a base and its overlay, or are for two namespaces. */
+  private static String alternatives(KubernetesManifest workload) {
+    return "; if that is a patch, import the output of kubectl kustomize"
+        + (workload.namespace().isEmpty()
+            ? "; to keep both, give each file its namespace, as NAMESPACE=PATH"
+            : "");
   }
 
   /** Refuses a value that may hold any text if that text is from a Helm template. */
