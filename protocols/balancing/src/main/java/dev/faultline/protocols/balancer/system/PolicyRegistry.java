@@ -2,10 +2,10 @@ package dev.faultline.protocols.balancer.system;
 
 import dev.faultline.protocols.balancer.policy.HashingPolicy;
 import dev.faultline.protocols.balancer.policy.NonFuzzedBuiltInPolicy;
+import dev.faultline.protocols.balancer.policy.OtherSystemsPolicyNames;
 import dev.faultline.protocols.balancer.policy.PolicyName;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
-import dev.faultline.values.UnknownWordException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -41,11 +41,8 @@ public final class PolicyRegistry {
   public PolicyProvider named(PolicyName name) {
     Supplier<PolicyProvider> policy = byName.get(name.word());
     if (policy == null) {
-      throw new UnknownWordException(
-          "policy",
-          name.word(),
-          List.copyOf(byName.keySet()),
-          "a policy of your own needs --classpath");
+      throw OtherSystemsPolicyNames.unknown(
+          "policy", name, List.copyOf(byName.keySet()), "a policy of your own needs --classpath");
     }
     return policy.get();
   }

@@ -48,6 +48,12 @@ class BadSettingsTest {
           policy: least-loaded, reportPeriod: 0s    | no server reports, but least-loaded
           policy: join-idle-queue, reportPeriod: 0s | no server reports, but join-idle-queue
           policy: least_request                     | 'least-requests'?
+          policy: least-connections                 | mean 'least-requests'?
+          policy: leastconn                         | mean 'least-requests'?
+          policy: ROUND_ROBIN                       | mean 'weighted-round-robin', as in
+          policy: RING_HASH                         | mean 'ring'
+          policy: ip_hash                           | mean 'modulo'
+          policy: random two least_conn             | mean 'random-two'?
           choices: 0                                | choices: expected 1 to 10000, got 0
           reportChoices: 0                          | reportChoices: expected 1 to 10000, got 0
           reportDelay: 25h                          | at most 24h

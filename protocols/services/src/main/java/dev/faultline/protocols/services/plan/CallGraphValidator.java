@@ -4,6 +4,7 @@ import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.PodNames;
 import dev.faultline.protocols.balancer.policy.BuiltInPolicy;
 import dev.faultline.protocols.balancer.policy.Feedback;
+import dev.faultline.protocols.balancer.policy.OtherSystemsPolicyNames;
 import dev.faultline.protocols.balancer.policy.PolicyName;
 import dev.faultline.protocols.services.config.AntiAffinityTerm;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
@@ -11,7 +12,6 @@ import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.config.RouteSpec;
 import dev.faultline.protocols.services.config.ServiceSpec;
 import dev.faultline.protocols.services.config.ServicesConfig;
-import dev.faultline.values.UnknownWordException;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -126,7 +126,7 @@ record CallGraphValidator(ServicesConfig config, ServiceReferenceResolver declar
 
   private static void requireKnownPolicy(PolicyName policy, String path) {
     if (!POLICIES.contains(policy.word())) {
-      throw new UnknownWordException(path + ".policy", policy.word(), POLICIES);
+      throw OtherSystemsPolicyNames.unknown(path + ".policy", policy, POLICIES, "");
     }
   }
 
