@@ -225,9 +225,10 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
    * @throws NotExplorableException if the section names a node that it cannot mean
    */
   void requireNodes(RunSettings settings) {
-    requireAmong("mayCrash", section.mayCrash(), settings.servers());
-    requireAmong("slowDisks", section.slowDisks(), nodes(settings));
-    if (section.crashes().orElse(0) > 0 && section.mayCrash().filter(List::isEmpty).isPresent()) {
+    requireAmong("mayCrash", section.listedMayCrash(), settings.servers());
+    requireAmong("slowDisks", section.listedSlowDisks(), nodes(settings));
+    if (section.crashes().orElse(0) > 0
+        && section.listedMayCrash().filter(List::isEmpty).isPresent()) {
       throw new NotExplorableException("explore.mayCrash: expected a server, or 0 crashes");
     }
   }
@@ -250,11 +251,11 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
         section.timeouts().orElse(0),
         section.timers().orElseGet(TreeMap::new),
         section.crashes().orElse(0),
-        section.mayCrash().orElseGet(settings::servers),
+        section.listedMayCrash().orElseGet(settings::servers),
         section.duplicates().orElse(0),
         section.losses().orElse(0),
         section.pauses().orElse(0),
-        section.slowDisks().orElseGet(() -> nodes(settings)),
+        section.listedSlowDisks().orElseGet(() -> nodes(settings)),
         !section.fixedChoices().orElse(false),
         section.deadlock().orElse(true),
         settings.network().link().fifo(),

@@ -180,7 +180,7 @@ final class NaiveSearch {
       next.addAll(spend("pauses", take(path, new Action.Pause(node))));
     }
     if (path.allows("crashes", bounds.crashes().orElse(0))
-        && bounds.mayCrash().orElse(run.settings().servers()).contains(node)) {
+        && bounds.listedMayCrash().orElse(run.settings().servers()).contains(node)) {
       for (Path crashed : crash(path, node, CrashOutcome.LOSES_ALL, 0)) {
         next.addAll(
             spend(
@@ -250,7 +250,7 @@ final class NaiveSearch {
       List<Path> next = List.of();
       if (own >= 0 && !setup.delaysOwnMessages()) {
         next = transmit(path, own, Action.Fate.DELIVER);
-      } else if (!bounds.slowDisks().orElse(nodes).contains(node)) {
+      } else if (!bounds.listedSlowDisks().orElse(nodes).contains(node)) {
         next = take(path, new Action.Sync(node));
       }
       settled.addAll(next.isEmpty() ? List.of(path) : settle(next, node));

@@ -192,6 +192,18 @@ class ExploreCommandTest {
   }
 
   @Test
+  void optionsAndKeysTakeAllAndNone() {
+    assertThat(explore(SOUND, "--operations=1", "--set=explore.slowDisks=none").out())
+        .contains("slow disks: none");
+    assertThat(explore(SOUND, "--operations=1", "--set=explore.slowDisks=all").out())
+        .contains("slow disks: all");
+    assertThat(
+            explore(SOUND, "--operations=1", "--set=explore.slowDisks=[]", "--slow-disks=all")
+                .out())
+        .contains("slow disks: all");
+  }
+
+  @Test
   void aHandlerThatNeverReturnsIsReported() {
     Answer answer = explore(LOOPING, "--hang-after", "300ms");
 

@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
@@ -20,7 +22,7 @@ public record ExploreSection(
         Optional<SortedMap<String, Integer>> timers,
     @About("How often a server may crash and restart, all servers together.")
         Optional<Integer> crashes,
-    @About("The servers that may crash; by default all.") Optional<List<NodeId>> mayCrash,
+    @About("The servers that may crash; by default all.") Optional<NodeSelection> mayCrash,
     @About("How many messages may be delivered a second time.") Optional<Integer> duplicates,
     @About(
             "How many messages may be lost before a deadlock or quiescence, or on a fifo link. Any other message may be lost anyway.")
@@ -29,7 +31,7 @@ public record ExploreSection(
         Optional<Integer> pauses,
     @About(
             "The nodes that handle other events while a sync is pending; by default all. The syncs of the others complete at once.")
-        Optional<List<NodeId>> slowDisks,
+        Optional<NodeSelection> slowDisks,
     @About("Whether draws among at most 8 values take only one result, and not each of them.")
         Optional<Boolean> fixedChoices,
     @About(
@@ -64,6 +66,21 @@ public record ExploreSection(
     duplicates.ifPresent(count -> Require.between("duplicates", count, 0, MAX_COUNT));
     losses.ifPresent(count -> Require.between("losses", count, 0, MAX_COUNT));
     pauses.ifPresent(count -> Require.between("pauses", count, 0, MAX_COUNT));
+  }
+
+  static Codec<ExploreSection> codec(Codecs codecs) {
+    Codec<NodeSelection> nodes = NodeSelection.codec(codecs);
+    return codecs.record(ExploreSection.class).with("mayCrash", nodes).with("slowDisks", nodes);
+  }
+
+  /** Returns the servers that may crash; empty for all. */
+  public Optional<List<NodeId>> listedMayCrash() {
+    return mayCrash.flatMap(NodeSelection::listed);
+  }
+
+  /** Returns the nodes with slow disks; empty for all. */
+  public Optional<List<NodeId>> listedSlowDisks() {
+    return slowDisks.flatMap(NodeSelection::listed);
   }
 
   /** Returns a copy with this many operations, unless it states a number. */

@@ -54,7 +54,7 @@ public final class LanguageExtensions {
         new LanguageExtensions(List.of(), List.of(), List.of())
             .withSection(SloSectionValidator.KEY, ServiceLevelObjective.class)
             .withSection(Pacing.KEY, Pacing.class)
-            .withSection(ExploreSection.KEY, ExploreSection.class)
+            .withSection(ExploreSection.KEY, ExploreSection.class, ExploreSection::codec)
             .withSection(Schedule.KEY, Schedule.class, ScheduleCodec::of)
             .withFault(AddPartitions.KEY, AddPartitions.class)
             .withFault(PartitionNemesis.KEY, PartitionNemesis.class);

@@ -1,6 +1,7 @@
 package dev.faultline.cli.command.explore;
 
 import dev.faultline.scenario.ExploreSection;
+import dev.faultline.scenario.NodeSelection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -16,8 +17,6 @@ import picocli.CommandLine.Spec;
 
 /** The options that override the section {@code explore} of a scenario. */
 final class BoundsOptions {
-  private static final String NO_NODES = "none";
-
   @Option(
       names = "--operations",
       paramLabel = "N",
@@ -70,7 +69,7 @@ final class BoundsOptions {
 
   @Option(
       names = "--slow-disks",
-      paramLabel = "LIST|none",
+      paramLabel = "LIST|all|none",
       description = "the nodes that handle other events while a sync is pending (default: all)")
   private @Nullable String slowDisks;
 
@@ -141,18 +140,24 @@ final class BoundsOptions {
     return all;
   }
 
-  private Optional<List<NodeId>> nodes(String option, @Nullable String list) {
+  private Optional<NodeSelection> nodes(String option, @Nullable String list) {
     if (list == null) {
       return Optional.empty();
-    } else if (list.equals(NO_NODES)) {
-      return Optional.of(List.of());
     }
     try {
-      return Optional.of(
-          Stream.of(list.split(",", -1)).map(String::strip).map(NodeId::parse).distinct().toList());
+      return NodeSelection.ofWord(list)
+          .or(() ->
+              Optional.of(
+                  NodeSelection.of(
+                      Stream.of(list.split(",", -1))
+                          .map(String::strip)
+                          .map(NodeId::parse)
+                          .distinct()
+                          .toList())));
     } catch (IllegalArgumentException e) {
       throw new ParameterException(
-          command.commandLine(), option + ": expected nodes such as n1,n2, got '" + list + "'");
+          command.commandLine(),
+          option + ": expected nodes such as n1,n2, all or none, got '" + list + "'");
     }
   }
 }
