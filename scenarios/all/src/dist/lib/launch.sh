@@ -152,14 +152,18 @@ faultline_background_java() {
   nice "$java_home/bin/java" $faultline_options -cp "$faultline_dist/lib/faultline-cli.jar" "$@" </dev/null >/dev/null 2>&1
 }
 
+# Succeeds while another command makes the class cache $1. A lock older than ten minutes is stale.
+faultline_is_training() {
+  [ -d "$1.lock" ] && [ -z "$(find "$1.lock" -prune -mmin +10 2>/dev/null)" ]
+}
+
 # Makes the class caches of the program in $2, by running commands on a scenario of the library in $3:
 #   $1                for commands that simulate; it is written last, and without it the others are not used
 #   $1-short          for the other commands; it is smaller, and JDK 25 loads all classes of a cache at startup
 #   $1-picocli-*.jar  picocli in a format that can be cached; the boot class path puts it before the original
 faultline_train() {
   faultline_lock=$1.lock
-  # A lock older than ten minutes is stale.
-  if [ -d "$faultline_lock" ] && [ -n "$(find "$faultline_lock" -prune -mmin +10 2>/dev/null)" ]; then
+  if [ -d "$faultline_lock" ] && ! faultline_is_training "$1"; then
     rm -rf "$faultline_lock"
   fi
   mkdir "$faultline_lock" 2>/dev/null || return 0
@@ -198,6 +202,16 @@ faultline_only_reads() {
     '' | -* | validate | show | list | new | schema | generate-completion) ;;
     *) return 1 ;;
   esac
+}
+
+# Succeeds when the command line $@ only asks for help or for the version.
+faultline_only_informs() {
+  for faultline_word in "${1:---help}" "$@"; do
+    case $faultline_word in
+      -h | --help | -V | --version) return 0 ;;
+    esac
+  done
+  [ "$1" = help ]
 }
 
 # Any release of the JVM may drop a diagnostic option, and would then refuse to start.
@@ -403,7 +417,9 @@ faultline_start() {
     if ! faultline_cache_is_fresh "$faultline_cache" "$faultline_dist"; then
       if [ "$faultline_when" = now ]; then
         (faultline_train "$faultline_cache" "$faultline_dist" "$faultline_library")
-      else
+      elif ! faultline_only_informs "$@" && ! faultline_is_training "$faultline_cache"; then
+        printf 'faultline: writing a class cache of about 90 MB to %s in the background, once; this takes about a CPU minute and 1 GB of memory (FAULTLINE_NO_CACHE=1 skips it)\n' \
+          "$faultline_cache_dir" >&2
         # A terminal that is closed meanwhile must not leave a half-made cache and its lock behind.
         (
           trap '' HUP

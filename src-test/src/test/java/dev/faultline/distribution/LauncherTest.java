@@ -161,6 +161,26 @@ class LauncherTest {
   }
 
   @Test
+  void theClassCacheIsAnnouncedAndNotMadeForHelpOrTheVersion() throws Exception {
+    Installation here = Installation.in(folder.resolve("here")).withCache();
+    // Neither the training nor the command itself needs a JVM here.
+    String start =
+        """
+        mkdir -p jdk/bin; printf '#!/bin/sh\\n' >jdk/bin/java; chmod +x jdk/bin/java
+        java_home=$PWD/jdk java_version=25 java_major=25
+        faultline_train() { :; }
+        faultline_start "$PWD" "$PWD/library" later faultline
+        """
+            .strip();
+
+    for (String arguments : List.of("", "--version", "--help", "run --help")) {
+      assertThat(here.script(start + " " + arguments).output()).as(arguments).isEmpty();
+    }
+    assertThat(here.script(start + " list").output()).contains("class cache").hasLineCount(1);
+    assertThat(here.script("mkdir cache/classes-25.lock\n" + start + " list").output()).isEmpty();
+  }
+
+  @Test
   void onlyShortCampaignsOfProgramsGetNoSecondCompiler() throws Exception {
     Installation here = Installation.in(folder.resolve("here"));
     Path program = Files.writeString(folder.resolve("a.yaml"), "system: { protocol: program }");

@@ -8,6 +8,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,13 +22,21 @@ record JdkPatchCache(Path folder) {
   private static final Pattern PATCHES = Pattern.compile("jdk-[0-9].*-[0-9a-f]+");
 
   static JdkPatchCache ofUser() {
+    return of(System.getenv());
+  }
+
+  /** Like the launcher script, this prefers {@code HOME} to the account's home folder. */
+  static JdkPatchCache of(Map<String, String> variables) {
     return new JdkPatchCache(
-        Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-            .map(Path::of)
-            .filter(Path::isAbsolute)
+        folder(variables, "XDG_CACHE_HOME")
+            .or(() -> folder(variables, "HOME").map(home -> home.resolve(".cache")))
             .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"))
             .resolve("faultline")
             .toAbsolutePath());
+  }
+
+  private static Optional<Path> folder(Map<String, String> variables, String name) {
+    return Optional.ofNullable(variables.get(name)).map(Path::of).filter(Path::isAbsolute);
   }
 
   /** Returns why the folder cannot be used, if so. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,16 @@ class JdkPatchCacheTest {
     new JdkPatchCache(folder).use(old("jdk-25-c"));
 
     assertThat(folder.toFile().list()).containsOnly("classes", "jdk-25-b", "jdk-25-c");
+  }
+
+  @Test
+  void theFolderIsBelowHomeUnlessAnotherIsSet() {
+    String home = folder.toString();
+
+    assertThat(JdkPatchCache.of(Map.of("HOME", home)).folder())
+        .isEqualTo(folder.resolve(".cache/faultline"));
+    assertThat(JdkPatchCache.of(Map.of("HOME", "/other", "XDG_CACHE_HOME", home)).folder())
+        .isEqualTo(folder.resolve("faultline"));
   }
 
   @Test

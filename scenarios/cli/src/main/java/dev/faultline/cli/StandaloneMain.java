@@ -59,10 +59,13 @@ public final class StandaloneMain {
   }
 
   private static Path cache() {
-    return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-        .map(Path::of)
-        .filter(Path::isAbsolute)
+    return folder("XDG_CACHE_HOME")
+        .or(() -> folder("HOME").map(home -> home.resolve(".cache")))
         .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"))
         .resolve("faultline");
+  }
+
+  private static Optional<Path> folder(String variable) {
+    return Optional.ofNullable(System.getenv(variable)).map(Path::of).filter(Path::isAbsolute);
   }
 }
