@@ -175,7 +175,7 @@ public final class Faultline {
       return watch.get().watch(environment, Faultline::runExpanded, parsed.expandedArgs());
     }
     watch.ifPresent(option -> environment.listener().temporaryOutput().ifPresent(option::setOut));
-    SecretArgumentMasker.classPath(parsed).ifPresent(option -> option.use(environment.listener()));
+    SecretArgumentMasker.classPath(parsed).ifPresent(option -> option.use(environment));
     return executeWithoutSecrets(parsed, secrets);
   }
 
@@ -200,7 +200,8 @@ public final class Faultline {
 
   private int usageError(ParameterException exception) {
     environment.complain(
-        SecretKeyDetector.masked(UsageErrorHandler.explain(exception, environment.command())));
+        SecretKeyDetector.masked(
+            UsageErrorHandler.explain(exception, environment.quotedCommand())));
     return ExitCode.BAD_INPUT;
   }
 

@@ -98,7 +98,7 @@ class CampaignReportsTest extends Fuzzing {
 
   @Test
   void aReportGoesWhereALinkLeads() throws IOException {
-    Path real = shell.write("reports/fuzz.xml", "of yesterday");
+    Path real = shell.write("reports/fuzz.xml", "<testsuites/>");
     Path link = Files.createSymbolicLink(folder.resolve("fuzz.xml"), real);
 
     fuzz(shell.scenario(SOUND, CALM), "--seeds", "2", "--junit-xml", link.toString());

@@ -17,6 +17,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -186,12 +188,27 @@ class NewCommandTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
+  void aProjectThatCannotBeCompletedLeavesNothing() {
+    // The project's folder fits into the 4096 bytes of a path on Linux, but not all of its files
+    // do.
+    String deep = ("d".repeat(200) + "/").repeat(18);
+    String parent = folder.resolve(deep).toString();
+    String target = parent + "/" + "e".repeat(4040 - parent.length() - 200) + "/" + "f".repeat(190);
+    Answer answer = shell.run("new", "protocol", target + "/my-register");
+
+    assertThat(answer.code()).isEqualTo(70);
+    assertThat(answer.err()).contains("my-register", "nothing was written").hasLineCount(1);
+    assertThat(folder.toFile().list()).containsExactly("classpath");
+  }
+
+  @Test
   void aFolderThatCannotBeMadeIsOneLine() {
     Path file = shell.write("file", "");
     Answer answer = shell.run("new", "scenario", file.resolve("below").toString());
 
     assertThat(answer.code()).isEqualTo(70);
-    assertThat(answer.err()).startsWith("faultline: " + file).hasLineCount(1);
+    assertThat(answer.err()).startsWith("faultline: cannot write " + file).hasLineCount(1);
     assertThat(answer.err()).doesNotContain("internal error");
   }
 

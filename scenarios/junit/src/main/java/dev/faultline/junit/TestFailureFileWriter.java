@@ -5,7 +5,8 @@ import dev.faultline.campaign.HungRunRecorder;
 import dev.faultline.cli.Main;
 import dev.faultline.cli.Version;
 import dev.faultline.cli.fuzz.CampaignFolder;
-import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.ChecksumComment;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.record.ReportPageDataAssembler;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.RunRecorder;
@@ -21,10 +22,8 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,6 +40,7 @@ final class TestFailureFileWriter {
 
   private final Path root;
   private final Path out;
+  private final OutputFiles files = OutputFiles.withNotesOnStandardError();
 
   private TestFailureFileWriter(Path root, Path out) {
     this.root = root;
@@ -109,7 +109,7 @@ final class TestFailureFileWriter {
    */
   Path write(Counterexample found) throws IOException {
     Path file = RunFolder.ofScenario(out, found.scenario().name()).resolve(Counterexample.FILE);
-    AtomicFileWriter.write(file, found.yaml());
+    files.write(file, found.yaml(), ChecksumComment.SCENARIO);
     writeArgumentFile();
     return file;
   }
@@ -144,7 +144,6 @@ final class TestFailureFileWriter {
 
   /** Writes the argument file atomically, because other processes may write it concurrently. */
   private void writeArgumentFile() throws IOException {
-    Path fresh = Files.createTempFile(root, ".cli-", "");
     String options =
         Agent.options().stream().map(option -> quoted(option) + "\n").collect(Collectors.joining())
             + "--enable-native-access=ALL-UNNAMED\n-Dslf4j.internal.verbosity=ERROR\n-cp\n"
@@ -152,9 +151,7 @@ final class TestFailureFileWriter {
             + "\n"
             + Main.class.getName()
             + "\n";
-    Files.writeString(fresh, options, StandardCharsets.UTF_8);
-    Files.move(
-        fresh, argumentFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    files.write(argumentFile(), options, ChecksumComment.JAVA_ARGUMENTS);
   }
 
   /** Quotes an option for a Java argument file. */

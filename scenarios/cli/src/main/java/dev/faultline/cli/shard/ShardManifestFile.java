@@ -1,6 +1,6 @@
 package dev.faultline.cli.shard;
 
-import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +19,8 @@ final class ShardManifestFile {
 
   private ShardManifestFile() {}
 
-  static void write(Path folder, ShardManifest part) throws IOException {
-    AtomicFileWriter.write(
+  static void write(Path folder, ShardManifest part, OutputFiles files) throws IOException {
+    files.update(
         folder.resolve(NAME),
         SeedRangeResultJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(part)
             + "\n");

@@ -2,6 +2,7 @@ package dev.faultline.cli.shard;
 
 import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.cli.record.FolderLock;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.shard.ShardManifest.Problem;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -26,9 +27,12 @@ public final class ShardOutputWriter implements AutoCloseable {
   private final ShardManifest.Plan plan;
   private final WorkShard shard;
   private final FolderLock lock;
+  private final OutputFiles files;
 
   /** Creates the shard's folder below {@code out} if necessary, and locks it. */
-  public ShardOutputWriter(Path out, ShardManifest.Plan plan, WorkShard shard) throws IOException {
+  public ShardOutputWriter(Path out, ShardManifest.Plan plan, WorkShard shard, OutputFiles files)
+      throws IOException {
+    this.files = files;
     this.parts = out.resolve("parts");
     this.folder = parts.resolve(shard.index() + "-of-" + shard.count());
     this.plan = plan;
@@ -47,7 +51,7 @@ public final class ShardOutputWriter implements AutoCloseable {
   /** Replaces the part atomically with the results so far. */
   public void checkpoint(List<SeedRangeResult> ranges) throws IOException {
     ShardManifestFile.write(
-        folder, new ShardManifest(plan, shard, ranges, Optional.of(UNFINISHED)));
+        folder, new ShardManifest(plan, shard, ranges, Optional.of(UNFINISHED)), files);
   }
 
   /** Writes the final part, prints where it is, and returns the shard's exit code. */
@@ -57,7 +61,7 @@ public final class ShardOutputWriter implements AutoCloseable {
       CliEnvironment environment,
       List<String> localArguments)
       throws IOException {
-    ShardManifestFile.write(folder, new ShardManifest(plan, shard, ranges, problem));
+    ShardManifestFile.write(folder, new ShardManifest(plan, shard, ranges, problem), files);
     // The parts store the other options, such as --hang-after.
     List<String> merge =
         Stream.concat(Stream.of("merge", parts.toString()), localArguments.stream()).toList();

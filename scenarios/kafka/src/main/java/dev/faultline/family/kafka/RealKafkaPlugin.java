@@ -119,7 +119,7 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
   private static PartialLogWriter logWriter(
       Path out, Scenario scenario, CliEnvironment environment) {
     return new PartialLogWriter(
-        new RunFolder(out, scenario.name(), scenario.seed()),
+        new RunFolder(out, scenario.name(), scenario.seed(), environment.files()),
         "-real",
         e -> environment.warn("cannot write the logs: " + FileErrors.reason(e)));
   }

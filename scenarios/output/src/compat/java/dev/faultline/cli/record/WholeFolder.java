@@ -13,7 +13,7 @@ public final class WholeFolder {
   public interface Filler extends AtomicDirectoryWriter.Contents {}
 
   public static void write(Path place, Filler filler) throws IOException {
-    AtomicDirectoryWriter.write(place, filler);
+    AtomicDirectoryWriter.write(place, filler, (former, folder) -> delete(former));
   }
 
   public static void move(Path from, Path to) throws IOException {

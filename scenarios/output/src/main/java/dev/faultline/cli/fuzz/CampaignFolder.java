@@ -2,9 +2,8 @@ package dev.faultline.cli.fuzz;
 
 import dev.faultline.campaign.fuzz.FailureFiles;
 import dev.faultline.campaign.swarm.CodeCoverage;
-import dev.faultline.cli.record.AtomicDirectoryWriter;
-import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.FolderLock;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
@@ -47,8 +46,10 @@ public final class CampaignFolder implements AutoCloseable {
 
   private final Path folder;
   private final FolderLock lock;
+  private final OutputFiles output;
 
-  private CampaignFolder(Path folder, FolderLock lock) {
+  private CampaignFolder(Path folder, FolderLock lock, OutputFiles output) {
+    this.output = output;
     this.folder = folder;
     this.lock = lock;
   }
@@ -59,8 +60,20 @@ public final class CampaignFolder implements AutoCloseable {
    * @throws IOException when another campaign holds the lock, or it cannot be written
    */
   public static CampaignFolder open(Path out, String scenario) throws IOException {
-    Path folder = RunFolder.ofScenario(out, scenario).resolve(NAME);
-    return new CampaignFolder(folder, FolderLock.take(folder, "campaign"));
+    return open(out, scenario, OutputFiles.withNotesOnStandardError());
+  }
+
+  /** Opens a folder beside the usual one if the campaign would move an input to the corpus. */
+  static CampaignFolder open(Path out, String scenario, OutputFiles output) throws IOException {
+    Path folder =
+        output.avoidingInputs(
+            RunFolder.ofScenario(out, scenario).resolve(NAME), CampaignFolder::isInFinding);
+    return new CampaignFolder(folder, FolderLock.take(folder, "campaign"), output);
+  }
+
+  private static boolean isInFinding(Path file) {
+    Path parent = file.resolveSibling("");
+    return isFinding(parent) && !parent.resolveSibling("").endsWith(GRAVEYARD);
   }
 
   public Path path() {
@@ -74,7 +87,7 @@ public final class CampaignFolder implements AutoCloseable {
 
   /** Writes the files of a finding, given as contents by file name, replacing any earlier ones. */
   public void write(String finding, Map<String, String> files) throws IOException {
-    AtomicDirectoryWriter.write(
+    output.writeFolder(
         of(finding),
         fresh -> {
           for (Map.Entry<String, String> file : files.entrySet()) {
@@ -85,7 +98,7 @@ public final class CampaignFolder implements AutoCloseable {
   }
 
   public void write(CodeCoverage code) throws IOException {
-    AtomicFileWriter.write(folder.resolve(COVERAGE), CodeCoverageFormatter.file(code));
+    output.update(folder.resolve(COVERAGE), CodeCoverageFormatter.file(code));
   }
 
   /** Returns the regression corpus, which holds the failures of earlier campaigns. */
@@ -127,11 +140,10 @@ public final class CampaignFolder implements AutoCloseable {
    * returns their new folders.
    */
   public List<Path> moveFindingsToCorpus() throws IOException {
-    Files.deleteIfExists(folder.resolve(ReportPage.FILE));
-    Files.deleteIfExists(folder.resolve(COVERAGE));
+    output.remove(folder, List.of(ReportPage.FILE, COVERAGE));
     List<Path> moved = new ArrayList<>();
     for (Path finding : findings()) {
-      moved.add(regressionCorpus().add(finding));
+      moved.add(regressionCorpus().add(finding, output));
     }
     return moved;
   }
@@ -144,7 +156,8 @@ public final class CampaignFolder implements AutoCloseable {
 
   /** Returns whether a path is a finding's folder. Hidden ones are left by interrupted writes. */
   private static boolean isFinding(Path entry) {
-    return !entry.getFileName().toString().startsWith(".")
+    return !String.valueOf(entry.getFileName()).startsWith(".")
+        && !Files.isSymbolicLink(entry)
         && Files.isRegularFile(entry.resolve(TEXT));
   }
 

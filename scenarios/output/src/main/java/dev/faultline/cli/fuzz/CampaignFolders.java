@@ -1,5 +1,6 @@
 package dev.faultline.cli.fuzz;
 
+import dev.faultline.cli.record.OutputFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -17,11 +18,12 @@ public final class CampaignFolders implements AutoCloseable {
    *
    * @throws IOException when one is locked or cannot be written; all locks are then released
    */
-  public static CampaignFolders open(Path out, Collection<String> scenarios) throws IOException {
+  public static CampaignFolders open(Path out, Collection<String> scenarios, OutputFiles files)
+      throws IOException {
     CampaignFolders taken = new CampaignFolders();
     try {
       for (String scenario : scenarios) {
-        taken.folders.put(scenario, CampaignFolder.open(out, scenario));
+        taken.folders.put(scenario, CampaignFolder.open(out, scenario, files));
       }
       return taken;
     } catch (IOException e) {

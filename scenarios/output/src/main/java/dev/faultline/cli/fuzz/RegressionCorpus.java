@@ -2,7 +2,7 @@ package dev.faultline.cli.fuzz;
 
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.cli.record.AtomicDirectoryWriter;
-import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -146,23 +146,22 @@ public class RegressionCorpus {
   }
 
   /**
-   * Moves a failure's folder into the corpus. A duplicate is deleted; a different failure with the
-   * same name gets a numeric suffix.
+   * Moves a failure's folder into the corpus. An unedited duplicate is deleted; any other failure
+   * with the same name gets a numeric suffix.
    *
    * @return the folder that now holds the failure
    */
-  Path add(Path failure) throws IOException {
+  Path add(Path failure, OutputFiles files) throws IOException {
     Files.createDirectories(folder);
     Path target = folder.resolve(failure.getFileName());
     for (int number = 2; Files.exists(target); number++) {
-      if (isSameFailure(failure, target)) {
-        AtomicDirectoryWriter.delete(failure);
+      if (isSameFailure(failure, target) && files.deleteIfUnedited(failure)) {
         return target;
       }
       target = folder.resolve(failure.getFileName() + "-" + number);
     }
     AtomicDirectoryWriter.move(failure, target);
-    updateCommands(failure, target);
+    updateCommands(failure, target, files);
     return target;
   }
 
@@ -177,11 +176,11 @@ public class RegressionCorpus {
   }
 
   /** Points the commands in a failure's files to the folder to which it was moved. */
-  private static void updateCommands(Path from, Path to) throws IOException {
+  private static void updateCommands(Path from, Path to, OutputFiles files) throws IOException {
     for (String name : List.of(CampaignFolder.TEXT, CampaignFolder.MINIMAL)) {
       Path file = to.resolve(name);
       if (Files.exists(file)) {
-        AtomicFileWriter.write(file, Files.readString(file).replace(tail(from, 2), tail(to, 3)));
+        files.amend(file, Files.readString(file).replace(tail(from, 2), tail(to, 3)));
       }
     }
   }

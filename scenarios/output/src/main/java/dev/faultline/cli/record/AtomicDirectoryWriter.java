@@ -15,7 +15,8 @@ import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * Replaces folders atomically: the files are written to a temporary sibling, which is then moved
- * into place. Concurrent writers all succeed, and the last one wins.
+ * into place. Concurrent writers all succeed, and the last one wins. Commands use it through {@link
+ * OutputFiles}, which protects the user's files.
  */
 public final class AtomicDirectoryWriter {
   /** An attempt to move the folder into place fails only if another command's just succeeded. */
@@ -28,36 +29,35 @@ public final class AtomicDirectoryWriter {
     void fill(Path fresh) throws IOException;
   }
 
+  /** Gets rid of a folder that has been replaced and set aside, if it exists. */
+  interface Disposal {
+    void dispose(Path former, Path folder) throws IOException;
+  }
+
   /**
    * Writes a folder, replacing any existing one. A symbolic link to it is preserved.
    *
    * @throws IOException when the disk is full or cannot be written, or a file is in the way; the
    *     old folder is kept
    */
-  public static void write(Path place, Contents contents) throws IOException {
+  static void write(Path place, Contents contents, Disposal disposal) throws IOException {
     Path folder = target(place);
     if (isInTheWay(folder)) {
       throw new FileAlreadyExistsException(place.toString());
     }
-    Path parent = folder.toAbsolutePath().resolveSibling("");
-    Files.createDirectories(parent);
-    Path fresh = Files.createTempDirectory(parent, "." + folder.getFileName() + "-");
-    try {
-      contents.fill(fresh);
-      copyPermissions(fresh, parent);
-      replace(fresh, folder);
+    try (StagingFolder staging = StagingFolder.beside(folder, disposal)) {
+      contents.fill(staging.path());
+      replace(staging.path(), folder, disposal);
     } catch (JacksonIOException e) {
       throw e.getCause();
-    } finally {
-      delete(fresh);
     }
   }
 
   private static Path target(Path place) throws IOException {
     try {
       return Files.isSymbolicLink(place) ? place.toRealPath() : place;
-    } catch (NoSuchFileException absent) {
-      return place;
+    } catch (NoSuchFileException dangling) {
+      return place.resolveSibling(Files.readSymbolicLink(place));
     }
   }
 
@@ -73,19 +73,12 @@ public final class AtomicDirectoryWriter {
     }
   }
 
-  /** Gives the temporary folder, which is private, the permissions of its parent. */
-  private static void copyPermissions(Path fresh, Path parent) throws IOException {
-    if (fresh.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(fresh, Files.getPosixFilePermissions(parent));
-    }
-  }
-
   /** Swaps in the new folder, and retries if another command moves its own in first. */
-  static void replace(Path fresh, Path folder) throws IOException {
-    Path old = fresh.resolveSibling(fresh.getFileName() + "-old");
+  static void replace(Path fresh, Path folder, Disposal disposal) throws IOException {
+    Path old = fresh.resolveSibling(fresh.getFileName() + StagingFolder.FORMER);
     for (int attempt = 1; ; attempt++) {
       if (Files.exists(folder)) {
-        delete(old);
+        disposal.dispose(old, folder);
         moveIfPresent(folder, old);
       }
       try {
@@ -99,7 +92,7 @@ public final class AtomicDirectoryWriter {
         }
       }
     }
-    delete(old);
+    disposal.dispose(old, folder);
   }
 
   private static void moveIfPresent(Path from, Path to) throws IOException {

@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Replaces files atomically. Pipes, devices and symbolic links are written in place instead. */
+/**
+ * Replaces files atomically. Pipes, devices and symbolic links are written in place instead.
+ * Commands use it through {@link OutputFiles}, which protects the user's files.
+ */
 public class AtomicFileWriter {
   AtomicFileWriter() {}
 
@@ -57,7 +60,7 @@ public class AtomicFileWriter {
     return Files.exists(file) && !Files.isRegularFile(file);
   }
 
-  private static void move(Path from, Path to) throws IOException {
+  static void move(Path from, Path to) throws IOException {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     } catch (AtomicMoveNotSupportedException e) {

@@ -32,7 +32,18 @@ public final class ComparisonFolder {
       SequencedMap<Path, RunFolder.Contents> runs,
       RunFolder.Illustrator illustrator)
       throws IOException {
-    AtomicDirectoryWriter.write(
+    write(folder, json, runs, illustrator, OutputFiles.withNotesOnStandardError());
+  }
+
+  /** Writes all files as a part of a command's output. */
+  public static void write(
+      Path folder,
+      String json,
+      SequencedMap<Path, RunFolder.Contents> runs,
+      RunFolder.Illustrator illustrator,
+      OutputFiles output)
+      throws IOException {
+    output.writeFolder(
         folder,
         fresh -> {
           Files.writeString(fresh.resolve(COMPARISON), json, StandardCharsets.UTF_8);

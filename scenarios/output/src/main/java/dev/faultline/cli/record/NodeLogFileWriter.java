@@ -11,10 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Writes the log of each node to {@code logs/NODE.log}, with virtual timestamps. */
 public final class NodeLogFileWriter {
   public static final String FOLDER = "logs";
+
+  private static final Pattern LINE =
+      Pattern.compile(" *\\d+\\.\\d{6} \\S+ [*|] |\\* earlier lines omitted: ");
 
   private NodeLogFileWriter() {}
 
@@ -45,6 +49,11 @@ public final class NodeLogFileWriter {
         TimeUnit.NANOSECONDS.toMicros(line.time()) / 1e6,
         line.node(),
         line.signed());
+  }
+
+  /** Returns whether a line begins like those of a log. */
+  static boolean isLine(String line) {
+    return LINE.matcher(line).lookingAt();
   }
 
   private static String omission(NodeLog log) {

@@ -6,19 +6,25 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Writes the logs of a run line by line, so that they outlast a command that is killed. They lie
  * beside the run's folder, which only ever has a complete result.
  */
 public final class PartialLogWriter implements Consumer<NodeLog.Line> {
+  private static final Pattern LOG =
+      Pattern.compile(".*(?<!\\.kept|\\.kept-\\d{1,9})\\.log(\\.1)?");
+
   private final Path folder;
+  private final OutputFiles files;
   private final Consumer<IOException> onError;
   private final Map<NodeId, Long> sizes = new HashMap<>();
   private boolean hasFailed;
@@ -31,6 +37,7 @@ public final class PartialLogWriter implements Consumer<NodeLog.Line> {
   /** Writes to the folder whose name is that of the run's folder with this suffix. */
   public PartialLogWriter(RunFolder run, String suffix, Consumer<IOException> onError) {
     this.folder = run.path().resolveSibling(run.path().getFileName() + suffix);
+    this.files = run.files();
     this.onError = onError;
     delete();
   }
@@ -69,9 +76,16 @@ public final class PartialLogWriter implements Consumer<NodeLog.Line> {
   /** Removes the logs, once the run's folder has the complete ones. */
   public void delete() {
     try {
-      AtomicDirectoryWriter.delete(folder);
+      for (Path file : OutputFiles.entries(folder)) {
+        if (LOG.matcher(file.toString()).matches() && Files.isRegularFile(file)) {
+          files.removeAppended(file, NodeLogFileWriter::isLine);
+        }
+      }
+      if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+        Files.delete(folder);
+      }
     } catch (IOException | UncheckedIOException ignored) {
-      // Another command with the same seed is using the folder, and will remove it.
+      // There is no folder, or it has the user's files, or those of a command with the same seed.
     }
   }
 }

@@ -19,10 +19,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Writes the files of a run into a temporary folder and then moves it into place, so that readers
@@ -37,10 +39,13 @@ public final class RunFolder {
 
   public static final String HISTORY = "history.jsonl";
 
+  private static final Pattern NAME = Pattern.compile("seed--?\\d+(-\\d+)?\\s*");
+
   /** The folder of all runs of the scenario. */
   private final Path runs;
 
   private final Path folder;
+  private final OutputFiles files;
 
   /** Draws the charts of a run into a folder. */
   public interface Illustrator {
@@ -148,8 +153,37 @@ public final class RunFolder {
 
   /** Locates the folder of the named scenario's run below the root output folder. */
   public RunFolder(Path out, String scenario, long seed) {
-    this.runs = ofScenario(out, scenario);
-    this.folder = runs.resolve("seed-" + seed);
+    this(out, scenario, seed, OutputFiles.withNotesOnStandardError());
+  }
+
+  /** Like {@link #RunFolder(Path, String, long)}, as a part of a command's output. */
+  public RunFolder(Path out, String scenario, long seed, OutputFiles files) {
+    this(ofScenario(out, scenario).resolve("seed-" + seed), files);
+  }
+
+  private RunFolder(Path folder, OutputFiles files) {
+    this.runs = folder.resolveSibling("");
+    this.folder = folder;
+    this.files = files;
+  }
+
+  /**
+   * Returns this folder, or one beside it if the run would replace one of the command's inputs.
+   *
+   * @param yaml the new {@code scenario.yaml}; a recording that is run again stays the same
+   */
+  public RunFolder avoidingInputs(String yaml) {
+    return new RunFolder(
+        files.avoidingInputs(
+            folder,
+            input ->
+                EarlierReleaseFiles.hasKnownName(input)
+                    && !(input.endsWith(SCENARIO) && OutputFiles.hasText(input, yaml))),
+        files);
+  }
+
+  OutputFiles files() {
+    return files;
   }
 
   public Path path() {
@@ -164,16 +198,16 @@ public final class RunFolder {
 
   /** Writes all files, replacing those of an earlier run of the same seed. */
   public void write(Contents contents, Illustrator illustrator) throws IOException {
-    AtomicDirectoryWriter.write(
+    files.writeFolder(
         folder,
         fresh -> {
           try (ParallelTasks tasks = new ParallelTasks()) {
-            FileTask files = FileTask.start(tasks, () -> fill(fresh, contents));
+            FileTask others = FileTask.start(tasks, () -> fill(fresh, contents));
             if (contents.page().isPresent()) {
               writePage(fresh, contents.page().get());
             }
             illustrator.draw(fresh);
-            files.await();
+            others.await();
           }
         });
     pointLatest();
@@ -181,7 +215,7 @@ public final class RunFolder {
 
   /** Like {@link #write} for a run that hung: writes only its scenario and its page, if any. */
   public void writeUnended(String yaml, Optional<PageRun> page) throws IOException {
-    AtomicDirectoryWriter.write(
+    files.writeFolder(
         folder,
         fresh -> {
           Files.writeString(fresh.resolve(SCENARIO), yaml, StandardCharsets.UTF_8);
@@ -222,6 +256,10 @@ public final class RunFolder {
 
   /** Points {@code latest} at this run: a symbolic link, or else a file with the run's name. */
   private void pointLatest() throws IOException {
+    Path latest = runs.resolve(LATEST);
+    if (isUsers(latest)) {
+      files.keep(latest, latest);
+    }
     Path pointer = Files.createTempFile(runs, "." + LATEST + "-", "");
     try {
       Files.delete(pointer);
@@ -230,9 +268,14 @@ public final class RunFolder {
       Files.writeString(pointer, folder.getFileName() + "\n", StandardCharsets.UTF_8);
     }
     Files.move(
-        pointer,
-        runs.resolve(LATEST),
-        StandardCopyOption.ATOMIC_MOVE,
-        StandardCopyOption.REPLACE_EXISTING);
+        pointer, latest, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private static boolean isUsers(Path latest) throws IOException {
+    if (Files.isSymbolicLink(latest)) {
+      return !NAME.matcher(Files.readSymbolicLink(latest).toString()).matches();
+    }
+    return Files.isDirectory(latest, LinkOption.NOFOLLOW_LINKS)
+        || (Files.isRegularFile(latest) && !OutputFiles.hasOnly(latest, NAME.asMatchPredicate()));
   }
 }

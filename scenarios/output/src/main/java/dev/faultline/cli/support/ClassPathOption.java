@@ -43,6 +43,7 @@ public final class ClassPathOption {
 
   private Optional<SecretVariables> secrets = Optional.empty();
   private CommandListener listener = CommandListener.NONE;
+  private Consumer<Path> inputs = file -> {};
 
   /** Replaces the secrets of this process's environment in {@link #protocols}. */
   public void use(SecretVariables variables) {
@@ -69,9 +70,14 @@ public final class ClassPathOption {
     return masked;
   }
 
-  /** Lets a listener create the class loader, and know the files that are read. */
-  public void use(CommandListener other) {
-    listener = other;
+  /** Lets the command's listener create the class loader, and reports the files that are read. */
+  public void use(CliEnvironment environment) {
+    listener = environment.listener();
+    inputs =
+        file -> {
+          listener.onInput(file);
+          environment.files().addInput(file);
+        };
   }
 
   /** Returns the class path as the user typed it. */
@@ -98,7 +104,7 @@ public final class ClassPathOption {
    * @throws ScenarioException when an entry is missing or unusable
    */
   public Protocols protocols() {
-    Protocols loaded = load().withFileListener(listener::onInput);
+    Protocols loaded = load().withFileListener(inputs);
     return secrets.map(loaded::withSecrets).orElse(loaded);
   }
 

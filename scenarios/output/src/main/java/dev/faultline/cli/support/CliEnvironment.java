@@ -1,6 +1,7 @@
 package dev.faultline.cli.support;
 
 import dev.faultline.campaign.ProgressMonitor;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.TerminalEscapeSanitizer;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Help.Ansi;
  * @param variables the environment variables
  * @param interruption reports Ctrl-C
  * @param listener is told the command's inputs and results
+ * @param files writes the command's files
  */
 public record CliEnvironment(
     InputStream in,
@@ -48,8 +50,39 @@ public record CliEnvironment(
     String version,
     Map<String, String> variables,
     InterruptHandler interruption,
-    CommandListener listener)
+    CommandListener listener,
+    OutputFiles files)
     implements ProgressMonitor {
+  /** Creates the environment of a command that has not read any input yet. */
+  public CliEnvironment(
+      InputStream in,
+      PrintWriter out,
+      PrintWriter err,
+      Ink ink,
+      boolean interactive,
+      Optional<Path> library,
+      Path folder,
+      String command,
+      String version,
+      Map<String, String> variables,
+      InterruptHandler interruption,
+      CommandListener listener) {
+    this(
+        in,
+        out,
+        err,
+        ink,
+        interactive,
+        library,
+        folder,
+        command,
+        version,
+        variables,
+        interruption,
+        listener,
+        new OutputFiles(note -> complain(out, err, ink, "faultline: " + note)));
+  }
+
   /** Returns this process's environment; {@code verbatim} leaves stdout unescaped, in UTF-8. */
   public static CliEnvironment ofProcess(
       String version, InterruptHandler interruption, boolean verbatim) {
@@ -135,6 +168,11 @@ public record CliEnvironment(
     return ShellCommand.of(command, classPath, List.of(subcommand, argument.toString()));
   }
 
+  /** Returns the program's name, quoted for a shell. */
+  public String quotedCommand() {
+    return ShellCommand.quoted(command);
+  }
+
   /** Returns the file that a scenario argument names; see {@link ScenarioFinder#find}. */
   public Path findScenario(String argument) {
     Path file;
@@ -145,6 +183,7 @@ public record CliEnvironment(
       throw e;
     }
     listener.onScenario(file);
+    files.addInput(file);
     return file;
   }
 
@@ -165,6 +204,11 @@ public record CliEnvironment(
 
   /** Prints a message to stderr, in characters that the terminal can show. */
   public void complain(@Nullable String message) {
+    complain(out, err, ink, message);
+  }
+
+  private static void complain(
+      PrintWriter out, PrintWriter err, Ink ink, @Nullable String message) {
     out.flush();
     err.println(ink.legible(String.valueOf(message)));
     err.flush();

@@ -1,6 +1,7 @@
 package dev.faultline.cli.support;
 
-import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.ChecksumComment;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
@@ -75,14 +76,15 @@ public final class TranslatedScenario implements AutoCloseable {
   }
 
   /** Writes a copy into the results below the root output folder, and returns its path. */
-  public Path writeTo(Path out) throws IOException {
+  public Path writeTo(Path out, OutputFiles files) throws IOException {
     Path copy = out.resolve(translation.name()).resolve(translation.name() + ".yaml");
     try {
       Files.createDirectories(out.resolve(translation.name()));
-      AtomicFileWriter.write(
+      files.write(
           copy,
           "# Each command with options in place of a scenario replaces this file; edit a copy.\n"
-              + translation.text());
+              + translation.text(),
+          ChecksumComment.SCENARIO);
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(copy, e);
     }

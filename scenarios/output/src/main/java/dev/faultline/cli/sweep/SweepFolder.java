@@ -2,6 +2,7 @@ package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.FolderLock;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.SweepCharts;
@@ -12,6 +13,7 @@ import dev.faultline.sweep.SweepStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,17 +29,24 @@ public final class SweepFolder implements SweepStore {
   private static final int LONGEST_NAME = 60;
 
   private final Path path;
+  private final OutputFiles files;
   private final SweepRunJournal runs;
   private final SweepRunJournal loads;
   private final SweepRunJournal flows;
 
   /** Names the folder after the varied settings, so that added values or seeds reuse its runs. */
   public SweepFolder(Path out, Sweep sweep) {
-    this(path(out, sweep));
+    this(out, sweep, OutputFiles.withNotesOnStandardError());
+  }
+
+  /** Like {@link #SweepFolder(Path, Sweep)}, as a part of a command's output. */
+  public SweepFolder(Path out, Sweep sweep, OutputFiles files) {
+    this(files.avoidingInputs(path(out, sweep), input -> input.endsWith("sweep.csv")), files);
   }
 
   /** Uses exactly this folder, such as that of a shard. */
-  public SweepFolder(Path path) {
+  public SweepFolder(Path path, OutputFiles files) {
+    this.files = files;
     this.path = path;
     this.runs = new SweepRunJournal(path.resolve("runs.journal"));
     this.loads = new SweepRunJournal(path.resolve("servers.journal"));
@@ -90,6 +99,9 @@ public final class SweepFolder implements SweepStore {
   public Map<String, RunSummary> open(Sweep sweep) throws IOException {
     Files.createDirectories(path);
     AtomicFileWriter.tryOut(path.resolve("sweep.csv"));
+    for (SweepRunJournal journal : List.of(runs, loads, flows)) {
+      journal.prepare(files);
+    }
     return runs.read(keys(sweep.runs().stream()), RunSummary.class);
   }
 
@@ -150,10 +162,10 @@ public final class SweepFolder implements SweepStore {
    * @return the main chart, if there is one
    */
   public Optional<Path> write(SweepReport report, Consumer<String> complaints) throws IOException {
-    AtomicFileWriter.write(path.resolve("sweep.csv"), new SweepCsvTable(report.result()).csv());
-    AtomicFileWriter.write(path.resolve("sweep.json"), SweepJson.of(report));
+    files.update(path.resolve("sweep.csv"), new SweepCsvTable(report.result()).csv());
+    files.update(path.resolve("sweep.json"), SweepJson.of(report));
     List<String> charts = draw(report, complaints);
-    AtomicFileWriter.write(path.resolve("sweep.md"), SweepMarkdown.of(report, charts));
+    files.update(path.resolve("sweep.md"), SweepMarkdown.of(report, charts));
     return charts.stream().findFirst().map(name -> path.resolve(name + ".png"));
   }
 
@@ -168,15 +180,22 @@ public final class SweepFolder implements SweepStore {
   }
 
   private List<String> draw(SweepReport report, Consumer<String> complaints) throws IOException {
-    for (String earlier : SweepCharts.NAMES) {
-      Files.deleteIfExists(path.resolve(earlier + ".png"));
-      Files.deleteIfExists(path.resolve(earlier + ".svg"));
-    }
+    files.remove(
+        path,
+        SweepCharts.NAMES.stream()
+            .flatMap(name -> Stream.of(name + ".png", name + ".svg"))
+            .toList());
     try {
-      return SweepCharts.write(
-          new SweepChartData(report).view(loads, flows),
-          SweepMetricTables.of(report.result()).data(),
-          path);
+      List<String> drawn = new ArrayList<>();
+      files.update(
+          path,
+          fresh ->
+              drawn.addAll(
+                  SweepCharts.write(
+                      new SweepChartData(report).view(loads, flows),
+                      SweepMetricTables.of(report.result()).data(),
+                      fresh)));
+      return drawn;
     } catch (ReportException e) {
       if (e.getCause() instanceof IOException full) {
         throw full;

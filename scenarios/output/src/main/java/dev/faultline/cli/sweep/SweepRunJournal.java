@@ -1,5 +1,6 @@
 package dev.faultline.cli.sweep;
 
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.sweep.Digest;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -19,6 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
  * no earlier line, and a torn line is ignored.
  */
 final class SweepRunJournal {
+  private static final Pattern ENTRY = Pattern.compile("\\p{XDigit}{8}");
+
   private final Path file;
 
   private interface EntryConsumer {
@@ -27,6 +31,11 @@ final class SweepRunJournal {
 
   SweepRunJournal(Path file) {
     this.file = file;
+  }
+
+  /** Makes sure that entries are not appended to a file that is no journal. */
+  void prepare(OutputFiles files) throws IOException {
+    files.prepareToAppend(file, line -> ENTRY.matcher(line).lookingAt());
   }
 
   /** Returns the stored values of these keys. */

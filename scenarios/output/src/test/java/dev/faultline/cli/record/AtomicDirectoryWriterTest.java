@@ -19,12 +19,15 @@ import org.junit.jupiter.api.io.TempDir;
 class AtomicDirectoryWriterTest {
   @TempDir private Path parent;
 
+  private final OutputFiles files = new OutputFiles(note -> {});
+
   @Test
   void whatWasThereComesBackWhenItCannotBeReplaced() throws IOException {
     Path folder = parent.resolve("result");
-    AtomicDirectoryWriter.write(folder, fresh -> Files.writeString(fresh.resolve("file"), "old"));
+    files.writeFolder(folder, fresh -> Files.writeString(fresh.resolve("file"), "old"));
 
-    assertThatThrownBy(() -> AtomicDirectoryWriter.replace(parent.resolve(".gone"), folder))
+    assertThatThrownBy(() ->
+            AtomicDirectoryWriter.replace(parent.resolve(".gone"), folder, (former, place) -> {}))
         .isInstanceOf(IOException.class);
 
     assertThat(folder.resolve("file")).hasContent("old");
@@ -36,7 +39,7 @@ class AtomicDirectoryWriterTest {
     Path folder = Files.createDirectories(parent.resolve("elsewhere/result"));
     Path link = Files.createSymbolicLink(parent.resolve("link"), folder);
 
-    AtomicDirectoryWriter.write(link, fresh -> Files.writeString(fresh.resolve("file"), "new"));
+    files.writeFolder(link, fresh -> Files.writeString(fresh.resolve("file"), "new"));
 
     assertThat(link).isSymbolicLink();
     assertThat(folder.resolve("file")).hasContent("new");
@@ -46,7 +49,7 @@ class AtomicDirectoryWriterTest {
   void aFileInTheWayStays() throws IOException {
     Path file = Files.writeString(parent.resolve("result"), "mine");
 
-    assertThatThrownBy(() -> AtomicDirectoryWriter.write(file, fresh -> {}))
+    assertThatThrownBy(() -> AtomicDirectoryWriter.write(file, fresh -> {}, (former, place) -> {}))
         .isInstanceOf(FileAlreadyExistsException.class);
 
     assertThat(file).hasContent("mine");
@@ -59,7 +62,7 @@ class AtomicDirectoryWriterTest {
     for (int i = 0; i < 400; i++) {
       String name = "writer " + i;
       writers.add(() -> {
-        AtomicDirectoryWriter.write(
+        files.writeFolder(
             folder,
             fresh -> {
               Files.writeString(fresh.resolve("one"), name);
@@ -75,6 +78,7 @@ class AtomicDirectoryWriterTest {
       }
     }
 
+    assertThat(folder).isDirectoryNotContaining("glob:**.kept*");
     assertThat(folder.resolve("one")).hasSameTextualContentAs(folder.resolve("other"));
     assertThat(parent.toFile().list()).containsExactlyInAnyOrder("result", "file");
   }

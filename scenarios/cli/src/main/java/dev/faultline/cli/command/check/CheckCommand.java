@@ -86,7 +86,7 @@ public final class CheckCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     List<HistorySource> sources = HistorySourceResolver.of(arguments);
     files.validate(sources, spec.commandLine());
-    files.removeEarlierResults(sources);
+    files.removeEarlierResults(sources, environment.files());
     HistoryReader reader = options.reader();
     boolean foundNone = sources.size() == 1 && sources.getFirst().problem().isPresent();
     return HistorySourceResolver.nameOneHistory(arguments) || foundNone
@@ -106,8 +106,8 @@ public final class CheckCommand implements Callable<Integer> {
           check.allModels()
               ? HistoryCheckSummary.ofAllModels(check.view(), environment.ink())
               : HistoryCheckSummary.of(check.view(), environment.ink()));
-      files.writeJUnitXml(List.of(check));
-      files.write(check, environment.version());
+      files.writeJUnitXml(List.of(check), environment.files());
+      files.write(check, environment);
       printUnlessJson(files.present(source, false, environment));
     }
     return exitCode(outcome);
@@ -121,7 +121,7 @@ public final class CheckCommand implements Callable<Integer> {
       outcomes.add(outcome);
       printUnlessJson(list.line(outcome));
       if (outcome instanceof CompletedHistoryCheck check) {
-        files.write(check, environment.version());
+        files.write(check, environment);
       }
     }
     List<CompletedHistoryCheck> checks = HistoryCheckOutcome.completed(outcomes);
@@ -136,7 +136,7 @@ public final class CheckCommand implements Callable<Integer> {
     Optional<CompletedHistoryCheck> worst =
         checks.stream().filter(check -> check.verdict() == verdict).findFirst();
     printUnlessJson(list.total(outcomes, worst));
-    files.writeJUnitXml(outcomes);
+    files.writeJUnitXml(outcomes, environment.files());
     if (worst.isPresent()) {
       printUnlessJson(files.present(worst.get().source(), true, environment));
     }

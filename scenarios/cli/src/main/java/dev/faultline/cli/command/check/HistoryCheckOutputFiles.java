@@ -6,7 +6,8 @@ import dev.faultline.cli.check.CompletedHistoryCheck;
 import dev.faultline.cli.check.HistoryCheckJson;
 import dev.faultline.cli.check.HistoryCheckOutcome;
 import dev.faultline.cli.check.HistorySource;
-import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.ChecksumComment;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
@@ -16,7 +17,6 @@ import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,27 +69,15 @@ final class HistoryCheckOutputFiles {
   }
 
   /** Removes earlier results, which would pass for those of a check that ends in bad input. */
-  void removeEarlierResults(List<HistorySource> histories) throws IOException {
-    for (Path target : targets(histories)) {
-      try {
-        // With swapped arguments, --junit-xml names the history.
-        if (!Files.isRegularFile(target) || (target.equals(junitXml) && !isXml(target))) {
-          continue;
-        }
-        if (Files.isSymbolicLink(target)) {
-          AtomicFileWriter.write(target, "");
-        } else {
-          Files.deleteIfExists(target);
-        }
-      } catch (IOException e) {
-        throw FileErrors.cannotWrite(target, e);
-      }
+  void removeEarlierResults(List<HistorySource> histories, OutputFiles files) throws IOException {
+    if (junitXml != null) {
+      Path report = junitXml;
+      writing(report, () -> files.clear(report, ChecksumComment.JUNIT_XML));
     }
-  }
-
-  private static boolean isXml(Path file) throws IOException {
-    try (InputStream bytes = Files.newInputStream(file)) {
-      return bytes.read() == '<';
+    for (HistorySource history : noFiles ? List.<HistorySource>of() : histories) {
+      writing(
+          folder(history),
+          () -> files.remove(folder(history), List.of(RunFolder.RESULT, ReportPage.FILE)));
     }
   }
 
@@ -120,20 +108,25 @@ final class HistoryCheckOutputFiles {
   }
 
   /** Writes the result and the page of one history. */
-  void write(CompletedHistoryCheck check, String version) throws IOException {
+  void write(CompletedHistoryCheck check, CliEnvironment environment) throws IOException {
     if (!noFiles) {
-      replace(
-          folder(check.source()).resolve(RunFolder.RESULT), HistoryCheckJson.of(check, version));
-      replace(page(check.source()), ReportPage.of(check.view(), "Faultline " + version));
+      String version = environment.version();
+      Path result = folder(check.source()).resolve(RunFolder.RESULT);
+      Path page = page(check.source());
+      OutputFiles files = environment.files();
+      writing(result, () -> files.update(result, HistoryCheckJson.of(check, version)));
+      writing(page, () -> files.update(page, ReportPage.of(check.view(), "Faultline " + version)));
     }
   }
 
   /** Writes one report, with a suite for each history. */
-  void writeJUnitXml(List<? extends HistoryCheckOutcome> outcomes) throws IOException {
+  void writeJUnitXml(List<? extends HistoryCheckOutcome> outcomes, OutputFiles files)
+      throws IOException {
     if (junitXml != null) {
-      replace(
-          junitXml,
-          JUnitXml.ofSuites(outcomes.stream().map(HistoryCheckOutputFiles::suite).toList()));
+      Path report = junitXml;
+      String xml =
+          JUnitXml.ofSuites(outcomes.stream().map(HistoryCheckOutputFiles::suite).toList());
+      writing(report, () -> files.write(report, xml, ChecksumComment.JUNIT_XML));
     }
   }
 
@@ -177,9 +170,13 @@ final class HistoryCheckOutputFiles {
         details + "run again  " + check.command() + "\n");
   }
 
-  private static void replace(Path file, String text) throws IOException {
+  private interface Write {
+    void run() throws IOException;
+  }
+
+  private static void writing(Path file, Write write) throws IOException {
     try {
-      AtomicFileWriter.write(file, text);
+      write.run();
     } catch (IOException e) {
       throw FileErrors.cannotWrite(file, e);
     }

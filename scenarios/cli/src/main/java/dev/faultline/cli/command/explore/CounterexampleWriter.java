@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.explore;
 
 import dev.faultline.cli.command.run.RunOutputFiles;
-import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.ChecksumComment;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
@@ -26,7 +26,10 @@ import java.util.Optional;
 record CounterexampleWriter(
     CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Path out) {
   Path file(Counterexample found) {
-    return RunFolder.ofScenario(out, found.scenario().name()).resolve(Counterexample.FILE);
+    return environment
+        .files()
+        .avoidingInputs(
+            RunFolder.ofScenario(out, found.scenario().name()).resolve(Counterexample.FILE));
   }
 
   String command(String name, Counterexample found) {
@@ -36,7 +39,7 @@ record CounterexampleWriter(
   /** Writes the scenario, and returns whether it could. */
   boolean writeScenario(Counterexample found) {
     try {
-      AtomicFileWriter.write(file(found), found.yaml());
+      environment.files().write(file(found), found.yaml(), ChecksumComment.SCENARIO);
       return true;
     } catch (IOException e) {
       environment.complain("faultline: cannot write " + file(found) + ": " + FileErrors.reason(e));
@@ -51,18 +54,17 @@ record CounterexampleWriter(
     String replay = command("run", found);
     rows.whole("scenario", file(found).toString());
     int code;
+    Path page;
     try (ParallelTasks tasks = new ParallelTasks()) {
       Optional<ChartFiles> charts = RunOutputFiles.startCharts(run, tasks);
       RunFolder.Contents contents =
           RunRecorder.record(run, execution, false, environment.version(), replay, Progress.NONE);
       // Its list is not shown: the steps that it counts are the lines of a trace.
       Rows unlisted = new Rows(environment.ink());
-      code = new RunOutputFiles(environment, unlisted, false).write(contents, charts, out);
+      RunOutputFiles files = new RunOutputFiles(environment, unlisted, false);
+      page = files.folder(contents, out).path().resolve(ReportPage.FILE);
+      code = files.write(contents, charts, out);
     }
-    Path page =
-        new RunFolder(out, run.scenario().name(), run.result().seed())
-            .path()
-            .resolve(ReportPage.FILE);
     if (code == ExitCode.AS_EXPECTED && Files.exists(page)) {
       rows.whole("report", page.toString());
     }

@@ -26,6 +26,8 @@ import dev.faultline.cli.fuzz.CorpusAdvice;
 import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.cli.fuzz.RegressionCorpus;
 import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.ChecksumComment;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.shard.ShardManifest;
 import dev.faultline.cli.shard.ShardManifestSet;
@@ -176,7 +178,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     CampaignSettings settings = settings(scenarios.values(), protocols);
     if (options.junitXml != null) {
       // CI must not publish an earlier report if the cluster does not answer.
-      prepareJUnitXml(options.junitXml);
+      prepareJUnitXml(options.junitXml, environment.files());
     }
     machines.connect(options.classPath);
     return runAll(scenarios, settings, protocols, machines::fuzz);
@@ -200,7 +202,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     ShardManifest.Plan shared =
         new ShardManifest.Plan(
             environment.version(), command, code(), digest(scenarios, protocols));
-    try (ShardOutputWriter writer = new ShardOutputWriter(options.out, shared, shard)) {
+    try (ShardOutputWriter writer =
+        new ShardOutputWriter(options.out, shared, shard, environment.files())) {
       FuzzShardRunner running =
           new FuzzShardRunner(environment, shard, writer, settings.seeds(), scenarios.size());
       environment.interruption().listen();
@@ -260,7 +263,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       throws IOException {
     try (CampaignFolders folders = open(scenarios.values())) {
       if (options.junitXml != null) {
-        prepareJUnitXml(options.junitXml);
+        prepareJUnitXml(options.junitXml, environment.files());
       }
       environment.interruption().listen();
       try {
@@ -359,7 +362,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
           new FuzzReporter(environment, options, plan, folder, entry.getKey(), rerun);
       notes.forEach(reporter::note);
       if (translated.isPresent()) {
-        reporter.describe("scenario", translated.get().writeTo(options.out).toString());
+        reporter.describe(
+            "scenario", translated.get().writeTo(options.out, environment.files()).toString());
       }
       RemoteExecutionCluster.Campaign done = campaign.run(plan, reporter);
       FuzzFailureWriter writer =
@@ -455,7 +459,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
 
   private CampaignFolders open(Collection<Scenario> scenarios) throws IOException {
     try {
-      return CampaignFolders.open(options.out, scenarios.stream().map(Scenario::name).toList());
+      return CampaignFolders.open(
+          options.out, scenarios.stream().map(Scenario::name).toList(), environment.files());
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(options.out, e);
     }
@@ -487,21 +492,18 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
    * Checks early that the report can be written, and deletes any old one, so that a killed campaign
    * does not leave a stale or empty report.
    */
-  static void prepareJUnitXml(Path file) throws IOException {
+  static void prepareJUnitXml(Path file, OutputFiles files) throws IOException {
     try {
-      Path real = Files.exists(file) ? file.toRealPath() : file;
-      AtomicFileWriter.tryOut(real);
-      if (Files.isRegularFile(real)) {
-        Files.delete(real);
-      }
+      AtomicFileWriter.tryOut(Files.exists(file) ? file.toRealPath() : file);
+      files.clear(file, ChecksumComment.JUNIT_XML);
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(file, e);
     }
   }
 
-  private static void writeJUnitXml(Path file, String text) throws IOException {
+  private void writeJUnitXml(Path file, String text) throws IOException {
     try {
-      AtomicFileWriter.write(file, text);
+      environment.files().write(file, text, ChecksumComment.JUNIT_XML);
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(file, e);
     }

@@ -9,7 +9,6 @@ import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Budget;
 import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Result;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.cli.fuzz.CampaignFolder;
-import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.execution.Progress;
 import dev.faultline.reports.page.Likelihood;
@@ -103,8 +102,11 @@ record FuzzLikelihood(
       return Optional.empty();
     }
     Path file = folder.of(name).resolve(CampaignFolder.PASSING);
-    AtomicFileWriter.write(
-        file, new ScenarioWriter(plan.protocols()).print(result.passing().get(), Optional.empty()));
+    environment
+        .files()
+        .update(
+            file,
+            new ScenarioWriter(plan.protocols()).print(result.passing().get(), Optional.empty()));
     return Optional.of(environment.commandLine(options.classPath, "run", file));
   }
 

@@ -240,7 +240,9 @@ final class FuzzReporter extends TerminalFuzzListener {
             "interrupted before all failures were replayed: their commands may be unverified, and they are not in "
                 + ReportPage.FILE);
       }
-      page.write(folder.path(), "fuzz " + plan.scenario().name());
+      environment
+          .files()
+          .update(folder.path(), fresh -> page.write(fresh, "fuzz " + plan.scenario().name()));
     } catch (HangException stuck) {
       notes.add("no report.html: " + FuzzFailureFormatter.of(stuck.hang()).strip());
     } catch (IOException e) {

@@ -81,7 +81,7 @@ public final class MergeCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     if (junitXml != null) {
       // CI must not publish an earlier report if the parts are refused.
-      FuzzCommand.prepareJUnitXml(junitXml);
+      FuzzCommand.prepareJUnitXml(junitXml, environment.files());
     }
     ShardManifestSet parts = ShardManifestSet.read(folders, environment.version());
     List<String> stored = parts.plan().command();

@@ -2,23 +2,24 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.record.ChecksumComment;
 import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Chooses the default output file of {@code shrink}. */
-record MinimalScenarioPath(Path here, Protocols protocols, Scenario minimal) {
+record MinimalScenarioPath(CliEnvironment environment, Protocols protocols, Scenario minimal) {
   /** Input file names that mark a run's or a failure's folder, where the output then goes too. */
   private static final Set<String> NAMES_IN_FOLDERS =
       Set.of(RunFolder.SCENARIO, CampaignFolder.FOUND, CampaignFolder.MINIMAL);
@@ -35,29 +36,30 @@ record MinimalScenarioPath(Path here, Protocols protocols, Scenario minimal) {
 
   /**
    * Returns the path for a shrunk scenario, relative to the working directory: {@code
-   * minimal.yaml}, or a name based on the input file if {@code minimal.yaml} already holds another
-   * failure.
+   * minimal.yaml}, or a name based on the input file if {@code minimal.yaml} must stay.
    */
-  static Path of(SelectedScenario selected, Minimal minimal, Path here) {
+  static Path of(SelectedScenario selected, Minimal minimal, CliEnvironment environment)
+      throws IOException {
     Path name = usual(selected);
-    if (isInFolder(selected)) {
-      return name;
-    }
-    String own = selected.file().getFileName().toString().replaceAll("\\.ya?ml$", "") + "-minimal";
+    String input = selected.file().getFileName().toString().replaceAll("\\.ya?ml$", "");
+    String own = input.matches("minimal(-\\d+)?") ? "minimal" : input + "-minimal";
     MinimalScenarioPath place =
-        new MinimalScenarioPath(here, selected.protocols(), minimal.scenario());
-    Stream<String> numbered = IntStream.iterate(2, i -> i + 1).mapToObj(i -> own + "-" + i);
-    return Stream.concat(
-            Stream.of(name), Stream.concat(Stream.of(own), numbered).map(x -> Path.of(x + ".yaml")))
-        .filter(place::isFree)
-        .findFirst()
-        .orElseThrow();
+        new MinimalScenarioPath(environment, selected.protocols(), minimal.scenario());
+    Path file = name;
+    for (int number = 1;
+        !place.isFree(file, isInFolder(selected) && !own.equals("minimal"));
+        number++) {
+      file = name.resolveSibling(own + (number == 1 ? "" : "-" + number) + ".yaml");
+    }
+    return file;
   }
 
-  /** Returns whether the file is absent or holds an earlier shrink of the same failure. */
-  private boolean isFree(Path file) {
-    Path present = here.resolve(file);
-    return !Files.exists(present) || holdsSameFailure(present);
+  /** Returns whether the file is absent or holds an unedited shrink of the same failure. */
+  private boolean isFree(Path file, boolean isInFolder) throws IOException {
+    Path present = environment.folder().resolve(file);
+    return !Files.exists(present)
+        || (environment.files().isReplaceable(present, ChecksumComment.SCENARIO)
+            && (isInFolder || holdsSameFailure(present)));
   }
 
   private boolean holdsSameFailure(Path present) {

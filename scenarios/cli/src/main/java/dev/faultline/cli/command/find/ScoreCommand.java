@@ -14,7 +14,6 @@ import dev.faultline.campaign.score.ScorePlan;
 import dev.faultline.campaign.score.ScoreTable;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -220,8 +219,8 @@ public final class ScoreCommand implements Callable<Integer> {
           "faultline: interrupted: the score covers only the completed work"
               + (out == null ? "" : "; " + out + " is unchanged"));
     } else if (out != null) {
-      AtomicFileWriter.write(out.resolve(protocol + ".md"), table);
-      AtomicFileWriter.write(out.resolve(protocol + ".json"), data);
+      environment.files().update(out.resolve(protocol + ".md"), table);
+      environment.files().update(out.resolve(protocol + ".json"), data);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.ChecksumComment;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -64,7 +65,7 @@ public final class ShrinkCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "the file to write (default: minimal.yaml, in the failure's folder if it has one;"
-              + " <scenario>-minimal.yaml if another failure uses that name)")
+              + " <scenario>-minimal.yaml if that is the input, was edited or has another failure)")
   private @Nullable Path out;
 
   public ShrinkCommand(CliEnvironment environment) {
@@ -76,13 +77,18 @@ public final class ShrinkCommand implements Callable<Integer> {
     Effort effort = shrinkOptions.effort();
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     tryOut(out != null ? out : MinimalScenarioPath.usual(selected));
+    if (out != null) {
+      environment
+          .files()
+          .requireReplaceable(environment.folder().resolve(out), ChecksumComment.SCENARIO);
+    }
     environment.interruption().listen();
     Optional<Minimal> found = shrink(selected, effort);
     if (found.isEmpty()) {
       return nothingFound(selected);
     }
     Minimal minimal = found.get();
-    Path file = out != null ? out : MinimalScenarioPath.of(selected, minimal, environment.folder());
+    Path file = out != null ? out : MinimalScenarioPath.of(selected, minimal, environment);
     String replay = environment.commandLine(options.classPath(), "replay", file);
     Optional<String> resume =
         minimal.isCutShort()
@@ -94,7 +100,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     if (problem.isPresent()) {
       return notReproduced(problem.get(), selected);
     }
-    AtomicFileWriter.write(destination, text);
+    environment.files().write(destination, text, ChecksumComment.SCENARIO);
     boolean interrupted = minimal.isCutShort() && environment.isCancelled();
     environment
         .out()

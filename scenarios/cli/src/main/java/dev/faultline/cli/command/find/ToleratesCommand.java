@@ -7,7 +7,7 @@ import dev.faultline.campaign.tolerance.Cell;
 import dev.faultline.campaign.tolerance.FaultToleranceTester;
 import dev.faultline.campaign.tolerance.Row;
 import dev.faultline.campaign.tolerance.ToleranceCampaign;
-import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.ChecksumComment;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -189,7 +189,12 @@ public final class ToleratesCommand implements Callable<Integer> {
   private Optional<String> write(
       ToleranceCampaign.Example example, Path file, FailureReplayVerifier check)
       throws IOException {
-    AtomicFileWriter.write(file, text(example, command(example, file), check.protocols()));
+    environment
+        .files()
+        .write(
+            file,
+            text(example, command(example, file), check.protocols()),
+            ChecksumComment.SCENARIO);
     return check.problem(file, example.violation().check());
   }
 

@@ -8,6 +8,7 @@ import dev.faultline.cli.debug.Prompt;
 import dev.faultline.cli.debug.Screen;
 import dev.faultline.cli.debug.Stuck;
 import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -21,8 +22,8 @@ import java.nio.charset.Charset;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
 import picocli.CommandLine.Command;
@@ -52,7 +53,7 @@ public final class DebugCommand implements Callable<Integer> {
   private static final int DEFAULT_WIDTH = 96;
 
   private final CliEnvironment environment;
-  private final Set<Path> saved = new HashSet<>();
+  private final Map<Path, String> saved = new HashMap<>();
 
   @Mixin private ScenarioOptions options;
 
@@ -94,19 +95,19 @@ public final class DebugCommand implements Callable<Integer> {
     }
   }
 
-  /** Saves a scenario. It overwrites only files that this session wrote. */
+  /** Saves a scenario. It overwrites only what this session wrote and nobody edited. */
   private String save(String name, String text) throws IOException {
     Path file = Path.of(name);
     try {
       AtomicFileWriter.tryOut(file);
-      if (Files.exists(file) && !saved.contains(file)) {
+      if (Files.exists(file) && !OutputFiles.hasText(file, saved.getOrDefault(file, ""))) {
         throw new FileSystemException(name, null, "the file already exists");
       }
       AtomicFileWriter.write(file, text);
     } catch (IOException e) {
       throw FileErrors.cannotWrite(file, e);
     }
-    saved.add(file);
+    saved.put(file, text);
     return environment.commandLine(options.classPath(), "run", name);
   }
 }

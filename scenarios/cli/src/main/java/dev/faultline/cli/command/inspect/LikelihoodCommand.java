@@ -6,7 +6,6 @@ import dev.faultline.campaign.likelihood.LikelihoodAnalysis;
 import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Budget;
 import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Result;
 import dev.faultline.cli.fuzz.CampaignFolder;
-import dev.faultline.cli.record.AtomicDirectoryWriter;
 import dev.faultline.cli.record.LikelihoodJson;
 import dev.faultline.cli.record.ReportPageDataAssembler;
 import dev.faultline.cli.record.RunFolder;
@@ -186,7 +185,11 @@ public final class LikelihoodCommand implements Callable<Integer> {
   private void report(SelectedScenario selected, Result result) throws IOException {
     Scenario scenario = selected.scenario();
     Path folder =
-        RunFolder.ofScenario(out, scenario.name()).resolve("likelihood-seed-" + scenario.seed());
+        environment
+            .files()
+            .avoidingInputs(
+                RunFolder.ofScenario(out, scenario.name())
+                    .resolve("likelihood-seed-" + scenario.seed()));
     Optional<Path> passing =
         result
             .passing()
@@ -237,20 +240,22 @@ public final class LikelihoodCommand implements Callable<Integer> {
                         replay),
                     1));
     try {
-      AtomicDirectoryWriter.write(
-          folder,
-          fresh -> {
-            ReportPage.write(
-                fresh.resolve(ReportPage.FILE),
-                scenario.name(),
-                List.of(page.with(result.likelihood(), runPassing, Optional.empty())));
-            if (result.passing().isPresent()) {
-              Files.writeString(
-                  fresh.resolve(CampaignFolder.PASSING),
-                  new ScenarioWriter(selected.protocols())
-                      .print(result.passing().get(), Optional.empty()));
-            }
-          });
+      environment
+          .files()
+          .writeFolder(
+              folder,
+              fresh -> {
+                ReportPage.write(
+                    fresh.resolve(ReportPage.FILE),
+                    scenario.name(),
+                    List.of(page.with(result.likelihood(), runPassing, Optional.empty())));
+                if (result.passing().isPresent()) {
+                  Files.writeString(
+                      fresh.resolve(CampaignFolder.PASSING),
+                      new ScenarioWriter(selected.protocols())
+                          .print(result.passing().get(), Optional.empty()));
+                }
+              });
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(out, e);
     }

@@ -110,7 +110,7 @@ public final class ListCommand implements Callable<Integer> {
           .err()
           .println(
               "'"
-                  + environment.command()
+                  + environment.quotedCommand()
                   + " list protocols NAME' prints settings, invariants and flaws.");
     }
     return rows.isEmpty() ? ExitCode.NOTHING_MATCHED : ExitCode.AS_EXPECTED;
@@ -153,7 +153,7 @@ public final class ListCommand implements Callable<Integer> {
   private void explain(SearchConcept concept, Rows rows) {
     rows.row("concept", concept.name() + ": " + concept.definition())
         .row("example", concept.example())
-        .whole("", environment.command() + " " + concept.command())
+        .whole("", environment.quotedCommand() + " " + concept.command())
         .gap();
   }
 

@@ -1,7 +1,10 @@
 package dev.faultline.cli.command.reference;
 
+import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.scenario.Protocols;
@@ -13,8 +16,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +61,9 @@ public final class NewCommand implements Callable<Integer> {
   private static final String INSTALL = "'mvn -Dquick -DskipTests install' in Faultline's checkout";
 
   private final CliEnvironment environment;
+
+  /** The files and folders that this command has created, the last first. */
+  private final Deque<Path> created = new ArrayDeque<>();
 
   @Parameters(index = "0", paramLabel = "KIND", description = "scenario, protocol or program")
   private Kind kind;
@@ -144,12 +152,18 @@ public final class NewCommand implements Callable<Integer> {
   }
 
   private void scenario(Path file, String name) throws IOException {
-    requireNew(file);
+    OutputFiles.requireNew(file);
     Map<String, String> values =
-        Map.of("name", name, "file", file.toString(), "command", environment.command());
+        Map.of(
+            "name",
+            name,
+            "file",
+            ShellCommand.quoted(file.toString()),
+            "command",
+            environment.quotedCommand());
     write(file, resource(scenarioTemplate()), values);
     report("wrote", file.toString());
-    report("run it", environment.command() + " run " + ShellCommand.quoted(file.toString()));
+    report("run it", environment.quotedCommand() + " run " + ShellCommand.quoted(file.toString()));
   }
 
   private String scenarioTemplate() {
@@ -169,7 +183,7 @@ public final class NewCommand implements Callable<Integer> {
       throw new ScenarioException(
           "the protocol '" + name + "' already exists; choose another name");
     }
-    requireNew(folder);
+    OutputFiles.requireNew(folder);
     ProtocolTemplate chosen = Objects.requireNonNullElse(template, ProtocolTemplate.SINGLE);
     String main = resource(chosen + "/Protocol.java.txt");
     String test = resource("maven/ScenarioTest.java.txt");
@@ -222,7 +236,7 @@ public final class NewCommand implements Callable<Integer> {
   }
 
   private void program(Path folder, String name) throws IOException {
-    requireNew(folder);
+    OutputFiles.requireNew(folder);
     Map<String, String> values = Map.of("name", name, "version", artifactVersion());
     ProgramTemplate chosen = spring ? ProgramTemplate.SPRING : ProgramTemplate.STORE;
     for (String each : chosen.files()) {
@@ -280,20 +294,23 @@ public final class NewCommand implements Callable<Integer> {
     return command.replace("\\u", "\\\\u").replace("*/", "*&#47;");
   }
 
-  private static void requireNew(Path path) {
-    if (Files.exists(path)) {
-      throw new ScenarioException(path + " already exists; nothing was written");
+  /** Writes a file, or else removes all that the command has created. */
+  private void write(Path file, String template, Map<String, String> values) throws IOException {
+    Deque<Path> missing = new ArrayDeque<>();
+    for (Path each = file;
+        each != null && Files.notExists(each, LinkOption.NOFOLLOW_LINKS);
+        each = each.getParent()) {
+      missing.push(each);
     }
-  }
-
-  private static void write(Path file, String template, Map<String, String> values)
-      throws IOException {
-    Path folder = file.getParent();
-    if (folder != null) {
-      Files.createDirectories(folder);
+    missing.forEach(created::push);
+    try {
+      AtomicFileWriter.write(file, fill(template, values));
+    } catch (IOException e) {
+      // This deletes no folder that has other files.
+      created.forEach(each -> each.toFile().delete());
+      throw new IOException(
+          "cannot write " + file + ": " + FileErrors.reason(e) + "; nothing was written", e);
     }
-    Files.writeString(
-        file, fill(template, values), StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
   }
 
   private static String resource(String name) throws IOException {

@@ -57,7 +57,14 @@ record ComparisonOutputFiles(
             : subject;
     try (ParallelTasks tasks = new ParallelTasks()) {
       ChartFiles charts = startCharts(title, sides, tasks);
-      return write(folder, title, sides, firstRuns, folderNames, json, charts);
+      return write(
+          environment.files().avoidingInputs(folder),
+          title,
+          sides,
+          firstRuns,
+          folderNames,
+          json,
+          charts);
     }
   }
 
@@ -95,7 +102,8 @@ record ComparisonOutputFiles(
               ReportPage.write(fresh.resolve(ReportPage.FILE), title, pages);
             }
             RunOutputFiles.writeCharts(charts, fresh, environment);
-          });
+          },
+          environment.files());
     } catch (IOException e) {
       environment.complain("faultline: cannot write " + folder + ": " + FileErrors.reason(e));
       return ExitCode.INTERNAL_ERROR;

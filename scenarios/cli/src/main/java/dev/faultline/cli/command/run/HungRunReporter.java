@@ -30,14 +30,17 @@ record HungRunReporter(CliEnvironment environment, Protocols protocols, ClassPat
       environment.complain(text);
       return ExitCode.NOT_AS_EXPECTED;
     }
-    RunFolder folder = new RunFolder(out.get(), scenario.name(), scenario.seed());
+    String yaml = new ScenarioWriter(protocols).print(scenario, Optional.empty());
+    RunFolder folder =
+        new RunFolder(out.get(), scenario.name(), scenario.seed(), environment.files())
+            .avoidingInputs(yaml);
     Path file = folder.path().resolve(RunFolder.SCENARIO);
     String replay = environment.commandLine(classPath, "run", file);
     Optional<PageRun> page =
         HungRunRecorder.record(stuck.hang(), protocols)
             .map(run -> ReportPageDataAssembler.of(run, environment.version(), replay));
     try {
-      folder.writeUnended(new ScenarioWriter(protocols).print(scenario, Optional.empty()), page);
+      folder.writeUnended(yaml, page);
     } catch (IOException e) {
       environment.complain(text);
       environment.complain(

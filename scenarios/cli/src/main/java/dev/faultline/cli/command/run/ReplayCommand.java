@@ -178,7 +178,7 @@ public final class ReplayCommand implements Callable<Integer> {
     return new ScenarioException(
         run
             + ": expected a recorded run, got a scenario; '"
-            + environment.command()
+            + environment.quotedCommand()
             + " run "
             + ShellCommand.quoted(run)
             + "' runs it");

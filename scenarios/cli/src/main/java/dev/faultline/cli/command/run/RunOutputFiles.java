@@ -40,10 +40,17 @@ public record RunOutputFiles(CliEnvironment environment, Rows rows, boolean open
     return Optional.of(Charts.start(run.result(), scenario.name(), limits, run.names(), tasks));
   }
 
+  /** Returns the folder of a run below the root output folder. */
+  public RunFolder folder(RunFolder.Contents contents, Path out) {
+    CompletedRun run = contents.run();
+    return new RunFolder(out, run.scenario().name(), run.result().seed(), environment.files())
+        .avoidingInputs(contents.yaml());
+  }
+
   /** Writes the files below the root output folder, and returns an exit code. */
   public int write(RunFolder.Contents contents, Optional<ChartFiles> charts, Path out) {
     CompletedRun run = contents.run();
-    RunFolder folder = new RunFolder(out, run.scenario().name(), run.result().seed());
+    RunFolder folder = folder(contents, out);
     contents
         .nondeterminism()
         .ifPresent(words -> environment.complain("faultline: nondeterminism: " + words));

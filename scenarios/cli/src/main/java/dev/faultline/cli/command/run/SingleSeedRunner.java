@@ -113,7 +113,7 @@ final class SingleSeedRunner {
 
   private int write(TranslatedScenario scenario, Rows rows) {
     try {
-      rows.whole("scenario", scenario.writeTo(settings.out()).toString());
+      rows.whole("scenario", scenario.writeTo(settings.out(), environment.files()).toString());
       return ExitCode.AS_EXPECTED;
     } catch (IOException e) {
       environment.complain("faultline: " + FileErrors.explain(e));
@@ -127,7 +127,7 @@ final class SingleSeedRunner {
     }
     return Optional.of(
         new PartialLogWriter(
-            new RunFolder(settings.out(), scenario.name(), scenario.seed()),
+            new RunFolder(settings.out(), scenario.name(), scenario.seed(), environment.files()),
             e ->
                 environment.warn("cannot write the logs during the run: " + FileErrors.reason(e))));
   }

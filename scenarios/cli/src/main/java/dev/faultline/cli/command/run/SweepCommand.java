@@ -161,10 +161,11 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
 
   private int runShard(Sweep sweep, Protocols protocols, ShardManifest.Plan plan, WorkShard shard)
       throws IOException {
-    try (ShardOutputWriter writer = new ShardOutputWriter(out, plan, shard)) {
+    try (ShardOutputWriter writer = new ShardOutputWriter(out, plan, shard, environment.files())) {
       writer.checkpoint(List.of());
       environment.interruption().listen();
-      SweepRunner runner = new SweepRunner(protocols, new SweepFolder(writer.folder()), log());
+      SweepRunner runner =
+          new SweepRunner(protocols, new SweepFolder(writer.folder(), environment.files()), log());
       List<Sweep.Run> range = shard.slice(sweep.runs());
       long done = runner.runRange(sweep, range, jobs, hangTimeout.duration());
       environment.print(SweepShards.summary(shard, sweep, done, range.size()));
@@ -208,7 +209,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   private int runAll(Sweep sweep, Protocols protocols, Optional<List<SweepFolder>> shards)
       throws IOException {
     Optional<SweepFolder> folder =
-        noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep));
+        noFiles ? Optional.empty() : Optional.of(new SweepFolder(out, sweep, environment.files()));
     SweepProgressReporter log = log();
     SweepRunner runner =
         new SweepRunner(protocols, folder.isPresent() ? folder.get() : SweepStore.NONE, log);

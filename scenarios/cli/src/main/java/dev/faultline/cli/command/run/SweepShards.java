@@ -1,5 +1,6 @@
 package dev.faultline.cli.command.run;
 
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.shard.ShardManifest.Problem;
 import dev.faultline.cli.shard.ShardManifestSet;
 import dev.faultline.cli.shard.ShardOutputWriter;
@@ -56,7 +57,8 @@ final class SweepShards {
     List<Sweep.Run> runs = sweep.runs();
     List<SweepFolder> folders = new ArrayList<>();
     for (ShardManifestSet.Stored stored : parts.all()) {
-      SweepFolder folder = new SweepFolder(stored.file().resolveSibling(""));
+      SweepFolder folder =
+          new SweepFolder(stored.file().resolveSibling(""), OutputFiles.withNotesOnStandardError());
       if (stored.part().problem().isEmpty() && !folder.hasAll(stored.part().shard().slice(runs))) {
         throw stored.damaged(
             "the file runs.journal in its folder is incomplete; copy the shard's whole folder");

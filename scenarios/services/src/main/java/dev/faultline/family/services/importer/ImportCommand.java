@@ -1,6 +1,7 @@
 package dev.faultline.family.services.importer;
 
 import dev.faultline.cli.record.AtomicFileWriter;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.CommandPlugin;
 import dev.faultline.cli.support.ExitCode;
@@ -11,7 +12,6 @@ import dev.faultline.family.services.importer.traces.TraceReader;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.InputException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,8 +133,8 @@ public final class ImportCommand implements CommandPlugin, Callable<Integer> {
 
     int write(CliEnvironment environment, List<String> manifests, List<Path> traces)
         throws IOException {
-      if (file != null && Files.exists(file)) {
-        throw new ScenarioException(file + " already exists; nothing was written");
+      if (file != null) {
+        OutputFiles.requireNew(file);
       }
       ScenarioImporter.Imported imported;
       try {
@@ -167,7 +167,8 @@ public final class ImportCommand implements CommandPlugin, Callable<Integer> {
               .row("input", imported.accounting().totals())
               .whole("wrote", file.toString())
               .whole(
-                  "run it", environment.command() + " run " + ShellCommand.quoted(file.toString()))
+                  "run it",
+                  environment.quotedCommand() + " run " + ShellCommand.quoted(file.toString()))
               .toString());
       return ExitCode.AS_EXPECTED;
     }
