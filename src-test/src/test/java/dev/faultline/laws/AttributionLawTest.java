@@ -28,7 +28,7 @@ class AttributionLawTest {
   @ParameterizedTest
   @MethodSource("scenarios")
   void aFaultLosesWhatTheRunWithoutItDoesNot(CoreScenario scenario) {
-    String lossy = "network.loss=" + (scenario.seed() % 2 == 0 ? "0%" : "3%");
+    String lossy = "network={ tcp: false, loss: " + (scenario.seed() % 2 == 0 ? "0%" : "3%") + " }";
     RunResult with = Scenarios.run(scenario.load(lossy));
     RunResult without = Scenarios.run(scenario.withFaults(List.of()).load(lossy));
     long background = lost(without);

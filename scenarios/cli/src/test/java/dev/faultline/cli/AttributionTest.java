@@ -116,6 +116,74 @@ class AttributionTest extends GatesFixture {
   }
 
   @ParameterizedTest
+  @CsvSource({"2s, violation", "4s, pass"})
+  void eachSpikeIsTimedOnItsOwn(String limit, String verdict) {
+    String curve =
+        "[{ at: 0s, rate: 20/s }, { at: 2s, rate: 20/s }, { at: 2s, rate: 200/s }, { at: 5s, rate: 200/s }, { at: 5s, rate: 20/s },"
+            + " { at: 16s, rate: 20/s }, { at: 16s, rate: 200/s }, { at: 19s, rate: 200/s }, { at: 19s, rate: 20/s }]";
+
+    assertThat(
+            verdict(
+                THREE_SERVERS,
+                "system={ protocol: balancer, nodes: 1, config: { queue: 4 } }",
+                "workload={ clients: 2, work: 10ms, arrivals: { curve: " + curve + " } }",
+                "checks=[{ timeToRecover: '< " + limit + "' }]"))
+        .isEqualTo(verdict);
+  }
+
+  @Test
+  void aBriefDipDoesNotHideAGrowingBacklog() {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "system.config.health={ check: true }",
+            "workload={ clients: 2, rate: 230/s, work: 10ms, timeout: 30s }",
+            "faults=[{ at: 2s, kill: { target: s1 } }, { at: 18s, for: 200ms, errors: { target: s2 } }]");
+
+    assertThat(result.at("/faults/0/recover").asString()).isEqualTo("never");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+  void aHigherButSteadyLatencyIsNoBacklog(int seed) {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "seed=" + seed,
+            "system.config.workers=1000",
+            "workload={ clients: 2, rate: 200/s, work: { exponential: { mean: 20ms } }, timeout: 60s }",
+            "faults=[{ at: 2s, for: 12s, slow: { target: servers, factor: 50x } }]");
+
+    assertThat(result.at("/faults/0/recover").asString()).isEqualTo("no dip");
+  }
+
+  @Test
+  void lostRequestsThatTheEndCutsOffAreNoBacklog() {
+    assertThat(
+            verdict(
+                THREE_SERVERS,
+                "recovery=false",
+                "network={ loss: 1%, tcp: false }",
+                "workload={ clients: 2, rate: 400/s, work: 1ms, timeout: 10s }",
+                "faults=[{ at: 2s, for: 1s, slow: { target: s1, factor: 1.2x } }]",
+                "checks=[{ timeToRecover: '< 3s' }]"))
+        .isEqualTo("pass");
+  }
+
+  @Test
+  void aTotalOutageWithinAPartialOneBelongsToItsOwnFault() {
+    JsonNode crash =
+        result(
+                SLOW_ELECTION,
+                "system={ protocol: raft, nodes: 3 }",
+                "workload.timeout=5s",
+                "faults=[{ at: 2s, for: 9s, partition: [[n1, c1], [n2, n3, c2, c3]] }, { at: 5s, for: 2s, crash: { target: n2 } }]")
+            .at("/faults/1");
+
+    assertThat(crash.get("recoverMillis").asDouble()).isBetween(2000.0, 3000.0);
+  }
+
+  @ParameterizedTest
   @CsvSource({"'', weak", "'for: 2s,', pass"})
   void aFaultThatOutlastsTheRunWithoutADipCausesAWarning(String lasting, String verdict) {
     assertThat(

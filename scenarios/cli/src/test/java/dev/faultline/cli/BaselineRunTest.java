@@ -11,6 +11,7 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.check.Ending;
+import dev.faultline.check.Verdict;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.ErrorBudget;
@@ -150,11 +151,13 @@ class BaselineRunTest {
   }
 
   @Test
-  void fewOperationsThatHangBeyondTheLimitCauseAWarning() {
+  void fewOperationsThatHangBeyondTheLimitAreNoRecovery() {
     Ending ending = simulation(ONE_OF_MANY).run().ending();
 
-    assertThat(new TimeToRecover(Threshold.parse("< 2s")).warning(ending)).isPresent();
-    assertThat(new TimeToRecover(Threshold.parse("< 11s")).warning(ending)).isEmpty();
+    assertThat(new TimeToRecover(Threshold.parse("< 2s")).judge(ending).verdict())
+        .isEqualTo(Verdict.VIOLATION);
+    assertThat(new TimeToRecover(Threshold.parse("< 11s")).judge(ending).verdict())
+        .isEqualTo(Verdict.PASS);
   }
 
   @Test

@@ -111,15 +111,15 @@ final class CausedCounts {
     List<Dip> own = dips.dipsOf(fault);
     long back = own.isEmpty() ? from : Math.clamp(own.getLast().to(), from, until);
     return excess(from, from, back, counter, (count, usual) -> count > usual)
-        + excess(from, back, until, counter, Significance::exceeds);
+        + excess(from, back, until, counter, CausedCounts::isSignificant);
   }
 
   /** Compares the runs with and without the fault that has a start, both without later faults. */
   private long excess(
       long start, long from, long to, Counter counter, BiPredicate<Long, Long> exceeds) {
     long count = from < to ? counter.count(levels, from, to) : 0;
-    long next = levels.faults().startAfter(start);
-    if (next < to && earlier.isExact(next) && counter.count(levels, Math.max(from, next), to) > 0) {
+    long next = earlier.nextRerun(start);
+    if (next < to && counter.count(levels, Math.max(from, next), to) > 0) {
       count = Math.min(count, counter.count(earlier.before(next).orElse(levels), from, to));
     }
     if (count <= 0) {
@@ -133,6 +133,11 @@ final class CausedCounts {
       usual = usual * operations(levels, from, to) / operations(without, from, to);
     }
     return exceeds.test(count, usual) ? count - usual : 0;
+  }
+
+  /** Both counts vary by chance. */
+  private static boolean isSignificant(long count, long usual) {
+    return (double) (count - usual) > Significance.Z_SCORE * StrictMath.sqrt(2.0 * (double) usual);
   }
 
   private static long operations(ServiceLevels run, long from, long to) {

@@ -6,7 +6,7 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
-import dev.faultline.servicelevel.Significance;
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,13 +25,15 @@ final class DipAttribution {
   /** Service that is normal for less than this has not shown that it recovered. */
   private static final long BRIEF = 1_000_000_000;
 
-  /** A fault did not cause a dip if the run without it has this share of the dip too. */
-  private static final double SAME_DIP = 0.8;
+  /** Finds the dips of a run against a rerun, or else against the baseline, in time order. */
+  interface Dips {
+    List<Dip> of(ServiceLevels run, Optional<ServiceLevels> rerun);
+  }
 
   private final List<FaultSpan> faults;
   private final ServiceLevels levels;
   private final EarlierFaults earlier;
-  private final Function<ServiceLevels, List<Dip>> dipsOfRun;
+  private final Dips dips;
   private final FaultTimeline timeline;
   private final long planned;
   private final NavigableMap<Long, List<Integer>> byStart = new TreeMap<>();
@@ -52,19 +52,18 @@ final class DipAttribution {
   /**
    * Assigns the dips of a run.
    *
-   * @param dipsOfRun returns the dips of this or another run, in time order
    * @param planned the planned end of the fault phase
    */
   DipAttribution(
       List<FaultSpan> faults,
       ServiceLevels levels,
       EarlierFaults earlier,
-      Function<ServiceLevels, List<Dip>> dipsOfRun,
+      Dips dips,
       long planned) {
     this.faults = faults;
     this.levels = levels;
     this.earlier = earlier;
-    this.dipsOfRun = dipsOfRun;
+    this.dips = dips;
     this.timeline = levels.faults();
     this.planned = planned;
     for (int i = 0; i < faults.size(); i++) {
@@ -73,7 +72,7 @@ final class DipAttribution {
       dipsByFault.add(new ArrayList<>());
     }
     long lastEnd = 0;
-    for (Dip dip : dipsOfRun.apply(levels)) {
+    for (Dip dip : dips.of(levels, Optional.empty())) {
       advanceTo(start(dip));
       if (assign(dip, candidates(dip, lastEnd))) {
         resume(dip);
@@ -113,8 +112,8 @@ final class DipAttribution {
   }
 
   /**
-   * Removes the candidates from the run, the newest first, until the dip is gone. It belongs to
-   * those whose removal improves it. Returns whether it belongs to any.
+   * Removes the candidates from the run, the newest first, until the dip is gone. Each gets the
+   * part of it that its removal improves. Returns whether any does.
    */
   private boolean assign(Dip whole, NavigableMap<Long, List<Integer>> candidates) {
     boolean isOwned = false;
@@ -123,27 +122,25 @@ final class DipAttribution {
     for (Map.Entry<Long, List<Integer>> each : candidates.descendingMap().entrySet()) {
       long start = each.getKey();
       Optional<ServiceLevels> without = earlier.before(start);
-      long from = Math.max(start, dip.from());
-      if (without.isEmpty() || isWorse(with, without.get(), from, dip.to())) {
-        for (int fault : each.getValue()) {
-          dipsByFault.get(fault).add(dip);
-        }
-        isOwned = true;
-      } else if (start > now) {
-        harmlessStarts.add(start);
+      Optional<Dip> added =
+          without.isEmpty() ? Optional.of(dip) : part(dip, start, dips.of(with, without));
+      for (int fault : each.getValue()) {
+        added.ifPresent(dipsByFault.get(fault)::add);
       }
-      with = earlier.isExact(start) ? without.orElse(with) : with;
+      isOwned |= added.isPresent();
       if (start <= now) {
-        List<Dip> rest =
-            without.isEmpty() ? List.of() : within(without.get(), dip.from(), dip.to());
+        Optional<Dip> rest =
+            without.isEmpty()
+                ? Optional.empty()
+                : part(dip, 0, dips.of(without.get(), Optional.empty()));
         if (rest.isEmpty()) {
           break;
         }
-        dip =
-            isOwned
-                ? new Dip(rest.getFirst().from(), rest.getLast().to(), dip.hasOutage(), dip.lost())
-                : dip;
+        dip = isOwned ? rest.get() : dip;
+      } else if (added.isEmpty()) {
+        harmlessStarts.add(start);
       }
+      with = earlier.isExact(start) ? without.orElse(with) : with;
     }
     return isOwned;
   }
@@ -152,7 +149,7 @@ final class DipAttribution {
   private void resume(Dip dip) {
     for (int fault : active) {
       List<Dip> own = dipsOf(fault);
-      if (!earlier.isExact(timeline.startAfter(faults.get(fault).from()))
+      if (earlier.isBeyondLimit(faults.get(fault).from())
           && !own.isEmpty()
           && own.getLast().to() < dip.from()
           && dip.from() - own.getLast().to() < BRIEF) {
@@ -161,28 +158,17 @@ final class DipAttribution {
     }
   }
 
-  private boolean isWorse(ServiceLevels with, ServiceLevels without, long from, long to) {
-    long end = Math.min(to, timeline.until());
-    // Rare errors can be significant only because a fault starts among them.
-    if (with.lost(from, end) <= without.lost(from, end)
-        && with.slow(from, end) <= without.slow(from, end)
-        && with.succeeded(from, end) >= without.succeeded(from, end)) {
-      return false;
-    }
-    ToLongFunction<ServiceLevels> nanos =
-        run -> within(run, from, end).stream().mapToLong(dip -> dip.to() - dip.from()).sum();
-    return (double) nanos.applyAsLong(without) < SAME_DIP * (double) nanos.applyAsLong(with)
-        || Significance.exceeds(with.lost(from, end), without.lost(from, end));
-  }
-
-  /** Returns the parts of a run's dips that lie in a period. */
-  private List<Dip> within(ServiceLevels run, long from, long to) {
-    return dipsOfRun.apply(run).stream()
-        .filter(dip -> dip.from() < to && dip.to() > from)
-        .map(dip ->
+  /** Returns a dip from the first to the last of those others that overlap it after a time. */
+  private static Optional<Dip> part(Dip dip, long after, List<Dip> others) {
+    return BinarySearch.since(Math.max(after, dip.from()) + 1, others, Dip::to).stream()
+        .takeWhile(other -> other.from() < dip.to())
+        .map(other ->
             new Dip(
-                Math.max(from, dip.from()), Math.min(to, dip.to()), dip.hasOutage(), dip.lost()))
-        .toList();
+                Math.max(dip.from(), other.from()),
+                Math.min(dip.to(), other.to()),
+                dip.hasOutage(),
+                dip.lost()))
+        .reduce((first, last) -> new Dip(first.from(), last.to(), dip.hasOutage(), dip.lost()));
   }
 
   private void advanceTo(long time) {

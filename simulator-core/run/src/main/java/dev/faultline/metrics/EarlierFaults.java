@@ -29,14 +29,35 @@ final class EarlierFaults {
   EarlierFaults(List<FaultSpan> faults, ServiceLevels levels) {
     this.levels = levels;
     long lastEnd = 0;
+    int earlier = 0;
     for (int i = 1; i < faults.size(); i++) {
       long start = faults.get(i).from();
-      lastEnd = Math.max(lastEnd, faults.get(i - 1).spent());
-      if (start > faults.get(i - 1).from() && (lastEnd > start || isInDip(start))) {
+      for (; earlier < i && faults.get(earlier).from() < start; earlier++) {
+        lastEnd = Math.max(lastEnd, faults.get(earlier).spent());
+      }
+      boolean overlaps = start > faults.get(0).from() && (lastEnd > start || isInDip(start));
+      if (overlaps && hasBadOperations(faults.get(i))) {
         overlappingStarts.add(start);
         lastWithRun = overlappingStarts.size() <= MAX_RUNS ? start : lastWithRun;
       }
     }
+  }
+
+  /**
+   * Without any until the fault has ended and the next has begun, there is nothing to attribute.
+   */
+  private boolean hasBadOperations(FaultSpan fault) {
+    long from = fault.from();
+    long to = Math.max(fault.spent(), levels.faults().startAfter(from));
+    return isInDip(from)
+        || levels.lostWhileOpenAt(0, from) + levels.lost(from, to) > 0
+        || levels.slow(from, to) > 0;
+  }
+
+  /** Returns the first later start that has its own rerun, or else the largest time. */
+  long nextRerun(long start) {
+    Long next = overlappingStarts.higher(start);
+    return next != null && isExact(next) ? next : Long.MAX_VALUE;
   }
 
   /** A fault also hits the operations in progress, so its own dip may begin just before it. */
@@ -44,6 +65,11 @@ final class EarlierFaults {
     List<Dip> dips = levels.dips();
     int next = BinarySearch.countWhile(dips, dip -> dip.to() <= time);
     return next < dips.size() && levels.objective().isMissedBy(time - dips.get(next).from());
+  }
+
+  /** Returns whether later faults overlap, but no rerun has this start without them. */
+  boolean isBeyondLimit(long start) {
+    return start >= lastWithRun && overlappingStarts.higher(start) != null;
   }
 
   /** Returns whether {@link #before} has all faults before this start. */

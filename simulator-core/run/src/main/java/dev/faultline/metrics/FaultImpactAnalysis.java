@@ -200,7 +200,11 @@ public final class FaultImpactAnalysis {
   Map<FaultSpan, TimeTo> recoveryFromSlowdowns(boolean includesQueueing) {
     DipAttribution all =
         new DipAttribution(
-            faults, levels, earlier, run -> run.dipsAndSlowdowns(includesQueueing), planned);
+            faults,
+            levels,
+            earlier,
+            (run, rerun) -> run.dipsAndSlowdowns(rerun, includesQueueing),
+            planned);
     Map<FaultSpan, TimeTo> times = new LinkedHashMap<>();
     for (int i = 0; i < faults.size(); i++) {
       times.put(faults.get(i), all.recovery(i));

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /**
  * Passes on the operations after the warm-up, except those of the {@link StartUp}. A run has one if
@@ -30,8 +31,8 @@ final class StartUpFilter {
   private boolean holds = true;
   private long firstScheduled = NEVER;
   private long firstSuccess = NEVER;
+  private final long[] responseTimes = new long[REFERENCE];
   private int references;
-  private long slowestReference;
 
   /**
    * Creates a filter. Times are virtual nanoseconds.
@@ -68,17 +69,16 @@ final class StartUpFilter {
   private void noteSuccess(LedgerEntry entry) {
     long completed = entry.operation().completed();
     if (entry.operation().intended() >= firstSuccess) {
-      references++;
-      slowestReference = Math.max(slowestReference, completed - entry.operation().invoked());
+      responseTimes[references++] = completed - entry.operation().invoked();
     }
     firstSuccess = Math.min(firstSuccess, completed);
   }
 
   /** Passes on what is not part of the start-up, and returns that if the run has one. */
   Optional<StartUp> end(long firstFault) {
+    long usual = LongStream.of(responseTimes).sorted().toArray()[REFERENCE / 2];
     boolean tookLong =
-        references == REFERENCE
-            && firstSuccess - firstScheduled >= Math.max(shortest, 2 * slowestReference);
+        references == REFERENCE && firstSuccess - firstScheduled >= Math.max(shortest, 3 * usual);
     long until = tookLong ? Math.min(firstSuccess, firstFault) : 0;
     releaseFrom(until);
     return held.isEmpty()

@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 final class Backlog {
   private static final int SAMPLES = 100;
 
+  /** Fewer operations cannot show growth, so that they need no test. */
+  private static final int MIN_SIZE = 20;
+
   private final long objective;
   private final long until;
 
@@ -27,11 +30,21 @@ final class Backlog {
   record Growth(Dip dip, long peak) {}
 
   Backlog(OperationTable table, LatencyObjective latency, long until) {
-    int[] rows =
-        IntStream.range(0, table.size())
-            .filter(row -> !table.isLost(row) || table.wasCutOff(row))
-            .filter(row -> table.scheduled(row) >= table.firstSuccess())
+    int[] late =
+        IntStream.range(table.rowAt(table.firstSuccess()), table.size())
             .filter(row -> latency.isMissedBy(table.latency(row)))
+            .toArray();
+    long longest =
+        IntStream.of(late)
+            .filter(row -> !table.isLost(row))
+            .mapToLong(table::latency)
+            .max()
+            .orElse(0);
+    // An operation that the end cut off after much longer than any success was lost, not queued.
+    int[] rows =
+        IntStream.of(late)
+            .filter(row ->
+                !table.isLost(row) || (table.wasCutOff(row) && table.latency(row) <= 2 * longest))
             .toArray();
     this.objective = rows.length == 0 ? 0 : latency.nanos();
     this.until = until;
@@ -60,7 +73,7 @@ final class Backlog {
   /**
    * Returns the periods above a usual size in which the backlog kept growing, in time order.
    *
-   * @param known the other dips, which already time the growth up to their end
+   * @param known the other dips, which already time the growth during them
    */
   List<Growth> growths(int usual, List<Dip> known) {
     List<Growth> growths = new ArrayList<>();
@@ -72,7 +85,7 @@ final class Backlog {
           last++;
         }
         long drained = exitAfter(last, usual);
-        long peak = peak(first, last, exitAfter(first, usual));
+        long peak = last - first < MIN_SIZE ? 0 : peak(first, last);
         if (grows(entries[first], peak, drained < until, known)) {
           long end = drained < until ? drained : Dip.NO_END;
           growths.add(new Growth(new Dip(entries[first] - objective, end, false, 0), peak));
@@ -96,41 +109,59 @@ final class Backlog {
     return BinarySearch.countWhile(entries.length, i -> entries[i] <= time);
   }
 
-  /**
-   * A queue that can keep up varies like a random walk, with the root of its arrivals. A higher but
-   * steady latency raises the backlog once, so that it does not grow in the second half.
-   */
+  /** Tests each stretch between the known dips. */
   private boolean grows(long start, long peak, boolean isDrained, List<Dip> known) {
-    int earlier = BinarySearch.countWhile(known, dip -> dip.from() <= peak);
-    long from = Math.max(start, earlier == 0 ? 0 : known.get(earlier - 1).to());
-    if (from >= peak) {
-      return false;
+    long from = start;
+    for (Dip dip : BinarySearch.since(start, known, Dip::to)) {
+      if (dip.from() >= peak) {
+        break;
+      }
+      if (grows(from, dip.from(), isDrained)) {
+        return true;
+      }
+      from = dip.to();
     }
-    int size = sizeAt(peak);
-    int half = sizeAt(from + (peak - from) / 2);
-    // A run has many chances for an excursion that ends, and only one for that at its end.
-    double variance = (isDrained ? 2.0 : 1.0) * (entered(peak) - entered(from));
-    return size - sizeAt(from) > Z_SCORE * StrictMath.sqrt(variance)
-        && size - half > Z_SCORE * StrictMath.sqrt(size + half);
+    return grows(from, peak, isDrained);
   }
 
   /**
-   * Returns when the backlog was largest. In a queue, the first operation leaves long before that.
-   * Otherwise it may be a plateau, whose highest point could be anywhere, so its end is taken.
+   * A queue that can keep up varies like a random walk, with the root of its arrivals. A higher but
+   * steady latency raises the backlog once, so that it is much the same in the first and last
+   * third.
    */
-  private long peak(int first, int last, long firstExit) {
+  private boolean grows(long from, long to, boolean isDrained) {
+    if (from >= to) {
+      return false;
+    }
+    // A run has many chances for an excursion that ends, and only one for that at its end.
+    double variance = (isDrained ? 2.0 : 1.0) * (entered(to) - entered(from));
+    double early = meanSize(from, from + (to - from) / 3) - sizeAt(from);
+    double late = meanSize(to - (to - from) / 3, to) - sizeAt(from);
+    return sizeAt(to) - sizeAt(from) > Z_SCORE * StrictMath.sqrt(variance)
+        && late > 2 * early
+        && late - early > Z_SCORE * StrictMath.sqrt(2 * Math.max(late, late + early));
+  }
+
+  /**
+   * Returns when the backlog was largest. On a plateau that could be anywhere, so it is its end.
+   */
+  private long peak(int first, int last) {
     int highest = first;
     for (int i = first; i <= last; i++) {
       highest = sizeAt(entries[i]) >= sizeAt(entries[highest]) ? i : highest;
     }
-    if (firstExit - entries[first] < (entries[highest] - entries[first]) / 2) {
-      return entries[highest];
-    }
-    int size = sizeAt(entries[highest]);
-    int near = last;
-    while (sizeAt(entries[near]) < size - Z_SCORE * StrictMath.sqrt(size)) {
-      near--;
-    }
-    return entries[near];
+    long time = entries[highest];
+    long third = (entries[last] - time) / 3;
+    double noise = Z_SCORE * StrictMath.sqrt(sizeAt(time));
+    boolean falls =
+        meanSize(time, time + third) - meanSize(entries[last] - third, entries[last]) > noise;
+    return falls ? time : entries[last];
+  }
+
+  private double meanSize(long from, long to) {
+    return IntStream.range(0, SAMPLES)
+        .map(i -> sizeAt(from + (to - from) / SAMPLES * i))
+        .average()
+        .orElseThrow();
   }
 }

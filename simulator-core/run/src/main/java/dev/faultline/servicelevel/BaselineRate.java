@@ -1,6 +1,8 @@
 package dev.faultline.servicelevel;
 
 import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /** The share of bad operations in the baseline over time, without its start-up. */
 final class BaselineRate {
@@ -14,15 +16,37 @@ final class BaselineRate {
 
   private final double[] allBefore;
 
-  BaselineRate(OperationTable table, IntPredicate isBad) {
+  private BaselineRate(OperationTable table, IntToDoubleFunction badShare) {
     this.table = table;
     this.badBefore = new double[table.size() + 1];
     this.allBefore = new double[table.size() + 1];
     for (int row = 0; row < table.size(); row++) {
-      boolean counts = table.scheduled(row) >= table.firstSuccess() && isBad.test(row);
-      badBefore[row + 1] = badBefore[row] + (counts ? table.weight(row) : 0);
+      badBefore[row + 1] = badBefore[row] + badShare.applyAsDouble(row) * table.weight(row);
       allBefore[row + 1] = allBefore[row] + table.weight(row);
     }
+  }
+
+  static BaselineRate of(OperationTable table, IntPredicate isBad) {
+    return new BaselineRate(
+        table, row -> table.scheduled(row) >= table.firstSuccess() && isBad.test(row) ? 1 : 0);
+  }
+
+  /** Returns a constant rate: an upper estimate of this one in the best quarter of the time. */
+  BaselineRate steady(long until) {
+    double best =
+        IntStream.range(0, 4)
+            .mapToDouble(
+                i -> upperRate(table.rowAt(until / 4 * i), table.rowAt(until / 4 * (i + 1))))
+            .min()
+            .orElseThrow();
+    return new BaselineRate(table, row -> best);
+  }
+
+  private double upperRate(int first, int end) {
+    double rate = rate(first, end);
+    return first == end
+        ? 1
+        : Math.min(1, rate + Significance.Z_SCORE * StrictMath.sqrt(rate / (end - first)));
   }
 
   /** Counts the bad operations that were scheduled in {@code [from, to]}. */

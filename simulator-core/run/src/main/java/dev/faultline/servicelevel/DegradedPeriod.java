@@ -4,7 +4,6 @@ import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.util.Optional;
-import java.util.function.LongBinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,46 +26,9 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
 
   /** Returns the period after the warm-up and the start-up; empty if the run has faults. */
   public static Optional<DegradedPeriod> of(ServiceLevels levels) {
-    return of(
-        levels, levels.measuredFrom(), (from, to) -> levels.lost(from, to) + levels.slow(from, to));
-  }
-
-  /** Returns the period with nearly all losses of the baseline, if the run has most of them too. */
-  static Optional<Dip> ofLossesInBaseline(ServiceLevels levels) {
-    if (losses(levels).applyAsLong(0, Long.MAX_VALUE) < MIN_BAD) {
-      return Optional.empty();
-    }
-    LongBinaryOperator usual = losses(levels.baseline());
+    long start = Math.max(levels.measuredFrom(), levels.firstSuccessFrom(0).orElse(0L));
     long end = levels.faults().until();
-    return of(levels.baseline(), levels.measuredFrom(), usual)
-        .filter(it ->
-            2 * losses(levels).applyAsLong(it.from, it.to) > usual.applyAsLong(it.from, it.to))
-        .map(it ->
-            new Dip(
-                it.from,
-                it.mayLastUntil(end, usual) ? Dip.NO_END : it.to,
-                false,
-                levels.lost(it.from, it.to)));
-  }
-
-  /** Slow successes count like losses if the scenario states the latency objective. */
-  private static LongBinaryOperator losses(ServiceLevels run) {
-    return (from, to) -> run.lost(from, to) + (run.objective().isStated() ? run.slow(from, to) : 0);
-  }
-
-  /** The last bad operations are outside the period, although they may be no outliers. */
-  private boolean mayLastUntil(long end, LongBinaryOperator bad) {
-    double expected =
-        (double) bad.applyAsLong(from, to) * (double) (end - to) / (double) (to - from);
-    return expected - (double) bad.applyAsLong(to, end)
-        < Math.max(Significance.CONCLUSIVE, expected / 2);
-  }
-
-  private static Optional<DegradedPeriod> of(
-      ServiceLevels levels, long measuredFrom, LongBinaryOperator counter) {
-    long start = Math.max(measuredFrom, levels.firstSuccessFrom(0).orElse(0L));
-    long end = levels.faults().until();
-    long bad = levels.faults().isEmpty() && start < end ? counter.applyAsLong(start, end) : 0;
+    long bad = levels.faults().isEmpty() && start < end ? bad(levels, start, end) : 0;
     if (bad < MIN_BAD) {
       return Optional.empty();
     }
@@ -76,12 +38,12 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
         start
             + step
                 * BinarySearch.countWhile(
-                    STEPS, i -> counter.applyAsLong(start, start + step * (i + 1)) <= outliers);
+                    STEPS, i -> bad(levels, start, start + step * (i + 1)) <= outliers);
     long to =
         end
             - step
                 * BinarySearch.countWhile(
-                    STEPS, i -> counter.applyAsLong(end - step * (i + 1), end) <= outliers);
+                    STEPS, i -> bad(levels, end - step * (i + 1), end) <= outliers);
     double all = (double) (levels.succeeded(from, to) + levels.lost(from, to));
     double share = all / (double) (levels.succeeded(start, end) + levels.lost(start, end));
     // The probability that as many uniformly spread errors lie so close together.
@@ -96,6 +58,10 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
                 to,
                 (double) levels.lost(from, to) / all,
                 (double) levels.slow(from, to) / all));
+  }
+
+  private static long bad(ServiceLevels levels, long from, long to) {
+    return levels.lost(from, to) + levels.slow(from, to);
   }
 
   /** Returns {@code 10.2–20 s, without a fault: 30 % lost, 5 % slow}, given the word for lost. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,13 +27,20 @@ final class DipFinder {
 
   private static final int RECENT_SUCCESSES = 100;
 
+  /** Losses that no fault caused are a dip from this share of the load, and this number, on. */
+  private static final double MIN_BURST_SHARE = 0.1;
+
+  private static final int MIN_BURST = 20;
+
   private final ServiceLevels levels;
+  private final Supplier<ServiceLevels> baseline;
   private final List<Dip> shared = new ArrayList<>();
   private final List<Dip> dips;
   private final Map<Boolean, List<Dip>> withSlowdowns = new HashMap<>();
 
-  DipFinder(ServiceLevels levels) {
+  DipFinder(ServiceLevels levels, Supplier<ServiceLevels> baseline) {
     this.levels = levels;
+    this.baseline = baseline;
     List<Dip> own = new ArrayList<>();
     addOutages(own);
     own.addAll(elevated(new Rule(this::isBad, MIN_EXCESS, 1)));
@@ -48,16 +56,33 @@ final class DipFinder {
   /** Returns the other periods, without the warm-up and the start-up. */
   List<Dip> ofBaseline() {
     List<Dip> all = new ArrayList<>(shared);
-    DegradedPeriod.ofLossesInBaseline(levels).ifPresent(all::add);
+    Rule burst = new Rule(this::isBad, MIN_BURST_SHARE, MIN_BURST);
+    elevated(
+            burst,
+            () -> rateOfBaseline(burst).steady(levels.faults().until()),
+            levels.measuredFrom())
+        .stream()
+        .filter(dip -> !isMostlyOwn(dip))
+        .forEach(all::add);
     if (all.isEmpty()) {
       return all;
     }
-    long first = levels.baseline().table().firstSuccess();
+    long first = baseline.get().table().firstSuccess();
     long from = Math.max(levels.measuredFrom(), first == OperationTable.NEVER ? 0 : first);
     return Dip.merged(all).stream()
         .filter(dip -> dip.to() > from)
         .map(dip -> new Dip(Math.max(from, dip.from()), dip.to(), dip.hasOutage(), dip.lost()))
         .toList();
+  }
+
+  private boolean isMostlyOwn(Dip burst) {
+    long end = Math.min(burst.to(), levels.faults().until());
+    long own =
+        dips.stream()
+            .mapToLong(
+                dip -> Math.max(0, Math.min(end, dip.to()) - Math.max(burst.from(), dip.from())))
+            .sum();
+    return 2 * own >= end - burst.from();
   }
 
   private boolean isBad(OperationTable run, int row) {
@@ -71,14 +96,19 @@ final class DipFinder {
       return;
     }
     Map<OperationSubject, List<SubjectOutage>> usual =
-        levels.baseline().outages().stream().collect(Collectors.groupingBy(SubjectOutage::subject));
+        baseline.get().outages().stream().collect(Collectors.groupingBy(SubjectOutage::subject));
     // A fault turns the rest of the start-up into an outage, which the baseline does not report.
-    long startUp = levels.baseline().startUp().map(StartUp::until).orElse(0L);
+    long startUp = baseline.get().startUp().map(StartUp::until).orElse(0L);
+    // Until the first fault that the baseline lacks, both runs are the same.
+    FaultTimeline common = baseline.get().faults();
+    long differs =
+        levels.faults().startAfter(common.isEmpty() ? -1 : common.startUpTo(Long.MAX_VALUE));
     for (SubjectOutage outage : levels.outages()) {
-      long common =
-          overlap(outage, usual.getOrDefault(outage.subject(), List.of()))
-              + Math.max(0, Math.min(startUp, outage.to()) - outage.from());
-      ((double) common < SAME_OUTAGE * (double) outage.length() ? own : shared)
+      SubjectOutage rest = outage.to() > differs ? outage.within(differs, outage.to()) : outage;
+      long inBaseline =
+          overlap(rest, usual.getOrDefault(outage.subject(), List.of()))
+              + Math.max(0, Math.min(startUp, rest.to()) - rest.from());
+      ((double) inBaseline < SAME_OUTAGE * (double) rest.length() ? own : shared)
           .add(
               new Dip(
                   outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
@@ -91,7 +121,7 @@ final class DipFinder {
     if (backlog.isEmpty()) {
       return;
     }
-    Backlog usual = new Backlog(levels.baseline().table(), levels.objective(), until);
+    Backlog usual = new Backlog(baseline.get().table(), levels.objective(), until);
     List<Dip> known = Dip.merged(Stream.concat(own.stream(), shared.stream()).toList());
     for (Backlog.Growth growth : backlog.growths(usual.usualSize(), known)) {
       (backlog.sizeAt(growth.peak()) > 2 * usual.sizeAt(growth.peak()) ? own : shared)
@@ -134,6 +164,15 @@ final class DipFinder {
   }
 
   private List<Dip> elevated(Rule rule) {
+    return elevated(rule, () -> rateOfBaseline(rule), levels.faults().first());
+  }
+
+  private BaselineRate rateOfBaseline(Rule rule) {
+    OperationTable normal = baseline.get().table();
+    return BaselineRate.of(normal, row -> rule.badness().test(normal, row));
+  }
+
+  private List<Dip> elevated(Rule rule, Supplier<BaselineRate> normal, long from) {
     OperationTable table = levels.table();
     long usual = longestRecentLatency(table);
     IntPredicate isInProgress =
@@ -142,12 +181,12 @@ final class DipFinder {
                 && (table.latency(row) <= usual || !levels.objective().isLoss(table, row));
     int censored = firstCensored(table, isInProgress);
     int[] rows =
-        IntStream.range(table.rowAt(levels.faults().first()), table.size())
+        IntStream.range(table.rowAt(from), table.size())
             .filter(row -> !levels.outageFinder().isUnserved(row) && !isInterrupted(table, row))
             .filter(row ->
                 !isInProgress.test(row) && (row < censored || rule.badness().test(table, row)))
             .toArray();
-    return ElevatedRateFinder.find(levels, rows, rule);
+    return ElevatedRateFinder.find(levels, normal, rows, rule);
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -58,13 +59,13 @@ final class ElevatedRateFinder {
 
   private record Period(int first, int last) {}
 
-  private ElevatedRateFinder(ServiceLevels levels, Rule rule, int[] judged, int[] bad) {
+  private ElevatedRateFinder(
+      ServiceLevels levels, BaselineRate baseline, Rule rule, int[] judged, int[] bad) {
     this.table = levels.table();
     this.objective = levels.objective();
     this.faults = levels.faults();
     this.rule = rule;
-    OperationTable normal = levels.baseline().table();
-    this.baseline = new BaselineRate(normal, row -> rule.badness().test(normal, row));
+    this.baseline = baseline;
     this.judged = judged;
     this.bad = bad;
     this.badWeight =
@@ -73,7 +74,8 @@ final class ElevatedRateFinder {
   }
 
   /** Returns the periods in time order. The baseline is needed only if an operation was bad. */
-  static List<Dip> find(ServiceLevels levels, int[] rows, Rule rule) {
+  static List<Dip> find(
+      ServiceLevels levels, Supplier<BaselineRate> baseline, int[] rows, Rule rule) {
     OperationTable table = levels.table();
     int[] judged =
         Arrays.stream(rows)
@@ -85,7 +87,7 @@ final class ElevatedRateFinder {
             .toArray();
     return bad.length < rule.minOperations()
         ? List.of()
-        : new ElevatedRateFinder(levels, rule, judged, bad).dips(levels.outages());
+        : new ElevatedRateFinder(levels, baseline.get(), rule, judged, bad).dips(levels.outages());
   }
 
   /** A period continues an outage or the period before it, unless service recovered in between. */

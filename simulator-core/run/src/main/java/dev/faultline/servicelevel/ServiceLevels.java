@@ -5,6 +5,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.values.BinarySearch;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Lazy<ServiceLevels> baseline;
   private final Lazy<OutageFinder> outages = new Lazy<>(this::findOutages);
   private final Lazy<List<Tally.Span>> outageSpans = new Lazy<>(this::mergeOutages);
-  private final Lazy<DipFinder> dips = new Lazy<>(() -> new DipFinder(this));
+  private final Lazy<DipFinder> dips = new Lazy<>(() -> new DipFinder(this, this::baseline));
+  private final Map<ServiceLevels, DipFinder> dipsByRerun = new HashMap<>();
   private final Lazy<List<String>> clientRegions = new Lazy<>(this::findClientRegions);
   private final Lazy<BlockedClients> blocked = new Lazy<>(() -> new BlockedClients(this));
   private final Lazy<Disruptions> disruptions =
@@ -271,16 +273,26 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return measuresOutages() ? dips.get().ofBaseline() : List.of();
   }
 
+  /** Like {@link #dips()}, but compares with a rerun if there is one, instead of the baseline. */
+  public List<Dip> dips(Optional<ServiceLevels> rerun) {
+    return measuresOutages() ? dipFinder(rerun).dips() : List.of();
+  }
+
   /**
-   * Returns the {@link #dips} together with the periods that miss a default objective.
+   * Returns the {@link #dips(Optional)} together with the periods that miss a default objective.
    *
    * @param includesQueueing whether the wait for a busy client counts
    */
-  public List<Dip> dipsAndSlowdowns(boolean includesQueueing) {
-    if (!measuresOutages() || objective.isStated()) {
-      return dips();
-    }
-    return dips.get().withSlowdowns(includesQueueing);
+  public List<Dip> dipsAndSlowdowns(Optional<ServiceLevels> rerun, boolean includesQueueing) {
+    return !measuresOutages() || objective.isStated()
+        ? dips(rerun)
+        : dipFinder(rerun).withSlowdowns(includesQueueing);
+  }
+
+  private DipFinder dipFinder(Optional<ServiceLevels> rerun) {
+    return rerun
+        .map(other -> dipsByRerun.computeIfAbsent(other, any -> new DipFinder(this, () -> other)))
+        .orElseGet(dips::get);
   }
 
   public BlockedClients blockedClients() {

@@ -74,7 +74,8 @@ class ManySubjectsTest {
         assertThat(reported.from()).isBetween(period.from(), period.from() + 5 * SECOND);
         assertThat(reported.to()).isBetween(period.to() - SECOND, period.to() + 5 * SECOND);
         assertThat(reported.share()).isBetween(0.6e-4, 1.4e-4);
-        assertThat(result.impacts().get(i).lost()).isGreaterThanOrEqualTo(reported.lost());
+        assertThat(result.impacts().get(i).lost())
+            .isBetween(reported.lost() - 3, reported.lost() + 3);
       }
     }
   }
