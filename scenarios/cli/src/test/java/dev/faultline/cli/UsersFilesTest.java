@@ -153,6 +153,21 @@ class UsersFilesTest {
   }
 
   @Test
+  void shrinkingDoesNotReplaceAnotherFailureThatItIsToldToWriteOver() {
+    shell.write(
+        "other.yaml", Shell.read(shell.file("bug.yaml")).replace("name: bug", "name: other"));
+    assertThat(type(SHRINK + " --out @/test.yaml").code()).isZero();
+    String first = Shell.read(shell.file("test.yaml"));
+
+    Answer other = type(SHRINK.replace("bug", "other") + " --out @/test.yaml");
+
+    assertThat(other.code()).isEqualTo(64);
+    assertThat(other.err()).hasLineCount(1).contains("another failure");
+    assertThat(shell.file("test.yaml")).hasContent(first);
+    assertThat(type(SHRINK + " --out @/test.yaml").code()).isZero();
+  }
+
+  @Test
   void aWhatIfOfAWhatIfKeepsItsInput() throws IOException {
     type(RUN);
     type("replay @/out/calm/seed-1 --set network.latency=2ms --out @/out");

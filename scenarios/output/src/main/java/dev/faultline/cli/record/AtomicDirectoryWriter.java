@@ -75,7 +75,7 @@ public final class AtomicDirectoryWriter {
 
   /** Swaps in the new folder, and retries if another command moves its own in first. */
   static void replace(Path fresh, Path folder, Disposal disposal) throws IOException {
-    Path old = fresh.resolveSibling(fresh.getFileName() + StagingFolder.FORMER);
+    Path old = StagingFolder.former(fresh);
     for (int attempt = 1; ; attempt++) {
       if (Files.exists(folder)) {
         disposal.dispose(old, folder);

@@ -13,12 +13,14 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * Recognizes results in a folder without checksums, as releases up to 1.0.0 wrote them. Charts,
- * pages and traces are known by their names and their first and last bytes. Scenarios and tables
- * were written before those, so one that is newer has been edited. In doubt a file is the user's.
+ * pages and traces are known by their names and their first and last bytes. JSON results were
+ * written before those, so one that is newer has been edited. Copying resets these times, so files
+ * that people edit are only compared with their replacement. In doubt a file is the user's.
  */
 final class EarlierReleaseFiles {
   private static final String CHART =
@@ -36,19 +38,37 @@ final class EarlierReleaseFiles {
           new Format("(history|trace)\\.jsonl|traces\\.otlp\\.json", "(\\{\".*\\}\\s*)?"),
           new Format("part\\.json", "\\{\\s*\"plan\".*\\}\n"),
           new Format(
-              "checkpoints\\.txt", "(stops-at-violation|keeps-going)(.* \\p{XDigit}{16})?\\s*"),
-          new Format("sweep\\.md", "# [^\n]*\n\n[^\n]* faultline .*(\\)|\\||```)\n"));
+              "checkpoints\\.txt", "(stops-at-violation|keeps-going)(.* \\p{XDigit}{16})?\\s*"));
 
-  private static final Pattern WRITTEN_FIRST =
+  private static final Pattern WRITTEN_FIRST = Pattern.compile("(result|comparison|sweep)\\.json");
+
+  private static final Pattern EDITABLE =
       Pattern.compile(
-          "(scenario|passing|minimal|found|generated)\\.yaml|(result|comparison|sweep)\\.json"
-              + "|sweep\\.csv|failure\\.txt");
+          "(scenario|passing|minimal|found|generated)\\.yaml|sweep\\.(csv|md)|failure\\.txt");
+
+  /** What two releases, or two installations, write differently for the same result. */
+  private static final Pattern INCIDENTAL =
+      Pattern.compile(
+          String.join(
+              "|",
+              "^semantics: \\d+\n",
+              "(?<=^recorded: \\{ )version: [\\w.+-]+, fingerprint: \\p{XDigit}+",
+              "(?<=^  version: |^  \"version\": \"| faultline )\\d+\\.\\d+\\.\\d+[\\w.+-]*",
+              "(?<=\"wallMillis\": )\\d+",
+              "(?<=^# Run it: |^# Shrink further: |^    )\\S*faultline(?= )"),
+          Pattern.MULTILINE);
+
+  /** Larger files are not compared. */
+  private static final long MAX_COMPARED_BYTES = 64L << 20;
 
   /** The folders of a comparison's runs. */
   private static final Pattern COMPARED_RUN = Pattern.compile("\\d+-.+");
 
   /** No command takes longer from its first file to its last. */
   private static final Duration MAX_WRITING = Duration.ofMinutes(2);
+
+  /** Copying a folder writes its files in any order, within about this time. */
+  private static final Duration COPYING = Duration.ofSeconds(1);
 
   private static final int END_BYTES = 512;
 
@@ -64,6 +84,7 @@ final class EarlierReleaseFiles {
   static boolean hasKnownName(Path entry) {
     String name = String.valueOf(entry.getFileName());
     return WRITTEN_FIRST.matcher(name).matches()
+        || EDITABLE.matcher(name).matches()
         || WRITTEN_LAST.stream().anyMatch(format -> format.name().matcher(name).matches());
   }
 
@@ -88,11 +109,35 @@ final class EarlierReleaseFiles {
     }
     for (Map.Entry<Path, Instant> file : written.entrySet()) {
       if (WRITTEN_FIRST.matcher(String.valueOf(file.getKey().getFileName())).matches()
-          && !file.getValue().isAfter(end)) {
+          && !file.getValue().isAfter(end.plus(COPYING))) {
         unedited.add(file.getKey());
       }
     }
     return unedited;
+  }
+
+  /** Returns whether this is a file, not a link, with this text apart from {@link #INCIDENTAL}. */
+  static boolean isEquivalent(Path file, String text) {
+    return comparable(file).equals(Optional.of(INCIDENTAL.matcher(text).replaceAll("")));
+  }
+
+  /** Like {@link #isEquivalent(Path, String)}, for a result and the file that has replaced it. */
+  static boolean isEquivalent(Path file, Path replacement) {
+    return hasKnownName(file)
+        && comparable(file)
+            .filter(text -> comparable(replacement).equals(Optional.of(text)))
+            .isPresent();
+  }
+
+  private static Optional<String> comparable(Path file) {
+    try {
+      return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+              && Files.size(file) <= MAX_COMPARED_BYTES
+          ? Optional.of(INCIDENTAL.matcher(Files.readString(file)).replaceAll(""))
+          : Optional.empty();
+    } catch (IOException noText) {
+      return Optional.empty();
+    }
   }
 
   private static boolean isSubfolderOfResults(Path entry) {

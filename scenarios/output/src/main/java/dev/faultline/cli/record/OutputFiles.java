@@ -102,7 +102,7 @@ public final class OutputFiles {
   /** Writes a file that stands alone. A symbolic link to a replaceable file is preserved. */
   public void write(Path file, String text, ChecksumComment kind) throws IOException {
     requireNoInput(file);
-    if (!isReplaceable(file, kind) && !hasText(file, text)) {
+    if (!isReplaceable(file, kind) && !EarlierReleaseFiles.isEquivalent(file, text)) {
       keep(file, file);
     }
     AtomicFileWriter.write(file, kind.appendedTo(text));
@@ -125,7 +125,10 @@ public final class OutputFiles {
   public void update(Path file, String text) throws IOException {
     FolderChecksums checksums = FolderChecksums.of(parent(file));
     if (!hasText(file, text)) {
-      makeRoom(file, checksums);
+      requireNoInput(file);
+      if (checksums.lists(file) || !EarlierReleaseFiles.isEquivalent(file, text)) {
+        makeRoom(file, checksums);
+      }
       AtomicFileWriter.write(file, text);
     }
     checksums.add(file);
@@ -233,7 +236,7 @@ public final class OutputFiles {
       Path place = folder.resolve(entry.getFileName());
       if (checksums.lists(entry) && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
         dissolve(entry, place);
-      } else if ((checksums.isUnedited(entry) && !isInput(place)) || isCopy(entry, place)) {
+      } else if ((isUnedited(entry, place, checksums) && !isInput(place)) || isCopy(entry, place)) {
         Files.delete(entry);
       } else {
         putBack(entry, place, checksums.lists(entry));
@@ -241,6 +244,13 @@ public final class OutputFiles {
     }
     Files.deleteIfExists(former.resolve(FolderChecksums.FILE));
     Files.delete(former);
+  }
+
+  private static boolean isUnedited(Path entry, Path replacement, FolderChecksums checksums)
+      throws IOException {
+    return checksums.lists(entry)
+        ? checksums.isUnedited(entry)
+        : EarlierReleaseFiles.isEquivalent(entry, replacement);
   }
 
   /** An edited result is renamed even if its name is free, since it belongs to an earlier run. */

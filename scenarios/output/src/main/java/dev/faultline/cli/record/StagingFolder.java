@@ -6,8 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ThreadLocalRandom;
@@ -17,15 +15,14 @@ import java.util.regex.Pattern;
 /**
  * The hidden folder {@code .NAME-NUMBER}, in which files are written before they are moved into
  * place. Its writer holds a lock on {@code .NAME-NUMBER.lock}, which the operating system releases
- * when the process is killed. The next writer removes what has no holder.
+ * when the process is killed. The next writer removes a folder whose lock has no holder. A folder
+ * without a lock file stays: nothing distinguishes one of release 1.0.0 from a user's backup.
  */
 final class StagingFolder implements AutoCloseable {
-  /** The suffix under which the replaced folder is set aside. */
-  static final String FORMER = "-old";
-
   private static final String LOCK = ".lock";
 
-  private static final Pattern LEFTOVER = Pattern.compile("(\\.(.+)-(\\d{5,}))(" + FORMER + ")?");
+  private static final Pattern LOCK_FILE =
+      Pattern.compile("(\\.(.+)-(\\d{18}))" + Pattern.quote(LOCK));
 
   /** Begins the numbers of this JVM, which would release its own lock by testing it. */
   private static final String PROCESS = nineDigits();
@@ -74,50 +71,32 @@ final class StagingFolder implements AutoCloseable {
   }
 
   private static void removeIfAbandoned(Path entry, Disposal disposal) {
-    Matcher name = LEFTOVER.matcher(String.valueOf(entry.getFileName()));
-    if (!name.matches()
-        || name.group(3).startsWith(PROCESS)
-        || !Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+    Matcher name = LOCK_FILE.matcher(String.valueOf(entry.getFileName()));
+    if (!name.matches() || name.group(3).startsWith(PROCESS)) {
       return;
     }
     Path staging = entry.resolveSibling(name.group(1));
     try {
-      if (isHeld(lockFile(staging))) {
-        return;
-      }
-      if (!entry.equals(staging)) {
-        disposal.dispose(entry, entry.resolveSibling(name.group(2)));
-      } else if (Files.exists(lockFile(staging))) {
+      // A writer that has no folder yet may be about to take its lock.
+      if ((Files.exists(staging) || Files.exists(former(staging))) && !isHeld(entry)) {
         AtomicDirectoryWriter.delete(staging);
-      } else {
-        deleteResults(staging);
+        disposal.dispose(former(staging), entry.resolveSibling(name.group(2)));
+        Files.deleteIfExists(entry);
       }
-      Files.deleteIfExists(lockFile(staging));
     } catch (IOException | UncheckedIOException | OverlappingFileLockException ignored) {
-      // Another command is removing it, or it has other files. It is not in the way.
+      // Another command is removing it. It is not in the way.
     }
-  }
-
-  /** Releases up to 1.0.0 made no lock file, so only the names show whose folder this is. */
-  private static void deleteResults(Path folder) throws IOException {
-    for (Path entry : OutputFiles.entries(folder)) {
-      if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-        deleteResults(entry);
-      } else if (EarlierReleaseFiles.hasKnownName(entry)
-          || folder.endsWith(NodeLogFileWriter.FOLDER)) {
-        Files.delete(entry);
-      }
-    }
-    Files.deleteIfExists(folder.resolve(FolderChecksums.FILE));
-    Files.delete(folder);
   }
 
   private static boolean isHeld(Path lockFile) throws IOException {
     try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.WRITE)) {
       return channel.tryLock() == null;
-    } catch (NoSuchFileException none) {
-      return false;
     }
+  }
+
+  /** Returns where the replaced folder is set aside. */
+  static Path former(Path staging) {
+    return staging.resolveSibling(staging.getFileName() + "-old");
   }
 
   private static Path lockFile(Path staging) {
@@ -133,7 +112,10 @@ final class StagingFolder implements AutoCloseable {
     try (lock) {
       AtomicDirectoryWriter.delete(path);
     } finally {
-      Files.deleteIfExists(lockFile(path));
+      // The lock file lets the next command return the user's files from a folder that remains.
+      if (!Files.exists(former(path))) {
+        Files.deleteIfExists(lockFile(path));
+      }
     }
   }
 }

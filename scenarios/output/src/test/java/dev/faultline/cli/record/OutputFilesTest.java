@@ -23,6 +23,9 @@ class OutputFilesTest {
       </testsuites>
       """;
 
+  private static final String EARLIER_RECORDING =
+      "recorded: { version: 1.0.0+b8376b9, fingerprint: 01 }\nsemantics: 7\nseed: 1\n";
+
   @TempDir private Path root;
 
   private final List<String> notes = new ArrayList<>();
@@ -32,11 +35,63 @@ class OutputFilesTest {
   void aFolderOfAnEarlierReleaseIsReplacedWithoutAWord() throws IOException {
     writeAsEarlierRelease();
 
-    run("new");
+    run("recorded: { version: 1.1.0, fingerprint: 02 }\nsemantics: 8\nseed: 1\n");
 
     assertThat(run().toFile().list())
         .containsExactlyInAnyOrder("scenario.yaml", FolderChecksums.FILE);
     assertThat(notes).isEmpty();
+  }
+
+  @Test
+  void editsInACopiedFolderOfAnEarlierReleaseAreKept() throws IOException {
+    writeAsEarlierRelease();
+    write("seed-1/scenario.yaml", EARLIER_RECORDING + "# mine\n", 0);
+    write("seed-1/result.json", "{}", 3);
+    String table = "# it\n\n1 seed · faultline 1.0.0\n\n    /opt/bin/faultline sweep it\n\n| a |\n";
+    String fresh = table.replace("1.0.0", "1.1.0").replace("/opt/bin", ".");
+    Path edited = write("edited/sweep.md", table.replace("| a", "Use five.\n| a"), 0);
+    Path unedited = write("unedited/sweep.md", table, 0);
+
+    run(EARLIER_RECORDING);
+    files.update(edited, fresh);
+    files.update(unedited, fresh);
+
+    assertThat(run().resolve("scenario.kept.yaml")).content().contains("# mine");
+    assertThat(edited.resolveSibling("sweep.kept.md")).content().contains("Use five.");
+    assertThat(unedited).hasContent(fresh);
+    assertThat(run().resolve("result.json")).doesNotExist();
+    assertThat(notes).hasSize(2);
+  }
+
+  @Test
+  void anotherSemanticsIsAnEditOnlyInAFileWithAChecksum() throws IOException {
+    Path file = write("it.yaml", "# Run it: /opt/faultline replay it\nname: it\n", 0);
+    String text = "# Run it: ./faultline replay it\nname: it\nsemantics: 8\n";
+    files.write(file, text, ChecksumComment.SCENARIO);
+    assertThat(notes).isEmpty();
+
+    Files.writeString(file, Files.readString(file).replace("semantics: 8", "semantics: 7"));
+    files.write(file, text, ChecksumComment.SCENARIO);
+    run(text);
+    write("seed-1/scenario.yaml", text.replace("8", "7"), 0);
+    run(text);
+
+    assertThat(root.resolve("it.kept.yaml")).content().contains("semantics: 7");
+    assertThat(run().resolve("scenario.kept.yaml")).content().contains("semantics: 7");
+  }
+
+  @Test
+  void aHiddenBackupIsNoLeftover() throws IOException {
+    List<Path> backups = new ArrayList<>();
+    for (String name :
+        List.of(".backup-20270101", ".seed-1-20270101-old", ".seed-1-123456789012345678")) {
+      backups.add(write(name + "/scenario.yaml", "edited", 0));
+    }
+    backups.add(write(".backup-20270101.lock", "", 0));
+
+    run("new");
+
+    assertThat(backups).allMatch(Files::exists);
   }
 
   @Test
@@ -85,7 +140,6 @@ class OutputFilesTest {
     write(".seed-1-123456789012345678/anything", "half", 0);
     write(".seed-1-123456789012345678.lock", "", 0);
     write(".seed-1-123456789012345678-old/notes.txt", "mine", 0);
-    write(".seed-2-8765432109876543210/report.html", "of an earlier release", 0);
     write(".backup-20240101/notes.txt", "mine", 0);
 
     run("new");
@@ -135,7 +189,7 @@ class OutputFilesTest {
 
   private void writeAsEarlierRelease() throws IOException {
     write("seed-1/result.json", "{}", 0);
-    write("seed-1/scenario.yaml", "old", 0);
+    write("seed-1/scenario.yaml", EARLIER_RECORDING, 0);
     write("seed-1/logs/n1.log", "   0.100000 n1 | started\n", 1);
     write("seed-1/checkpoints.txt", "stops-at-violation\n10 6 0b75163ca2701d58\n", 1);
     write("seed-1/history.jsonl", "{\"id\":0}\n", 2);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Chooses the default output file of {@code shrink}. */
+/** Chooses the output file of {@code shrink}, so that no other failure is replaced. */
 record MinimalScenarioPath(CliEnvironment environment, Protocols protocols, Scenario minimal) {
   /** Input file names that mark a run's or a failure's folder, where the output then goes too. */
   private static final Set<String> NAMES_IN_FOLDERS =
@@ -52,6 +52,30 @@ record MinimalScenarioPath(CliEnvironment environment, Protocols protocols, Scen
       file = name.resolveSibling(own + (number == 1 ? "" : "-" + number) + ".yaml");
     }
     return file;
+  }
+
+  /**
+   * Refuses a file that the user has named if it holds another failure.
+   *
+   * @throws ScenarioException when it must stay
+   */
+  static void requireNoOtherFailure(
+      Path file, SelectedScenario selected, Minimal minimal, CliEnvironment environment)
+      throws IOException {
+    Path present = environment.folder().resolve(file);
+    if (!Files.isRegularFile(present) || Files.size(present) == 0) {
+      return;
+    }
+    Path usual = environment.folder().resolve(usual(selected));
+    boolean isOfFolder =
+        isInFolder(selected) && Files.exists(usual) && Files.isSameFile(present, usual);
+    if (!isOfFolder
+        && !new MinimalScenarioPath(environment, selected.protocols(), minimal.scenario())
+            .holdsSameFailure(present)) {
+      throw new ScenarioException(
+          file
+              + " already exists, and holds another failure; nothing was written; choose another --out");
+    }
   }
 
   /** Returns whether the file is absent or holds an unedited shrink of the same failure. */

@@ -88,6 +88,9 @@ public final class ShrinkCommand implements Callable<Integer> {
       return nothingFound(selected);
     }
     Minimal minimal = found.get();
+    if (out != null) {
+      MinimalScenarioPath.requireNoOtherFailure(out, selected, minimal, environment);
+    }
     Path file = out != null ? out : MinimalScenarioPath.of(selected, minimal, environment);
     String replay = environment.commandLine(options.classPath(), "replay", file);
     Optional<String> resume =
