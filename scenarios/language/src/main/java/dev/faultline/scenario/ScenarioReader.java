@@ -65,7 +65,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     keys.get(SloSectionValidator.KEY).ifPresent(SloSectionValidator::refusePercentiles);
     // A stored run states the servers that it had.
     Scenario read = sections(root, keys, codecs, name, !isStored(keys, name));
-    // Campaigns and shrinking keep the section whatever they do to the workload.
+    // Failures of earlier releases have the section whatever became of their workload.
     if (!isStored(keys, name)) {
       keys.get(SloSectionValidator.KEY)
           .ifPresent(slo -> SloSectionValidator.refuse(read, protocols.deploy(read.system()), slo));

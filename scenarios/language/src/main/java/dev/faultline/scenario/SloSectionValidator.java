@@ -65,12 +65,17 @@ final class SloSectionValidator {
             .map(WorkloadSettings::timeout)
             .orElseThrow(() ->
                 section.error("an SLO is about clients, so it needs a workload or operations"));
-    if (slo.latency().filter(limit -> limit.compareTo(timeout) >= 0).isPresent()) {
+    if (exceeds(slo, timeout)) {
       throw section.refusal(
           "latency: must be below workload.timeout, "
               + Durations.format(timeout)
               + ", or no success can be slow");
     }
+  }
+
+  /** Returns whether clients time out before a success could be slow. */
+  static boolean exceeds(ServiceLevelObjective slo, Duration timeout) {
+    return slo.latency().filter(limit -> limit.compareTo(timeout) >= 0).isPresent();
   }
 
   /** Nines have a misplaced decimal point; any other small share is the error budget. */

@@ -15,6 +15,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.SloSectionPruner;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
@@ -169,14 +170,15 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
 
   private static Scenario standalone(Scenario variant, String change) {
     String name = variant.name();
-    return variant.edited(draft -> {
-      draft.name = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)) + "-passing";
-      draft.about = "The failing run of " + name + " " + change + ".";
-      draft.recorded = Optional.empty();
-      draft.found = Optional.empty();
-      draft.fuzz = Optional.empty();
-      draft.expect = new Expectation.Pass();
-    });
+    return SloSectionPruner.prune(variant)
+        .edited(draft -> {
+          draft.name = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)) + "-passing";
+          draft.about = "The failing run of " + name + " " + change + ".";
+          draft.recorded = Optional.empty();
+          draft.found = Optional.empty();
+          draft.fuzz = Optional.empty();
+          draft.expect = new Expectation.Pass();
+        });
   }
 
   private Scenario withViolatedInvariantOnly(Scenario scenario, List<String> invariants) {

@@ -5,6 +5,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.SloSectionPruner;
 import dev.faultline.workload.Pacing;
 import dev.faultline.workload.PlannedOperation;
 import java.util.Comparator;
@@ -28,6 +29,10 @@ record ScenarioCleanupPass(Scenario origin, ScenarioWriter writer) implements Sh
     ScenarioWithResult finished = new ScenarioWithResult(named(sample.scenario()), sample.result());
     if (finished.scenario().extensions().get(Pacing.class).isPresent()) {
       finished = runner.attempt(withoutPacing(finished.scenario())).orElse(finished);
+    }
+    Scenario pruned = SloSectionPruner.prune(finished.scenario());
+    if (!pruned.equals(finished.scenario())) {
+      finished = runner.attempt(pruned).orElse(finished);
     }
     for (UnaryOperator<Scenario> edit : edits) {
       Scenario candidate = edit.apply(finished.scenario());

@@ -18,6 +18,7 @@ import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,6 +80,31 @@ class CampaignDrawsTest {
     assertThat(own.workload()).isEqualTo(base.workload());
     assertThat(own.system()).isEqualTo(base.system());
     assertThat(own.thresholds()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'latency: 1s'", "'latency: 1s, availability: 99.9%'"})
+  void aSeedKeepsTheLatencyOfTheSloOnlyBelowItsTimeoutAndSoLoads(String slo) {
+    Scenario base =
+        load(
+            """
+            duration: 5s
+            system: { protocol: raft, nodes: 3 }
+            workload: { clients: 2, rate: 20/s, timeout: 2s }
+            faults: [{ at: 1s, for: 1s, crash: { target: n1 } }]
+            slo: { %s }
+            """
+                .formatted(slo));
+    List<Scenario> seeds =
+        LongStream.rangeClosed(1, 30).mapToObj(SWARM.untargeted().scenarios(base)).toList();
+
+    for (Scenario seed : seeds) {
+      assertThat(load(new ScenarioWriter(PROTOCOLS).printWithSecrets(seed)).extensions())
+          .isEqualTo(seed.extensions());
+      assertThat(seed.extensions().equals(base.extensions()))
+          .isEqualTo(seed.workload().orElseThrow().timeout().compareTo(Duration.ofSeconds(1)) > 0);
+    }
+    assertThat(seeds.stream().map(Scenario::extensions).distinct()).hasSize(2);
   }
 
   @Test
