@@ -67,6 +67,51 @@ class FuzzStoredScenarioTest extends Sharding {
   }
 
   @Test
+  void anEarlierFailureThatMissesItsWitnessIsFixedOnlyWithoutItsFlaw() {
+    shell.write(
+        "out/vote/fuzz/graveyard/earlier/minimal.yaml",
+        DOUBLE_VOTE.replace("[n1 voted", "[n1 flew"));
+    shell.write("out/vote/fuzz/graveyard/earlier/found.yaml", DOUBLE_VOTE);
+    shell.write("out/vote/fuzz/graveyard/earlier/failure.txt", "a double vote");
+    String slower =
+        """
+        name: vote
+        duration: 1s
+        system: { protocol: raft, nodes: 1, flaw: R04, config: { electionTimeout: 600ms..900ms } }
+        fuzz: { keep: [system], faults: [] }
+        """;
+
+    Answer broken = fuzz(slower, "--seeds=1");
+    Answer fixed = fuzz(slower, "--seeds=1", FIX);
+    Answer hurried = fuzz(slower, "--time=200ms", FIX);
+
+    assertThat(broken.code()).as(broken.out()).isOne();
+    assertThat(broken.out()).contains("still fails").doesNotContain("fails only");
+    assertThat(fixed.code()).as(fixed.out()).isZero();
+    assertThat(fixed.out()).containsIgnoringWhitespaces("has another system.flaw");
+    assertThat(hurried.out()).doesNotContain("still fails");
+  }
+
+  @Test
+  void theLoadOfARecordingGetsAWarningOnlyIfTheUserSetsIt() {
+    Path calm =
+        shell.write(
+            "calm.yaml",
+            """
+            name: calm
+            duration: 1s
+            system: { protocol: raft, nodes: 1 }
+            workload: { service: kv, clients: 1, rate: 10/s }
+            """);
+    run(shell, "out", List.of("run", calm.toString()));
+    String recording = Shell.read(shell.file("out/calm/seed-1/scenario.yaml"));
+
+    assertThat(fuzz(recording, "--seeds=1").err()).doesNotContain("workload.rate");
+    assertThat(fuzz(recording, "--seeds=1", "--set=workload.rate=5/s").err())
+        .containsIgnoringWhitespaces("workload.rate does not change listed or recorded");
+  }
+
+  @Test
   void itIsUndecidedIfItsOwnSeedMissesTheWitness() {
     Answer answer = fuzz(DOUBLE_VOTE.replace("[n1 voted", "[n1 flew"), "--seeds=1", FIX);
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FixedSettings {
   private static final int SAMPLED_SEEDS = 100;
+  private static final String FLAW = "system.flaw";
 
   private final Scenario base;
   private final Swarm swarm;
@@ -32,8 +34,9 @@ final class FixedSettings {
    * An earlier failure with the campaign's settings.
    *
    * @param keys those that were replaced
+   * @param onlyRemovesFlaw whether the only difference is that the failure's flaw is off
    */
-  record Applied(Scenario scenario, List<String> keys) {}
+  record Applied(Scenario scenario, List<String> keys, boolean onlyRemovesFlaw) {}
 
   FixedSettings(Scenario base, Swarm swarm, Protocols protocols) {
     this.base = base;
@@ -42,21 +45,39 @@ final class FixedSettings {
   }
 
   /**
-   * Returns empty if no fixed setting has changed, or if the failure cannot take the new values.
+   * Returns the failure with all changed settings, and then without its flaw if the campaign lacks
+   * that. Omits what changes nothing, and values that the failure cannot take.
    *
    * @param asFound the failure before shrinking, which also changes settings that are fixed
    */
-  Optional<Applied> applyTo(Scenario failure, Scenario asFound) {
+  List<Applied> applyTo(Scenario failure, Scenario asFound) {
     SystemSection system = failure.system();
     // The settings of a program say which program it is, and the corpus is selected by them.
     if (system.hasExternalProcesses()
         || !system.protocol().equals(base.system().protocol())
         || !system.protocol().equals(asFound.system().protocol())) {
-      return Optional.empty();
+      return List.of();
     }
+    return Stream.concat(withAll(failure, asFound).stream(), withoutFlaw(failure).stream())
+        .filter(applied -> new ScenarioValidator(protocols).accepts(applied.scenario()))
+        .toList();
+  }
+
+  private Optional<Applied> withoutFlaw(Scenario failure) {
+    return failure
+        .system()
+        .flaw()
+        .filter(flaw -> !base.system().flaw().equals(Optional.of(flaw)))
+        .map(
+            flaw -> failure.edited(draft -> draft.system = draft.system.withFlaw(Optional.empty())))
+        .map(scenario -> new Applied(scenario, List.of(FLAW), true));
+  }
+
+  private Optional<Applied> withAll(Scenario failure, Scenario asFound) {
+    SystemSection system = failure.system();
     List<String> keys = new ArrayList<>();
     if (!system.flaw().equals(base.system().flaw())) {
-      keys.add("system.flaw");
+      keys.add(FLAW);
     }
     RecordShape shape = RecordShape.of(system.config().getClass());
     @Nullable Object[] values = new Object[shape.size()];
@@ -71,8 +92,7 @@ final class FixedSettings {
           system.withFlaw(base.system().flaw()).withConfig((Record) shape.make(values));
       return Optional.of(failure.edited(draft -> draft.system = current))
           .filter(any -> !keys.isEmpty())
-          .filter(new ScenarioValidator(protocols)::accepts)
-          .map(scenario -> new Applied(scenario, keys));
+          .map(scenario -> new Applied(scenario, keys, false));
     } catch (RuntimeException contradictory) {
       return Optional.empty();
     }

@@ -322,9 +322,14 @@ public final class FuzzCampaign {
   }
 
   private void warnAsRun(Scenario own) {
-    // Other seeds draw the modes in which an inactive setting or flaw takes effect.
     ScenarioWarnings.of(
-            own.edited(draft -> draft.system = own.system().withConfig(own.system().config())),
+            own.edited(draft -> {
+              // Other seeds draw the modes in which an inactive setting or flaw takes effect.
+              draft.system = own.system().withConfig(own.system().config());
+              // Faultline, not the user, wrote the settings of a stored scenario.
+              draft.recorded = scenario.recorded();
+              draft.found = scenario.found();
+            }),
             protocols)
         .forEach(listener::warning);
   }

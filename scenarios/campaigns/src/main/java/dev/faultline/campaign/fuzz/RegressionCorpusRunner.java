@@ -9,13 +9,13 @@ import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Violation;
-import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Runs the regression corpus: the failures of earlier campaigns. */
 final class RegressionCorpusRunner {
@@ -37,7 +37,9 @@ final class RegressionCorpusRunner {
   void run(List<Path> files, CampaignSettings settings) {
     long began = System.nanoTime();
     ScenarioLoader loader = new ScenarioLoader(runner.protocols());
-    try (CampaignThreadPool pool = new CampaignThreadPool(settings.jobs())) {
+    // A retest decides what a run that has already failed means, so the time limit cannot skip it.
+    try (CampaignThreadPool pool = new CampaignThreadPool(settings.jobs());
+        CampaignThreadPool retests = new CampaignThreadPool(1)) {
       List<WatchdogFuture<SeedRun>> futures = new ArrayList<>();
       for (Path file : files) {
         futures.add(
@@ -46,28 +48,12 @@ final class RegressionCorpusRunner {
       }
       for (int i = 0; i < files.size(); i++) {
         Path file = files.get(i);
-        WatchdogFuture.End<SeedRun> stored = await(futures.get(i), pool, settings, began);
-        Optional<FixedSettings.Applied> current =
-            fails(stored) ? withFixedSettings(file, loader) : Optional.empty();
-        if (current.isEmpty()) {
-          recordOutcome(file, stored);
-          continue;
-        }
-        Scenario scenario = current.get().scenario();
-        WatchdogFuture.End<SeedRun> retest =
-            await(
-                pool.submit(each -> runner.withListener(each).run(scenario)),
-                pool,
-                settings,
-                began);
-        if (!fails(retest)) {
-          listener.note(
-              "regression corpus: "
-                  + file
-                  + " fails only as it was stored; this campaign has another "
-                  + String.join(", ", current.get().keys()));
-        }
-        recordOutcome(file, fails(retest) ? stored : retest);
+        WatchdogFuture.End<SeedRun> stored =
+            await(futures.get(i), pool, settings, () -> isInterrupted(pool, settings, began));
+        Optional<SeedRun> corrected =
+            fails(stored) ? retest(file, loader, retests, settings) : Optional.empty();
+        corrected.ifPresentOrElse(
+            run -> recordOutcome(file, run), () -> recordOutcome(file, stored));
       }
     }
     if (skipped > 0) {
@@ -78,13 +64,37 @@ final class RegressionCorpusRunner {
     }
   }
 
-  private WatchdogFuture.End<SeedRun> await(
+  /** Returns the run which shows that the campaign's settings correct a failure, if one does. */
+  private Optional<SeedRun> retest(
+      Path file, ScenarioLoader loader, CampaignThreadPool pool, CampaignSettings settings) {
+    for (FixedSettings.Applied current : withFixedSettings(file, loader)) {
+      WatchdogFuture<SeedRun> future =
+          pool.submit(each -> runner.withListener(each).run(current.scenario()));
+      if (!(await(future, pool, settings, listener::isCancelled)
+              instanceof WatchdogFuture.End.Done<SeedRun>(SeedRun run))
+          || run.failed()) {
+        break;
+      }
+      // Other settings can make a run miss its witness with the bug still there. The witness of a
+      // flaw, in contrast, may consist of the flaw's effects.
+      if (run.outcome() == SeedOutcome.PASSED || current.onlyRemovesFlaw()) {
+        listener.note(
+            "regression corpus: "
+                + file
+                + " fails only as it was stored; this campaign has another "
+                + String.join(", ", current.keys()));
+        return Optional.of(run);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static WatchdogFuture.End<SeedRun> await(
       WatchdogFuture<SeedRun> future,
       CampaignThreadPool pool,
       CampaignSettings settings,
-      long began) {
-    WatchdogFuture.End<SeedRun> end =
-        future.await(settings.patience(), () -> isInterrupted(pool, settings, began));
+      BooleanSupplier isInterrupted) {
+    WatchdogFuture.End<SeedRun> end = future.await(settings.patience(), isInterrupted);
     if (end instanceof WatchdogFuture.End.Stuck<SeedRun>) {
       pool.replaceOne();
     }
@@ -96,17 +106,16 @@ final class RegressionCorpusRunner {
         || (end instanceof WatchdogFuture.End.Done<SeedRun>(SeedRun run) && run.failed());
   }
 
-  /** Returns empty for a scenario that the user has added, which states the system to test. */
-  private Optional<FixedSettings.Applied> withFixedSettings(Path file, ScenarioLoader loader) {
-    return FailureFiles.asFound(file)
-        .flatMap(found -> {
-          try {
-            return fixedSettings.applyTo(
-                loader.load(file, List.of()), loader.load(found, List.of()));
-          } catch (ScenarioException unreadable) {
-            return Optional.empty();
-          }
-        });
+  /** Returns none for a scenario that the user has added, which states the system to test. */
+  private List<FixedSettings.Applied> withFixedSettings(Path file, ScenarioLoader loader) {
+    try {
+      return FailureFiles.asFound(file)
+          .map(found ->
+              fixedSettings.applyTo(loader.load(file, List.of()), loader.load(found, List.of())))
+          .orElse(List.of());
+    } catch (ScenarioException unreadable) {
+      return List.of();
+    }
   }
 
   /** Returns whether to abandon runs in progress. After the time limit, no further run starts. */

@@ -43,6 +43,7 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.terminal.MainFigures;
+import dev.faultline.execution.ScenarioWarnings;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -324,6 +325,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       OverrideWarnings.warning(override, argument, () -> loader.load(file, others), scenario, swarm)
           .ifPresent(environment::warn);
     }
+    ScenarioWarnings.ofOverrides(scenario, options.overrides).forEach(environment::warn);
   }
 
   private void fuzz(
