@@ -36,6 +36,11 @@ public final class RetryBackoff<K> {
 
   /** Schedules the retry of a failed attempt. */
   public void failed(K step) {
+    failed(step, Duration.ZERO);
+  }
+
+  /** Like {@link #failed(Object)}, but waits at least this long. */
+  public void failed(K step, Duration least) {
     if (timers == null) {
       timers = new TimerQueue<>(context, "backoff", retry);
     }
@@ -44,7 +49,7 @@ public final class RetryBackoff<K> {
             step,
             range.min().toNanos(),
             (last, first) -> Math.min(2 * last, range.max().toNanos()));
-    timers.set(step, Duration.ofNanos(nanos));
+    timers.set(step, Duration.ofNanos(Math.max(nanos, least.toNanos())));
   }
 
   public boolean isWaiting(K step) {

@@ -29,6 +29,7 @@ import dev.faultline.protocols.saga.SagaMessage.AttemptFailed;
 import dev.faultline.protocols.saga.SagaMessage.Do;
 import dev.faultline.protocols.saga.SagaMessage.Done;
 import dev.faultline.protocols.saga.SagaMessage.Probe;
+import dev.faultline.protocols.saga.SagaMessage.Reattempt;
 import dev.faultline.protocols.saga.SagaMessage.Refuse;
 import dev.faultline.protocols.saga.SagaMessage.Refused;
 import dev.faultline.protocols.saga.SagaMessage.Request;
@@ -72,6 +73,9 @@ final class Orchestrator implements Role<SagaMessage> {
 
   /** When the current attempt at each probed step was sent; never iterated. */
   private final Map<Call, Long> sentAt = new HashMap<>();
+
+  /** The number of the current attempt at each step, unless it is 0; never iterated. */
+  private final Map<Call, Integer> attempts = new HashMap<>();
 
   /** The failed attempts at each compensation; never iterated. */
   private final Map<Call, Integer> failures = new HashMap<>();
@@ -147,7 +151,7 @@ final class Orchestrator implements Role<SagaMessage> {
       switch (message) {
         case Submit submit -> submit(new Session(from, submit.life()), submit);
         case Done(Txid id, String step) -> done(id, step);
-        case AttemptFailed(Txid id, String step) -> attemptFailed(new Call.Execute(id, step));
+        case AttemptFailed failure -> attemptFailed(failure);
         case Refused(Txid id, String step) -> refused(id, step);
         case Undone(Txid id, String step) -> undone(id, step);
         case Stuck(Txid id, String step) -> stuck(id, step);
@@ -243,6 +247,7 @@ final class Orchestrator implements Role<SagaMessage> {
   private void forget(Call call) {
     timeouts.cancel(call);
     backoff.forget(call);
+    attempts.remove(call);
     sentAt.remove(call);
   }
 
@@ -252,12 +257,24 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   /** Retries a step after the backoff. Its timeout goes on running. */
-  private void attemptFailed(Call call) {
-    if (calls.isAsking(call)) {
-      calls.stop(call);
-      sentAt.remove(call);
+  private void attemptFailed(AttemptFailed failure) {
+    Call call = new Call.Execute(failure.id(), failure.step());
+    if (!calls.isAsking(call) || failure.attempt() != attempt(call)) {
+      return;
+    }
+    calls.stop(call);
+    sentAt.remove(call);
+    if (failure.responded() && !plan.step(failure.step()).hasIdempotencyKey()) {
+      attempts.merge(call, 1, Integer::sum);
+      // The report may have overtaken the response. The longest backoff covers a round trip.
+      backoff.failed(call, config.retry().max().dividedBy(2));
+    } else {
       backoff.failed(call);
     }
+  }
+
+  private int attempt(Call call) {
+    return attempts.getOrDefault(call, 0);
   }
 
   // Compensation.
@@ -418,11 +435,7 @@ final class Orchestrator implements Role<SagaMessage> {
         .ifPresent(saga -> {
           switch (call) {
             case Call.Execute(Txid id, String step) ->
-                context.send(
-                    serverOf(step),
-                    beginsAttempt(call, plan.step(step))
-                        ? new Do(id, log.oldest(), saga.order(), step)
-                        : new Probe(id, log.oldest(), saga.order(), step));
+                context.send(serverOf(step), requestOrProbe(call, saga, plan.step(step)));
             case Call.Compensate(Txid id, String step) ->
                 context.send(
                     serverOf(step),
@@ -431,6 +444,14 @@ final class Orchestrator implements Role<SagaMessage> {
                 context.send(server, new Settle(id, log.oldest()));
           }
         });
+  }
+
+  private Request requestOrProbe(Call call, Saga saga, Step step) {
+    if (!beginsAttempt(call, step)) {
+      return new Probe(saga.id(), log.oldest(), saga.order(), step.name(), attempt(call));
+    }
+    Do request = new Do(saga.id(), log.oldest(), saga.order(), step.name());
+    return attempt(call) == 0 ? request : new Reattempt(request, attempt(call));
   }
 
   /** Begins an attempt at a step, unless the previous one may still be running. */
@@ -445,6 +466,9 @@ final class Orchestrator implements Role<SagaMessage> {
             || config.attemptTimeout().filter(limit -> now - since >= limit.toNanos()).isPresent();
     if (begins) {
       sentAt.put(call, now);
+      if (since != null && !step.hasIdempotencyKey()) {
+        attempts.merge(call, 1, Integer::sum);
+      }
     }
     return begins;
   }

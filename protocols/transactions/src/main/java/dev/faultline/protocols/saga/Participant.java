@@ -8,6 +8,7 @@ import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepExecutor;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
@@ -17,6 +18,7 @@ import dev.faultline.protocols.saga.SagaMessage.AttemptFailed;
 import dev.faultline.protocols.saga.SagaMessage.Do;
 import dev.faultline.protocols.saga.SagaMessage.Done;
 import dev.faultline.protocols.saga.SagaMessage.Probe;
+import dev.faultline.protocols.saga.SagaMessage.Reattempt;
 import dev.faultline.protocols.saga.SagaMessage.Refuse;
 import dev.faultline.protocols.saga.SagaMessage.Refused;
 import dev.faultline.protocols.saga.SagaMessage.Request;
@@ -27,7 +29,11 @@ import dev.faultline.protocols.saga.SagaMessage.Undo;
 import dev.faultline.protocols.saga.SagaMessage.Undone;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** A participant: it hosts services, which execute the orchestrator's requests idempotently. */
@@ -39,6 +45,9 @@ final class Participant implements Role<SagaMessage> {
   private final Books books;
   private final StepExecutor executor;
   private final OrderGauges gauges;
+
+  /** For each step of an open order, the latest attempt that was reported as not started. */
+  private final SortedMap<Txid, Map<String, Integer>> notStarted = new TreeMap<>();
 
   /** The number of the last ledger entry that was reported. */
   private long lastReported;
@@ -83,6 +92,7 @@ final class Participant implements Role<SagaMessage> {
   public void receive(NodeId from, SagaMessage message) {
     if (ready && message instanceof Request request) {
       books.allOverBefore(request.oldest());
+      notStarted.headMap(request.oldest()).clear();
       if (!books.isOver(request.id())) {
         carryOut(request);
         reportGauge();
@@ -95,22 +105,13 @@ final class Participant implements Role<SagaMessage> {
 
   private void carryOut(Request request) {
     switch (request) {
-      case Do(Txid id, Txid oldest, Order order, String step) -> {
-        Optional<Entry> before = books.entry(id, step);
-        if (executor.failsTransiently(id, order, plan.step(step))) {
-          context.send(orchestrator, new AttemptFailed(id, step));
-        } else if (plan.step(step).hasIdempotencyKey()) {
-          executor.carryOut(id, order, plan.step(step));
-        } else {
-          executor.carryOutWithoutKey(id, order, plan.step(step));
-        }
-        repeat(before, books.entry(id, step), Participant::answerToDo);
-      }
-      case Probe(Txid id, Txid oldest, Order order, String step) -> {
+      case Do first -> attempt(first, 0);
+      case Reattempt(Do content, int number) -> attempt(content, number);
+      case Probe(Txid id, Txid oldest, Order order, String step, int number) -> {
         boolean awaitsSync =
             books.entry(id, step).filter(entry -> entry.number() > lastReported).isPresent();
         if (!awaitsSync && !executor.isInProgress(id, order, plan.step(step))) {
-          context.send(orchestrator, new AttemptFailed(id, step));
+          reportFailure(id, step, number);
         }
       }
       case Refuse(Txid id, Txid oldest, Order order, String step) -> {
@@ -128,6 +129,36 @@ final class Participant implements Role<SagaMessage> {
         wal.whenDurable(() -> context.send(orchestrator, new Settled(id)));
       }
     }
+  }
+
+  private void attempt(Do request, int number) {
+    Txid id = request.id();
+    Step step = plan.step(request.step());
+    Optional<Entry> before = books.entry(id, step.name());
+    if (executor.failsTransiently(id, request.order(), step)) {
+      reportFailure(id, step.name(), number);
+    } else if (step.hasIdempotencyKey() || wasRequestedAgain(id, step.name(), number)) {
+      executor.carryOut(id, request.order(), step);
+    } else {
+      executor.carryOutWithoutKey(id, request.order(), step);
+    }
+    repeat(before, books.entry(id, step.name()), Participant::answerToDo);
+  }
+
+  private void reportFailure(Txid id, String step, int attempt) {
+    boolean responded = books.entry(id, step).isPresent();
+    if (!responded && !plan.step(step).hasIdempotencyKey()) {
+      notStarted.computeIfAbsent(id, first -> new HashMap<>()).merge(step, attempt, Math::max);
+    }
+    context.send(orchestrator, new AttemptFailed(id, step, attempt, responded));
+  }
+
+  /**
+   * Returns whether this service's own report may have caused a second request for an attempt. The
+   * first may have been late and not lost, so only the one that arrives first is executed.
+   */
+  private boolean wasRequestedAgain(Txid id, String step, int attempt) {
+    return attempt <= notStarted.getOrDefault(id, Map.of()).getOrDefault(step, -1);
   }
 
   /** Appends a ledger entry, and replies once it is durable. */

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.saga;
 
+import dev.faultline.network.Envelope;
 import dev.faultline.protocols.business.OrderClientFactory;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
@@ -28,10 +29,26 @@ public sealed interface SagaMessage {
   record Do(Txid id, Txid oldest, Order order, String step) implements Request {}
 
   /**
+   * A further attempt at a step without an idempotency key. A plain {@link Do} is attempt 0. A
+   * request that replaces one that did not start the step keeps its number.
+   */
+  record Reattempt(Do content, int attempt) implements Request, Envelope {
+    @Override
+    public Txid id() {
+      return content.id();
+    }
+
+    @Override
+    public Txid oldest() {
+      return content.oldest();
+    }
+  }
+
+  /**
    * Checks on a step that has no response yet, like the keep-alive of an open connection. The
    * service replies only if it is not working on the step.
    */
-  record Probe(Txid id, Txid oldest, Order order, String step) implements Request {}
+  record Probe(Txid id, Txid oldest, Order order, String step, int attempt) implements Request {}
 
   /** Asks a service to refuse a step that has timed out, unless it has been executed. */
   record Refuse(Txid id, Txid oldest, Order order, String step) implements Request {}
@@ -53,10 +70,11 @@ public sealed interface SagaMessage {
   record Done(Txid id, String step) implements Reply {}
 
   /**
-   * An attempt at a step ended in an error, or its request or response was lost. The step may have
-   * been executed.
+   * An attempt at a step ended in an error, or its request or response is lost or late.
+   *
+   * @param responded whether the service has sent a response; if not, the step has not started
    */
-  record AttemptFailed(Txid id, String step) implements Reply {}
+  record AttemptFailed(Txid id, String step, int attempt, boolean responded) implements Reply {}
 
   /** The step was refused and will never be executed. */
   record Refused(Txid id, String step) implements Reply {}

@@ -84,6 +84,10 @@ class StepFaultsTest {
         PAY + "duration=800ms",
         PAY + "duration={ lognormal: { median: 150ms, p99: 3s } }",
         "network.latency=1ms..10ms",
+        "network.latency=1ms..100ms",
+        "faults=[{ at: 0s, delay: { to: n3, message: Do, by: 120ms, count: 10000 } }]",
+        "faults=[{ at: 0s, delay: { from: n3, message: Done, by: 190ms, count: 10000 } }]",
+        "faults=[{ at: 0s, drop: { to: n3, message: Do, count: 5 } }]",
         "system.config.retry=10ms..20ms",
         "faults=[{ at: 1s, for: 3s, slow: { target: bank, factor: 4x } }]",
         "faults=[{ at: 1s, for: 500ms, pause: { target: bank } }]",
@@ -92,6 +96,36 @@ class StepFaultsTest {
       })
   void aStepThatIsStillRunningIsNotSentAgain(String override) {
     assertThat(duplicates(override)).isZero();
+  }
+
+  @Test
+  void aLateReportDoesNotCancelALaterRequest() {
+    String faults =
+        "faults=[{ at: 0s, drop: { to: n3, message: Do } }, { at: 0s, delay: { message: AttemptFailed, by: 200ms } }]";
+
+    assertThat(duplicates(ONE_ORDER, faults)).isZero();
+  }
+
+  @Test
+  void aReportOnAnEarlierAttemptIsIgnored() {
+    // The second attempt begins after 1.25 s, and the copy of the first report arrives 100 ms
+    // later.
+    assertThat(
+            duplicates(
+                ONE_ORDER,
+                PAY + "duration=1500ms",
+                "system.config.timeout=5s",
+                "system.config.attemptTimeout=1s",
+                "faults=[{ at: 0s, drop: { to: n3, message: Do } }, { at: 0s, duplicate: { message: AttemptFailed, after: 1300ms } }]"))
+        .isOne();
+  }
+
+  @Test
+  void aStepCompletesAlthoughAProbeOvertakesEveryRequest() {
+    String faults = "faults=[{ at: 0s, delay: { to: n3, message: Do, by: 120ms, count: 10000 } }]";
+
+    assertThat(Scenarios.runPassing(shop("saga", NO_KEY, faults)).traffic().answers())
+        .containsOnlyKeys("completed");
   }
 
   @Test
