@@ -14,6 +14,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Saturation;
 import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.FaultAwareMetricCollector;
 import dev.faultline.metrics.HistoryMetricCollector;
 import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.metrics.StreamingOperationStats;
@@ -231,6 +232,7 @@ final class RunMetrics {
         LostWritesMetricCollector.class,
         "lossTimes",
         each -> each.lossTimes().ifPresent(symptoms::useLossTimes));
+    collectors.forEach(FaultAwareMetricCollector.class, "onFaults", each -> each.onFaults(faults));
     LazyMeasurements measurements = collectors.measure(end);
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
     if (ownCollectors.stream().noneMatch(MetricCollector::replacesServerLoad)) {

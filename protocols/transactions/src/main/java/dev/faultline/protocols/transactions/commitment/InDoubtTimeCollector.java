@@ -1,16 +1,18 @@
 package dev.faultline.protocols.transactions.commitment;
 
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.metrics.FaultAwareMetricCollector;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.DoubtLevel;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +22,16 @@ import java.util.TreeMap;
  * Measures the longest time for which one transaction was in doubt at one participant: from its yes
  * vote until it applied the decision, including any time in which the participant was down.
  *
- * <p>It stops at the end of the fault phase, because the recovery phase would end a wait that the
- * scenario's faults do not.
+ * <p>A wait that is open at the end of the fault phase is followed into the recovery phase. That
+ * phase ends all faults, so a wait that one of them may still have held gives only a lower bound.
  */
-public final class InDoubtTimeCollector implements MetricCollector {
+public final class InDoubtTimeCollector implements FaultAwareMetricCollector {
   private static final Metric LONGEST =
       new Metric("longestInDoubt", "longest time in doubt", MetricUnit.NANOSECONDS);
   private static final long NONE = -1;
+
+  /** An open wait is ordinary up to this multiple of the longest one that has ended. */
+  private static final int ORDINARY_FACTOR = 2;
 
   private final long warmUpNanos;
   private final long durationNanos;
@@ -34,7 +39,17 @@ public final class InDoubtTimeCollector implements MetricCollector {
   /** Since when each participant is in doubt about each transaction. */
   private final Map<NodeId, Map<Txid, Long>> since = new TreeMap<>();
 
+  /** When the latest wait began that each participant ended in the fault phase. */
+  private final Map<NodeId, Long> lastProgress = new HashMap<>();
+
+  /** The waits of the fault phase that ended in the recovery phase. */
+  private final List<Wait> endedInRecovery = new ArrayList<>();
+
+  private List<FaultSpan> faults = List.of();
   private long longestEnded = NONE;
+
+  /** A wait that was open at the end of the fault phase; {@code end} is NONE if it still is. */
+  private record Wait(NodeId node, long start, long end) {}
 
   public InDoubtTimeCollector(long warmUpNanos, long durationNanos) {
     this.warmUpNanos = warmUpNanos;
@@ -53,28 +68,35 @@ public final class InDoubtTimeCollector implements MetricCollector {
 
   @Override
   public void on(Fact fact, NodeId node, long time) {
-    if (time >= durationNanos) {
-      return;
-    }
     Map<Txid, Long> open = since.computeIfAbsent(node, first -> new HashMap<>());
     switch (fact) {
-      case VotedYes(Txid id) -> open.putIfAbsent(id, time);
-      case InDoubt(Txid id) -> open.putIfAbsent(id, time);
+      case VotedYes(Txid id) when time < durationNanos -> open.putIfAbsent(id, time);
+      case InDoubt(Txid id) when time < durationNanos -> open.putIfAbsent(id, time);
       case Finished finished when open.containsKey(finished.id()) ->
-          ended(open.remove(finished.id()), time);
+          ended(node, open.remove(finished.id()), time);
       // A participant that has lost its log never finishes the transactions in it.
       case DoubtLevel(long count) when count == 0 -> {
-        open.values().forEach(start -> ended(start, time));
+        open.values().forEach(start -> ended(node, start, time));
         open.clear();
       }
       default -> {}
     }
   }
 
-  private void ended(long start, long time) {
+  private void ended(NodeId node, long start, long time) {
+    if (time >= durationNanos) {
+      endedInRecovery.add(new Wait(node, start, time));
+      return;
+    }
+    lastProgress.merge(node, start, Math::max);
     if (time >= warmUpNanos) {
       longestEnded = Math.max(longestEnded, time - start);
     }
+  }
+
+  @Override
+  public void onFaults(List<FaultSpan> spans) {
+    faults = spans.stream().filter(span -> span.skipped().isEmpty()).toList();
   }
 
   @Override
@@ -82,18 +104,39 @@ public final class InDoubtTimeCollector implements MetricCollector {
     return new Measurements(List.of(longest(Math.min(end, durationNanos))), List.of(), List.of());
   }
 
-  private MetricValue longest(long end) {
-    long longestOpen =
-        since.values().stream()
-            .flatMap(open -> open.values().stream())
-            .mapToLong(start -> end - start)
-            .max()
-            .orElse(NONE);
-    if (longestOpen > longestEnded) {
-      return LONGEST.atLeast(longestOpen, "still in doubt at the end");
+  private MetricValue longest(long cutoff) {
+    List<Wait> waits = new ArrayList<>(endedInRecovery);
+    since.forEach(
+        (node, open) -> open.values().forEach(start -> waits.add(new Wait(node, start, NONE))));
+    long longest = longestEnded;
+    boolean isExact = true;
+    for (Wait wait : waits) {
+      // Where the end of a wait is known, it shows the effect of the faults that ended earlier.
+      long from = wait.end() == NONE ? wait.start() : cutoff;
+      List<FaultSpan> active = faults.stream().filter(fault -> fault.spent() >= from).toList();
+      // The recovery phase may have a faster network, so some wait must have ended before it.
+      if (wait.end() != NONE && active.isEmpty() && longestEnded != NONE) {
+        longest = Math.max(longest, wait.end() - wait.start());
+      } else {
+        longest = Math.max(longest, cutoff - wait.start());
+        isExact &= isOrdinary(wait, cutoff, active);
+      }
     }
-    return longestEnded == NONE
+    if (!isExact) {
+      return LONGEST.atLeast(longest, "still in doubt at the end");
+    }
+    return longest == NONE
         ? LONGEST.unmeasured("no participant voted to commit")
-        : LONGEST.exactly(longestEnded);
+        : LONGEST.exactly(longest);
+  }
+
+  /**
+   * Returns whether a transaction was merely in flight at the end: its wait is not unusually long,
+   * and its participant has already finished another transaction under the same faults.
+   */
+  private boolean isOrdinary(Wait wait, long cutoff, List<FaultSpan> active) {
+    long progress = Math.min(wait.start(), lastProgress.getOrDefault(wait.node(), NONE));
+    return cutoff - wait.start() <= ORDINARY_FACTOR * longestEnded
+        && active.stream().allMatch(fault -> fault.from() < progress);
   }
 }

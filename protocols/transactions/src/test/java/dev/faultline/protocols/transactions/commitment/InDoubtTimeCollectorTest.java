@@ -1,6 +1,7 @@
 package dev.faultline.protocols.transactions.commitment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.figures.MetricValue;
@@ -67,5 +68,65 @@ class InDoubtTimeCollectorTest {
     assertThat(figure(run).isLowerBound()).isTrue();
     assertThat(figure(run).knownAmount().orElseThrow()).isBetween(8.9e9, 9e9);
     assertThat(run(crash, "duration=2s").verdict()).isEqualTo(Verdict.UNDECIDED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"duration=2s", "recovery=false"})
+  void aLongerEarlierWaitDoesNotHideABlockedTransaction(String override) {
+    RunResult run =
+        run(
+            "duration=2s",
+            "operations=[%s, %s]".formatted(update(500), update(1900)),
+            "faults=[{ on: { fact: VotedYes, node: n3 }, for: 500ms, crash: { target: n1 } }, { %s, crash: { target: n1 } }]"
+                .formatted(AFTER_THE_VOTES),
+            override);
+
+    assertThat(run.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(figure(run).isLowerBound()).isTrue();
+    assertThat(figure(run).knownAmount().orElseThrow()).isGreaterThan(0.5e9);
+  }
+
+  @Test
+  void aWaitThatNoFaultHoldsAtTheEndHasItsRealLength() {
+    String drop = "faults=[{ at: 1s, drop: { to: n3, message: Decision } }]";
+
+    // These invariants keep the recovery phase going until no transaction is in doubt.
+    assertThat(figure(run(drop, "duration=1020ms", "checks=[two-phase-commit]")).amount())
+        .isGreaterThan(20e6)
+        .isCloseTo(figure(run(drop)).amount(), within(5e6));
+  }
+
+  @Test
+  void aWaitOnASlowNetworkIsNotMeasuredByTheRecoveryPhaseAlone() {
+    RunResult run = run("network.latency=400ms", "operations=[" + update(0) + "]", "duration=1s");
+
+    assertThat(figure(run).isLowerBound()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "faults=[]",
+        "recovery=false",
+        "faults=[{ at: 1s, slow: { target: n2, by: 1ms } }]"
+      })
+  void aTransactionInFlightAtTheEndLeavesAHealthyRunDecided(String override) {
+    String healthy =
+        """
+        duration: 5s
+        system: { protocol: two-phase-commit, nodes: 4 }
+        network: { latency: 20ms..60ms }
+        workload: { service: txn, clients: 4, rate: 10/s, keys: { count: 10000 } }
+        checks: [{ figure: { longestInDoubt: "< 1s" } }]
+        """;
+
+    for (int seed : new int[] {1, 2, 3, 14, 302}) {
+      Scenarios.runPassing(Scenarios.parse(healthy, override, "seed=" + seed));
+    }
+  }
+
+  private static String update(int millis) {
+    return "{ at: %sms, client: c1, update: { write: [k1, k2], value: v%s } }"
+        .formatted(millis, millis);
   }
 }
