@@ -43,7 +43,12 @@ class DecisionLoadTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"workload.keys.count=16", "workload.keys.distribution=zipf", "semantics=7"})
+      strings = {
+        "workload.keys.count=16",
+        "workload.keys.distribution=zipf",
+        "workload.keys.distribution=hot",
+        "semantics=7"
+      })
   void statedKeysAndEarlierVersionsHaveAFixedNumber(String override) {
     assertThat(run(override, "recovery=false").history())
         .map(each -> ((Propose) each.operation()).key())
@@ -54,5 +59,22 @@ class DecisionLoadTest {
   void unlimitedKeysHaveNoDistribution() {
     assertThatThrownBy(() -> run("workload.keys={ count: unlimited, distribution: zipf }"))
         .hasMessageContaining("needs a number of keys");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"workload.keys.distribution=uniform", "workload.keys={}"})
+  void statingADefaultChangesNothing(String override) {
+    assertThat(Scenarios.parse(SCENARIO, override)).isEqualTo(Scenarios.parse(SCENARIO));
+    assertThat(Scenarios.parse(SCENARIO, override, "semantics=7"))
+        .isEqualTo(Scenarios.parse(SCENARIO, "semantics=7", "workload.keys.count=16"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{ count: 16 }", "{ distribution: zipf }", "{ distribution: uniform }"})
+  void aWrittenScenarioKeepsItsKeys(String keys) {
+    Scenario scenario = Scenarios.parse(SCENARIO, "workload.keys=" + keys);
+
+    assertThat(Scenarios.parse(new ScenarioWriter(Scenarios.PROTOCOLS).printBriefly(scenario)))
+        .isEqualTo(scenario);
   }
 }

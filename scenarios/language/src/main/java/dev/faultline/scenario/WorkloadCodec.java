@@ -61,6 +61,10 @@ record WorkloadCodec(
     // A fixed number of such keys is soon used up, and later operations only read them.
     if (service.usesUpKeys() && semantics.isAtLeast(Semantics.V8)) {
       keys.orElse("keys", UNLIMITED_KEYS);
+      // The other distributions need a number of keys.
+      if (value.get("keys").filter(WorkloadCodec::isUniform).isPresent()) {
+        keys.with("keys", keys(UNLIMITED_KEYS, true));
+      }
     }
     if (service instanceof DefaultLoad load) {
       useDefaults(load, keys);
@@ -70,6 +74,16 @@ record WorkloadCodec(
         .orElse("timeout", defaultTimeout(service))
         .as(section -> section.settings(multiplexes, service), this::section)
         .read(value);
+  }
+
+  private static boolean isUniform(Value keys) {
+    return keys.get("distribution")
+        .map(Value::tree)
+        .filter(tree ->
+            tree instanceof Tree.Scalar word
+                && word.kind() != Tree.Kind.NOTHING
+                && !word.text().equals("uniform"))
+        .isEmpty();
   }
 
   private void useDefaults(DefaultLoad load, RecordCodec<WorkloadSection> keys) {
