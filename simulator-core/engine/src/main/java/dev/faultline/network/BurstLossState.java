@@ -43,18 +43,6 @@ final class BurstLossState {
         intervals.computeIfAbsent(new Key(link, burst), key -> new Interval()), link, burst, now);
   }
 
-  /** Like {@link #isBad} for a future time, so that earlier times can still be asked for. */
-  boolean willBeBad(long link, BurstLoss burst, long time) {
-    Interval copy = new Interval();
-    Interval current = intervals.get(new Key(link, burst));
-    if (current != null) {
-      copy.bad = current.bad;
-      copy.number = current.number;
-      copy.end = current.end;
-    }
-    return !burst.loss().isNone() && advance(copy, link, burst, time);
-  }
-
   private boolean advance(Interval interval, long link, BurstLoss burst, long now) {
     if (interval.end == 0) { // The first use of this link.
       interval.end = length(link, burst, interval);

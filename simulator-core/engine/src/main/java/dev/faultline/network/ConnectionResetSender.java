@@ -39,7 +39,9 @@ final class ConnectionResetSender {
     for (Endpoint peer : endpoints) {
       if (peer.listens()) {
         long time = Math.max(arrival(closed, peer), lastArrival[peer.index()]);
-        send(closed, peer, time, cause, event -> peer.disconnected(event, closed.id()));
+        Receiver reset = onArrival(closed, peer, event -> peer.disconnected(event, closed.id()));
+        network.afterLostMessages(
+            closed, peer, time, at -> engine.schedule(at, reset).cause = cause);
       }
     }
   }
@@ -77,13 +79,15 @@ final class ConnectionResetSender {
 
   private void send(
       Endpoint from, Endpoint to, long time, long cause, Consumer<Event> notification) {
+    engine.schedule(time, onArrival(from, to, notification)).cause = cause;
+  }
+
+  private Receiver onArrival(Endpoint from, Endpoint to, Consumer<Event> notification) {
     int incarnation = to.life();
-    Receiver onArrival =
-        event -> {
-          if (to.life() == incarnation && network.carriesReset(from, to)) {
-            notification.accept(event);
-          }
-        };
-    engine.schedule(time, onArrival).cause = cause;
+    return event -> {
+      if (to.life() == incarnation && network.carriesReset(from, to)) {
+        notification.accept(event);
+      }
+    };
   }
 }

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -220,6 +221,9 @@ public final class Network implements Receiver {
     if (tcp != null) {
       tcp.retransmitNow();
     }
+    if (retransmissions != null) {
+      retransmissions.retransmitNow();
+    }
   }
 
   /** Returns how many messages TCP connections have in transit, by their receiver. */
@@ -306,7 +310,7 @@ public final class Network implements Receiver {
 
   /** Retransmits each message that a link loses at random, also without {@code tcp}. */
   public void retransmitLosses() {
-    retransmissions = new Retransmissions(choices, bursts);
+    retransmissions = new Retransmissions(this, engine);
   }
 
   /** Sends a message whose sender or receiver is an additional session of a client. */
@@ -423,8 +427,8 @@ public final class Network implements Receiver {
       lost(from.id(), to.id(), message, "dropped", sent);
       return;
     }
-    long resent = retransmissionDelay(route, who, ordinal);
-    if (resent == Retransmissions.NEVER) {
+    boolean isLost = isLost(link, who, now, ordinal);
+    if (isLost && retransmissions == null) {
       lost(from.id(), to.id(), message, "lost", sent);
       return;
     }
@@ -434,61 +438,87 @@ public final class Network implements Receiver {
       lost(from.id(), to.id(), message, "overflow", sent);
       return;
     }
-    if (resent > 0) {
-      held(sent, Tape.RETRANSMITTED);
-    }
-    long earliest = departure + resent + route.distanceNanos() + delayOfType(from, to, message);
-    boolean corrupt =
-        (forced.isPresent() && forced.get().corrupt())
-            || (resent == 0 && drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal));
-    boolean isForcedCopy = forced.isPresent() && forced.get().copyAfterNanos() >= 0;
+    boolean isDamaged = drawChance(link.corrupt, Decision.CORRUPTION, who, now, ordinal);
+    boolean isResent = isLost || (retransmissions != null && isDamaged && settings.checksums());
+    boolean corrupt = (forced.isPresent() && forced.get().corrupt()) || (isDamaged && !isResent);
+    long copyAfter = forced.isPresent() ? forced.get().copyAfterNanos() : -1;
     boolean isCopied = drawChance(link.duplicate, Decision.DUPLICATE, who, now, ordinal);
-    byte state = corrupt ? CORRUPT : isForcedCopy || isCopied ? NEVER_REFUSED : INTACT;
+    byte state = corrupt ? CORRUPT : copyAfter >= 0 || isCopied ? NEVER_REFUSED : INTACT;
     int incarnations = link.fifo ? incarnationSum(from, to) : from.life();
     long delay = delay(link, who, now, ordinal);
+    long travel = route.distanceNanos() + delay;
     long extra = forced.isPresent() ? forced.get().delayNanos() : 0;
+    if (isResent) {
+      held(sent, Tape.RETRANSMITTED);
+    }
     if (extra > 0) {
       held(sent, Tape.DELAYED);
     }
-    long arrival = arrival(link, who, incarnations, earliest + delay + extra);
-    if (bytes > 0) {
-      lastQueuedArrival = Math.max(lastQueuedArrival, arrival);
-    }
-    dispatch(from, to, message, arrival, state, incarnations);
-    if (isForcedCopy) {
-      long again = arrival(link, who, incarnations, arrival + forced.get().copyAfterNanos());
-      dispatchCopy(from, to, message, again, state, incarnations);
-    }
-    if (isCopied) {
-      long latency = link.latency.sample(choices.bits(Decision.DUPLICATE_DELAY, who, now, ordinal));
-      long again = arrival(link, who, incarnations, earliest + latency);
-      dispatchCopy(from, to, message, again, state, incarnations);
+    long added = departure - now + delayOfType(from, to, message);
+    long copyDelay =
+        isCopied
+            ? link.latency.sample(choices.bits(Decision.DUPLICATE_DELAY, who, now, ordinal))
+            : 0;
+    Transmission transmission =
+        new Transmission(
+            from,
+            to,
+            message,
+            state,
+            incarnations,
+            addresses == null ? from.id() : addresses,
+            recorder.current(),
+            sent);
+    LongConsumer dispatch =
+        time -> {
+          long arrival = arrival(link, who, incarnations, time + added + extra);
+          if (bytes > 0) {
+            lastQueuedArrival = Math.max(lastQueuedArrival, arrival);
+          }
+          dispatch(transmission, arrival);
+          if (copyAfter >= 0) {
+            dispatchCopy(transmission, arrival(link, who, incarnations, arrival + copyAfter));
+          }
+          if (isCopied) {
+            long again = Math.max(engine.now(), time + added - delay + copyDelay);
+            dispatchCopy(transmission, arrival(link, who, incarnations, again));
+          }
+        };
+    if (retransmissions != null && isResent) {
+      Runnable giveUp = () -> lost(from.id(), to.id(), message, "lost", transmission.number());
+      retransmissions.add(from, to, 2 * travel, dispatch, giveUp);
+    } else if (link.fifo) {
+      afterLostMessages(from, to, now + travel, dispatch);
+    } else {
+      dispatch.accept(now + travel);
     }
   }
 
-  /** Returns how long loss delays a message: 0, or {@link Retransmissions#NEVER} if it is lost. */
-  private long retransmissionDelay(Route route, long who, int ordinal) {
-    Link link = route.link();
-    long now = engine.now();
-    boolean isLost = isLost(link, who, now, ordinal);
+  /** Passes on a time of arrival, delayed so as to overtake no message that is retransmitted. */
+  void afterLostMessages(Endpoint from, Endpoint to, long arrival, LongConsumer dispatch) {
     if (retransmissions == null) {
-      return isLost ? Retransmissions.NEVER : 0;
+      dispatch.accept(arrival);
+    } else {
+      retransmissions.afterLostMessages(from, to, arrival, dispatch);
     }
-    double discarded = settings.checksums() ? link.corrupt : 0;
-    if (!isLost && !drawChance(discarded, Decision.CORRUPTION, who, now, ordinal)) {
-      return 0;
-    }
-    long roundTrip = 2 * (route.distanceNanos() + delay(link, who, now, ordinal));
-    double loss = 1 - (1 - link.loss) * (1 - discarded);
-    return retransmissions.delay(link, loss, roundTrip, who, now, ordinal);
   }
 
-  private void dispatchCopy(
-      Endpoint from, Endpoint to, Object message, long time, byte state, int incarnations) {
-    if (to.host() != null) {
-      duplicates.copied(sent);
+  /** A message with all that its arrival needs, so that it can be dispatched after it was sent. */
+  private record Transmission(
+      Endpoint from,
+      Endpoint to,
+      Object message,
+      byte state,
+      int incarnations,
+      Object origin,
+      long cause,
+      long number) {}
+
+  private void dispatchCopy(Transmission copy, long time) {
+    if (copy.to().host() != null) {
+      duplicates.copied(copy.number());
     }
-    dispatch(from, to, message, time, state, incarnations);
+    dispatch(copy, time);
   }
 
   /**
@@ -572,7 +602,21 @@ public final class Network implements Receiver {
     return from.life() + to.life();
   }
 
-  private void dispatch(
+  private void dispatch(Transmission sending, long time) {
+    Event event =
+        dispatch(
+            sending.from(),
+            sending.to(),
+            sending.message(),
+            time,
+            sending.state(),
+            sending.incarnations());
+    event.origin = sending.origin();
+    event.cause = sending.cause();
+    event.number = sending.number();
+  }
+
+  private Event dispatch(
       Endpoint from, Endpoint to, Object message, long time, byte state, int incarnations) {
     Event event = engine.schedule(time, delivery);
     event.subject = message;
@@ -586,6 +630,7 @@ public final class Network implements Receiver {
     if (containerPeers != null) {
       containerPeers.sent(from, to, time);
     }
+    return event;
   }
 
   /** Delivers, holds or drops a message at its arrival time. */
@@ -654,7 +699,9 @@ public final class Network implements Receiver {
   public void unclog(LinkFilter links) {
     if (blocked.unclog(links)) {
       obstructionsChanged();
-      retransmitNow();
+      if (tcp != null) {
+        tcp.retransmitNow();
+      }
     }
   }
 

@@ -36,7 +36,8 @@ class PacketLossTest {
         "network.loss=2%",
         "network.corrupt=2%",
         "network.burst={ good: 1s, bad: 50ms, loss: 100% }",
-        "faults=[{ at: 1s, for: 5s, network: { to: s1, loss: 10% } }]"
+        "faults=[{ at: 1s, for: 5s, network: { to: s1, loss: 10% } }]",
+        "faults=[{ at: 1s, for: 100ms, network: { loss: 100% } }]"
       })
   void lossDelaysRequestsAndFailsNone(String loss) {
     RunResult result = run(loss);
@@ -75,5 +76,36 @@ class PacketLossTest {
     assertThat(Scenarios.parse(writer.printBriefly(scenario))).isEqualTo(scenario);
     assertThat(Scenarios.parse(writer.print(scenario, Optional.empty()))).isEqualTo(scenario);
     assertThat(load("network.tcp=false")).isNotEqualTo(load());
+  }
+
+  @Test
+  void aRetransmissionMeetsALossThatBeganLater() {
+    String brief = "{ at: 1s, for: 100ms, network: { loss: 100% } }";
+    String later = "{ at: 1150ms, for: 1s, network: { loss: 100% } }";
+    String[] one = {
+      "history=full", "operations=[{ at: 1050ms, client: c1, request: { work: 1ms } }]"
+    };
+
+    assertThat(meanMillis(run(Scenarios.prepend("faults=[" + brief + "]", one))))
+        .isBetween(200.0, 250.0);
+    assertThat(meanMillis(run(Scenarios.prepend("faults=[" + brief + ", " + later + "]", one))))
+        .isBetween(1400.0, 1500.0);
+  }
+
+  @Test
+  void aLostMessageHoldsUpLaterOnesOnAFifoLink() {
+    RunResult ordered = run("network.loss=2%", "network.fifo=true");
+
+    assertThat(failedShare(ordered)).isZero();
+    assertThat(meanMillis(ordered)).isGreaterThan(2 * meanMillis(run("network.loss=2%")));
+  }
+
+  @Test
+  void aResetDoesNotOvertakeALostResponse() {
+    String stop = "{ at: 1050ms, stop: { target: s1 } }";
+    String loss = "{ at: 1s, for: 50ms, network: { from: s1, loss: 100% } }";
+
+    assertThat(failedShare(run("faults=[" + loss + ", " + stop + "]")))
+        .isEqualTo(failedShare(run("faults=[" + stop + "]")));
   }
 }
