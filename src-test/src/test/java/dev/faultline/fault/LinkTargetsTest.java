@@ -7,6 +7,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.values.NodeId;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,5 +134,20 @@ class LinkTargetsTest {
 
     assertThat(minimal.faults()).allMatch(fault -> LinkTargets.of(fault.effect()).isEmpty());
     assertThat(Scenarios.run(minimal).violations()).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"[leader, follower]", "[follower, leader]", "[{ random: 1 }, { random: 1 }]"})
+  void aLinkAvoidsTheEndsOfEarlierOnes(String link) {
+    RunResult result =
+        StoredFaults.runAndReplay(
+            raft("{ at: 1s, for: 1s, partition: { links: [%s, %s] } }".formatted(link, link)));
+
+    Cut.Links cut = (Cut.Links) ((Effect.Partition) result.actions().getFirst().effect()).cut();
+    assertThat(cut.links())
+        .map(each -> Set.of(each.a(), each.b()))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
   }
 }

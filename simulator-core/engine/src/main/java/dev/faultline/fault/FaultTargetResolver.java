@@ -15,11 +15,13 @@ import java.util.Optional;
  * Resolves a target to concrete nodes, based on the current state of the cluster.
  *
  * @param avoided the nodes that a random choice takes only if no others are left
+ * @param used the ends of the fault's earlier links, which it avoids with lower priority
  */
-record FaultTargetResolver(Cluster cluster, Choices choices, List<NodeId> avoided) {
+record FaultTargetResolver(
+    Cluster cluster, Choices choices, List<NodeId> avoided, List<NodeId> used) {
 
   FaultTargetResolver(Cluster cluster, Choices choices) {
-    this(cluster, choices, List.of());
+    this(cluster, choices, List.of(), List.of());
   }
 
   /**
@@ -54,9 +56,22 @@ record FaultTargetResolver(Cluster cluster, Choices choices, List<NodeId> avoide
 
   /** Replaces the {@link LinkTargets} of an effect by nodes; empty if that leaves no link. */
   Optional<Effect> withLinks(Effect effect, String action, long now) {
-    return LinkTargets.of(effect).isEmpty()
-        ? Optional.of(effect)
-        : LinkTargets.withEnds(effect, ends -> resolve(ends, action, now));
+    if (LinkTargets.of(effect).isEmpty()) {
+      return Optional.of(effect);
+    }
+    List<NodeId> earlier = new ArrayList<>();
+    return LinkTargets.withEnds(
+        effect,
+        ends -> {
+          Optional<Ends> link =
+              new FaultTargetResolver(cluster, choices, avoided, List.copyOf(earlier))
+                  .resolve(ends, action, now);
+          link.ifPresent(chosen -> {
+            earlier.addAll(chosen.from());
+            earlier.addAll(chosen.to());
+          });
+          return link;
+        });
   }
 
   /** Resolves each end so that a random choice avoids the other, as no link leads to its origin. */
@@ -75,7 +90,8 @@ record FaultTargetResolver(Cluster cluster, Choices choices, List<NodeId> avoide
     List<Target> target = LinkTargets.in(side).targets();
     return target.isEmpty()
         ? side.stream().distinct().toList()
-        : new FaultTargetResolver(cluster, choices, other).resolve(target.getFirst(), action, now);
+        : new FaultTargetResolver(cluster, choices, other, used)
+            .resolve(target.getFirst(), action, now);
   }
 
   private static List<NodeId> withoutSoleNode(List<NodeId> side, List<NodeId> other) {
@@ -122,13 +138,20 @@ record FaultTargetResolver(Cluster cluster, Choices choices, List<NodeId> avoide
     List<NodeId> left = new ArrayList<>(candidates);
     List<NodeId> drawn = new ArrayList<>();
     while (drawn.size() < count && !left.isEmpty()) {
-      List<NodeId> preferred =
-          avoided.isEmpty() ? left : left.stream().filter(node -> !avoided.contains(node)).toList();
-      NodeId next = RandomValues.pick(bits, preferred.isEmpty() ? left : preferred, NodeId::key);
+      NodeId next = RandomValues.pick(bits, avoiding(avoiding(left, avoided), used), NodeId::key);
       drawn.add(next);
       left.remove(next);
     }
     drawn.sort(null);
     return drawn;
+  }
+
+  /** Returns the candidates that are not unwanted, or all if that leaves none. */
+  private static List<NodeId> avoiding(List<NodeId> candidates, List<NodeId> unwanted) {
+    List<NodeId> others =
+        unwanted.isEmpty()
+            ? candidates
+            : candidates.stream().filter(node -> !unwanted.contains(node)).toList();
+    return others.isEmpty() ? candidates : others;
   }
 }
