@@ -4,6 +4,7 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
 import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
+import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +27,15 @@ final class DefaultChecks {
     GuaranteedConsistencyModels.of(deployment, service.name())
         .strongestOf(ConsistencyCheckLookup.models(service))
         .stream()
-        .filter(model -> model != ConsistencyModel.EVENTUAL || settings.recovery() != Healing.NONE)
+        .filter(model -> model != ConsistencyModel.EVENTUAL || allowsFinalReads(settings))
         .forEach(model -> checks.add(ConsistencyCheckLookup.of(service, model)));
     checks.addAll(service.rules());
     checks.addAll(LayeredDeployment.checksOf(deployment, Optional.of(service)));
     return checks;
+  }
+
+  /** The final reads of {@code eventual} change the run, so earlier versions do not get them. */
+  private static boolean allowsFinalReads(RunSettings settings) {
+    return settings.recovery() != Healing.NONE && settings.semantics().isAtLeast(Semantics.V8);
   }
 }

@@ -3,6 +3,8 @@ package dev.faultline.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.fixtures.Runs;
@@ -11,6 +13,7 @@ import dev.faultline.history.Outcome;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +62,20 @@ class DefaultChecksTest {
     assertThat(readAfterWrite(Optional.empty(), Options.DEFAULT).violations())
         .map(Violation::check)
         .containsExactly("linearizable");
+  }
+
+  @Test
+  void earlierVersionsGetNoFinalReads() {
+    Stage system = new Stage().promising(ConsistencyModel.EVENTUAL);
+    RunSettings settings =
+        new Runs().workload(Runs.kv(2, Optional.empty())).recovering().settings();
+
+    assertThat(DefaultChecks.validations(system, settings))
+        .map(Validation::name)
+        .contains("eventual");
+    assertThat(DefaultChecks.validations(system, settings.with(Semantics.V7)))
+        .map(Validation::name)
+        .doesNotContain("eventual");
   }
 
   @Test
