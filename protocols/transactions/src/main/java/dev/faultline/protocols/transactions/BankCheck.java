@@ -8,7 +8,6 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.transactions.BankOperation.Transfer;
 import dev.faultline.protocols.transactions.BankResult.Transferred;
-import dev.faultline.protocols.transactions.commitment.CommitTimes;
 import dev.faultline.trace.Fact;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.transactions.commitment;
 
+import dev.faultline.protocols.transactions.CommitTimes;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.Level;
@@ -75,7 +76,7 @@ public sealed interface CommitmentFact extends Fact {
    * @param votes the participants whose yes votes it has received
    */
   record Decided(Txid id, boolean commit, List<NodeId> participants, List<NodeId> votes)
-      implements CommitmentFact, Stance {
+      implements CommitmentFact, Stance, CommitTimes.Decision {
     public Decided {
       participants = List.copyOf(participants);
       votes = List.copyOf(votes);
@@ -97,7 +98,8 @@ public sealed interface CommitmentFact extends Fact {
    *
    * @param money the change in the sum of its balances if the transaction commits
    */
-  record Finished(Txid id, boolean commit, long money) implements CommitmentFact, Stance {
+  record Finished(Txid id, boolean commit, long money)
+      implements CommitmentFact, Stance, CommitTimes.Decision {
     @Override
     public String inWords() {
       return (commit ? "committed " : "aborted ") + id;

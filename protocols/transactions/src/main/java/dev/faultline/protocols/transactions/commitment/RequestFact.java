@@ -1,6 +1,7 @@
 package dev.faultline.protocols.transactions.commitment;
 
 import dev.faultline.protocols.replicated.Session;
+import dev.faultline.protocols.transactions.CommitTimes;
 import dev.faultline.trace.SilentFact;
 
 /** The facts that link transactions and customer orders to the client requests that caused them. */
@@ -11,7 +12,8 @@ public sealed interface RequestFact extends SilentFact {
   long number();
 
   /** A server began a transaction or an order for a request, perhaps not the first. */
-  record Attempted(Session session, long number, Txid id) implements RequestFact {
+  record Attempted(Session session, long number, Txid id)
+      implements RequestFact, CommitTimes.Attempt {
     @Override
     public String inWords() {
       return "began " + id + " for request " + number + " of " + session.client();

@@ -1,12 +1,9 @@
-package dev.faultline.protocols.transactions.commitment;
+package dev.faultline.protocols.transactions;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.replicated.Session;
-import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
-import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
-import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -16,30 +13,53 @@ import java.util.Map;
 
 /** Finds out from facts when the transactions of clients' operations committed. */
 public final class CommitTimes {
+  /** A fact that a client sent a request. */
+  public interface Request {
+    Session session();
+
+    long number();
+  }
+
+  /** A fact that a transaction began for a client's request. */
+  public interface Attempt {
+    Session session();
+
+    long number();
+
+    Object id();
+  }
+
+  /** A fact that shows the outcome of a transaction. */
+  public interface Decision {
+    Object id();
+
+    boolean commit();
+  }
+
   private record Invocation(NodeId client, long time) {}
 
   // None of the maps is iterated.
   private final Map<Invocation, List<RequestId>> requests = new HashMap<>();
-  private final Map<Txid, RequestId> attempts = new HashMap<>();
+  private final Map<Object, RequestId> attempts = new HashMap<>();
   private final Map<RequestId, Long> commits = new HashMap<>();
 
-  public void on(Fact fact, long time) {
+  void on(Fact fact, long time) {
     switch (fact) {
-      case RequestStarted(Session session, long number) ->
+      case Request request ->
           requests
               .computeIfAbsent(
-                  new Invocation(session.client().machine(), time), first -> new ArrayList<>(1))
-              .add(new RequestId(session, number));
-      case Attempted(Session session, long number, Txid id) ->
-          attempts.put(id, new RequestId(session, number));
-      case Decided decided when decided.commit() -> committed(decided.id(), time);
-      // A coordinator may crash after it has recorded a decision, and before it reports it.
-      case Finished finished when finished.commit() -> committed(finished.id(), time);
+                  new Invocation(request.session().client().machine(), time),
+                  first -> new ArrayList<>(1))
+              .add(new RequestId(request.session(), request.number()));
+      case Attempt attempt ->
+          attempts.put(attempt.id(), new RequestId(attempt.session(), attempt.number()));
+      // Participants count too, because a coordinator may crash before it reports its decision.
+      case Decision decision when decision.commit() -> committed(decision.id(), time);
       default -> {}
     }
   }
 
-  private void committed(Txid id, long time) {
+  private void committed(Object id, long time) {
     RequestId request = attempts.remove(id);
     if (request != null) {
       commits.putIfAbsent(request, time);
@@ -47,7 +67,7 @@ public final class CommitTimes {
   }
 
   /** Returns the time of the commit by the id of the operation, for those that committed. */
-  public Map<Long, Long> of(List<Operation> history) {
+  Map<Long, Long> of(List<Operation> history) {
     Map<Long, Long> times = new HashMap<>();
     Map<Invocation, Integer> matched = new HashMap<>();
     for (Operation operation : history) {
