@@ -131,6 +131,43 @@ class AttributionTest extends GatesFixture {
         .isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          180/s | 8s  | { at: 4500ms, for: 2500ms, errors: { target: s1 } }
+          180/s | 8s  | { at: 5s, for: 200ms, errors: { target: s1 } }
+          125/s | 12s | { at: 1s, for: 1s, slow: { target: s1, factor: 1.1x } }
+          180/s | 20s | { at: 1s, for: 1s, slow: { target: s1, factor: 1.1x } }
+          """)
+  void aFaultDoesNotHideTheLossesOfASpike(String rate, String until, String fault) {
+    String curve =
+        "[{ at: 0s, rate: 40/s }, { at: 4s, rate: 40/s }, { at: 4s, rate: %s }, { at: %s, rate: %s }, { at: %s, rate: 40/s }]"
+            .formatted(rate, until, rate, until);
+
+    assertThat(
+            verdict(
+                THREE_SERVERS,
+                "system={ protocol: balancer, nodes: 1, config: { queue: 10 } }",
+                "workload={ clients: 2, work: 10ms, arrivals: { curve: " + curve + " } }",
+                "faults=[" + fault + "]",
+                "checks=[{ timeToRecover: '< 3s' }]"))
+        .isEqualTo("violation");
+  }
+
+  @Test
+  void aBacklogThatOutlastsItsFaultIsNoRecovery() {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "system={ protocol: balancer, nodes: 1 }",
+            "workload={ clients: 2, rate: 98/s, arrivals: constant, work: 10ms, timeout: 60s }",
+            "faults=[{ at: 2s, for: 3s, slow: { target: s1, factor: 4x } }]");
+
+    assertThat(result.at("/faults/0/recover").asString()).isEqualTo("never");
+  }
+
   @Test
   void aBriefDipDoesNotHideAGrowingBacklog() {
     JsonNode result =

@@ -6,7 +6,6 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
-import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -123,7 +122,7 @@ final class DipAttribution {
       long start = each.getKey();
       Optional<ServiceLevels> without = earlier.before(start);
       Optional<Dip> added =
-          without.isEmpty() ? Optional.of(dip) : part(dip, start, dips.of(with, without));
+          without.isEmpty() ? Optional.of(dip) : dip.partIn(dips.of(with, without), start);
       for (int fault : each.getValue()) {
         added.ifPresent(dipsByFault.get(fault)::add);
       }
@@ -132,7 +131,7 @@ final class DipAttribution {
         Optional<Dip> rest =
             without.isEmpty()
                 ? Optional.empty()
-                : part(dip, 0, dips.of(without.get(), Optional.empty()));
+                : dip.partIn(dips.of(without.get(), Optional.empty()), 0);
         if (rest.isEmpty()) {
           break;
         }
@@ -156,19 +155,6 @@ final class DipAttribution {
         own.add(dip);
       }
     }
-  }
-
-  /** Returns a dip from the first to the last of those others that overlap it after a time. */
-  private static Optional<Dip> part(Dip dip, long after, List<Dip> others) {
-    return BinarySearch.since(Math.max(after, dip.from()) + 1, others, Dip::to).stream()
-        .takeWhile(other -> other.from() < dip.to())
-        .map(other ->
-            new Dip(
-                Math.max(dip.from(), other.from()),
-                Math.min(dip.to(), other.to()),
-                dip.hasOutage(),
-                dip.lost()))
-        .reduce((first, last) -> new Dip(first.from(), last.to(), dip.hasOutage(), dip.lost()));
   }
 
   private void advanceTo(long time) {

@@ -48,7 +48,7 @@ final class EarlierFaults {
    */
   private boolean hasBadOperations(FaultSpan fault) {
     long from = fault.from();
-    long to = Math.max(fault.spent(), levels.faults().startAfter(from));
+    long to = levels.faults().startAfter(Math.max(from, fault.spent() - 1));
     return isInDip(from)
         || levels.lostWhileOpenAt(0, from) + levels.lost(from, to) > 0
         || levels.slow(from, to) > 0;

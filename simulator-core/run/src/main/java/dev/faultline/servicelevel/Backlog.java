@@ -19,6 +19,7 @@ final class Backlog {
   private static final int MIN_SIZE = 20;
 
   private final long objective;
+  private final FaultTimeline faults;
   private final long until;
 
   /** When operations entered the backlog, and when they left it; each in time order. */
@@ -29,7 +30,7 @@ final class Backlog {
   /** A period in which the backlog kept growing until a peak, and was then worked off. */
   record Growth(Dip dip, long peak) {}
 
-  Backlog(OperationTable table, LatencyObjective latency, long until) {
+  Backlog(OperationTable table, LatencyObjective latency, FaultTimeline faults) {
     int[] late =
         IntStream.range(table.rowAt(table.firstSuccess()), table.size())
             .filter(row -> latency.isMissedBy(table.latency(row)))
@@ -47,7 +48,8 @@ final class Backlog {
                 !table.isLost(row) || (table.wasCutOff(row) && table.latency(row) <= 2 * longest))
             .toArray();
     this.objective = rows.length == 0 ? 0 : latency.nanos();
-    this.until = until;
+    this.faults = faults;
+    this.until = faults.until();
     this.entries = IntStream.of(rows).mapToLong(row -> table.scheduled(row) + objective).toArray();
     this.exits =
         IntStream.of(rows)
@@ -149,6 +151,15 @@ final class Backlog {
     int highest = first;
     for (int i = first; i <= last; i++) {
       highest = sizeAt(entries[i]) >= sizeAt(entries[highest]) ? i : highest;
+    }
+    if (!faults.isAnyActiveAt(entries[last] - objective)) {
+      // No fault explains a higher latency any more, so a plateau is a queue that drains slowly.
+      double high = sizeAt(entries[highest]) - StrictMath.sqrt(sizeAt(entries[highest]));
+      return IntStream.rangeClosed(first, highest)
+          .mapToLong(i -> entries[i])
+          .filter(at -> sizeAt(at) >= high)
+          .findFirst()
+          .orElseThrow();
     }
     long time = entries[highest];
     long third = (entries[last] - time) / 3;

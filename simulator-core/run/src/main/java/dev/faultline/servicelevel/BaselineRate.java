@@ -9,6 +9,8 @@ final class BaselineRate {
   /** The rate in a period is measured on this many more operations. */
   private static final int MARGIN = 500;
 
+  private static final int FIRST_OPERATIONS = 50;
+
   private final OperationTable table;
 
   /** For each row, and for the end, the bad operations and all operations before it. */
@@ -31,7 +33,7 @@ final class BaselineRate {
         table, row -> table.scheduled(row) >= table.firstSuccess() && isBad.test(row) ? 1 : 0);
   }
 
-  /** Returns a constant rate: an upper estimate of this one in the best quarter of the time. */
+  /** Returns a constant rate: an upper estimate of this one at its start or in its best quarter. */
   BaselineRate steady(long until) {
     double best =
         IntStream.range(0, 4)
@@ -39,14 +41,19 @@ final class BaselineRate {
                 i -> upperRate(table.rowAt(until / 4 * i), table.rowAt(until / 4 * (i + 1))))
             .min()
             .orElseThrow();
-    return new BaselineRate(table, row -> best);
+    int served = table.rowAt(table.firstSuccess());
+    double first = upperRate(served, Math.min(table.size(), served + FIRST_OPERATIONS));
+    return new BaselineRate(table, row -> Math.min(best, first));
   }
 
   private double upperRate(int first, int end) {
     double rate = rate(first, end);
     return first == end
         ? 1
-        : Math.min(1, rate + Significance.Z_SCORE * StrictMath.sqrt(rate / (end - first)));
+        : Math.min(
+            1,
+            rate
+                + Significance.Z_SCORE * StrictMath.sqrt(rate * (end - first) + 1) / (end - first));
   }
 
   /** Counts the bad operations that were scheduled in {@code [from, to]}. */

@@ -1,8 +1,10 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A period of degraded service: an outage, or more bad operations than in the baseline.
@@ -12,6 +14,18 @@ import java.util.List;
  */
 public record Dip(long from, long to, boolean hasOutage, long lost) {
   public static final long NO_END = Long.MAX_VALUE;
+
+  /**
+   * Returns its part from the first to the last of the other dips that overlap it after a time.
+   *
+   * @param others in time order
+   */
+  public Optional<Dip> partIn(List<Dip> others, long after) {
+    return BinarySearch.since(Math.max(after, from) + 1, others, Dip::to).stream()
+        .takeWhile(other -> other.from < to)
+        .map(other -> new Dip(Math.max(from, other.from), Math.min(to, other.to), hasOutage, lost))
+        .reduce((first, last) -> new Dip(first.from, last.to, hasOutage, lost));
+  }
 
   /** Merges the dips that overlap or touch, and returns all in time order. */
   static List<Dip> merged(List<Dip> dips) {

@@ -56,14 +56,7 @@ final class DipFinder {
   /** Returns the other periods, without the warm-up and the start-up. */
   List<Dip> ofBaseline() {
     List<Dip> all = new ArrayList<>(shared);
-    Rule burst = new Rule(this::isBad, MIN_BURST_SHARE, MIN_BURST);
-    elevated(
-            burst,
-            () -> rateOfBaseline(burst).steady(levels.faults().until()),
-            levels.measuredFrom())
-        .stream()
-        .filter(dip -> !isMostlyOwn(dip))
-        .forEach(all::add);
+    all.addAll(bursts());
     if (all.isEmpty()) {
       return all;
     }
@@ -75,14 +68,21 @@ final class DipFinder {
         .toList();
   }
 
-  private boolean isMostlyOwn(Dip burst) {
-    long end = Math.min(burst.to(), levels.faults().until());
-    long own =
-        dips.stream()
-            .mapToLong(
-                dip -> Math.max(0, Math.min(end, dip.to()) - Math.max(burst.from(), dip.from())))
-            .sum();
-    return 2 * own >= end - burst.from();
+  /**
+   * Returns the bursts of losses that the baseline has too. A fault within one does not split it.
+   */
+  private List<Dip> bursts() {
+    Rule rule = new Rule(this::isBad, MIN_BURST_SHARE, MIN_BURST);
+    List<Dip> inRun =
+        elevated(
+            rule,
+            () -> rateOfBaseline(rule).steady(levels.faults().until()),
+            levels.measuredFrom());
+    return inRun.isEmpty() || baseline.get() == levels
+        ? inRun
+        : baseline.get().dipsOfBaseline().stream()
+            .flatMap(usual -> usual.partIn(inRun, 0).stream())
+            .toList();
   }
 
   private boolean isBad(OperationTable run, int row) {
@@ -116,12 +116,11 @@ final class DipFinder {
   }
 
   private void addBacklogs(List<Dip> own) {
-    long until = levels.faults().until();
-    Backlog backlog = new Backlog(levels.table(), levels.objective(), until);
+    Backlog backlog = new Backlog(levels.table(), levels.objective(), levels.faults());
     if (backlog.isEmpty()) {
       return;
     }
-    Backlog usual = new Backlog(baseline.get().table(), levels.objective(), until);
+    Backlog usual = new Backlog(baseline.get().table(), levels.objective(), levels.faults());
     List<Dip> known = Dip.merged(Stream.concat(own.stream(), shared.stream()).toList());
     for (Backlog.Growth growth : backlog.growths(usual.usualSize(), known)) {
       (backlog.sizeAt(growth.peak()) > 2 * usual.sizeAt(growth.peak()) ? own : shared)

@@ -30,6 +30,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Lazy<OutageFinder> outages = new Lazy<>(this::findOutages);
   private final Lazy<List<Tally.Span>> outageSpans = new Lazy<>(this::mergeOutages);
   private final Lazy<DipFinder> dips = new Lazy<>(() -> new DipFinder(this, this::baseline));
+  private final Lazy<List<Dip>> dipsOfBaseline = new Lazy<>(() -> dips.get().ofBaseline());
   private final Map<ServiceLevels, DipFinder> dipsByRerun = new HashMap<>();
   private final Lazy<List<String>> clientRegions = new Lazy<>(this::findClientRegions);
   private final Lazy<BlockedClients> blocked = new Lazy<>(() -> new BlockedClients(this));
@@ -270,7 +271,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Returns the dips that the run has without its faults too, as after a spike of load. */
   public List<Dip> dipsOfBaseline() {
-    return measuresOutages() ? dips.get().ofBaseline() : List.of();
+    return measuresOutages() ? dipsOfBaseline.get() : List.of();
   }
 
   /** Like {@link #dips()}, but compares with a rerun if there is one, instead of the baseline. */

@@ -77,7 +77,7 @@ final class RegressionCorpusRunner {
       }
       // Other settings can make a run miss its witness with the bug still there. The witness of a
       // flaw, in contrast, may consist of the flaw's effects.
-      if (run.outcome() == SeedOutcome.PASSED || current.onlyRemovesFlaw()) {
+      if (run.outcome() != SeedOutcome.UNDECIDED || current.onlyRemovesFlaw()) {
         listener.note(
             "regression corpus: "
                 + file

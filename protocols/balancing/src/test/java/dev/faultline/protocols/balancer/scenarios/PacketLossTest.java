@@ -93,6 +93,13 @@ class PacketLossTest {
   }
 
   @Test
+  void retransmissionsOutlastSecondsOfTotalLoss() {
+    String loss = "faults=[{ at: 1s, for: 5s, network: { loss: 100% } }]";
+
+    assertThat(failedShare(run(loss, "workload.timeout=20s"))).isZero();
+  }
+
+  @Test
   void aLostMessageHoldsUpLaterOnesOnAFifoLink() {
     RunResult ordered = run("network.loss=2%", "network.fifo=true");
 
