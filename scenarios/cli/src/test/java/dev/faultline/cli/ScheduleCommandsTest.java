@@ -150,10 +150,7 @@ class ScheduleCommandsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "fuzz",
-        "shrink",
-        "likelihood",
-        "run --swarm",
+        "shrink", "likelihood",
         "sweep --vary system.nodes=3,5",
         "compare --with system.flaw=null"
       })

@@ -124,7 +124,7 @@ class ServicesSummaryTest {
   }
 
   @Test
-  void aRolloutThatOverlapsACrashSharesItsDip() {
+  void aRolloutIsNotChargedWithTheLossesOfACrash() {
     String both =
         withFaults("{ at: 5s, rollout: { target: api } }, { at: 10s, crash: { target: a } }")
             .replace("60s", "80s")
@@ -134,8 +134,8 @@ class ServicesSummaryTest {
 
     assertThat(run(both))
         .containsPattern("from 5 s +rollout api")
-        .containsPattern("\\* 5 s +rollout api +[\\d.]+ % .*- +shared +\\d+\n")
-        .contains("shared: it has no dip of its own", "successes only");
+        .containsPattern("\\* 5 s +rollout api +100 % .*- +no dip +0\n")
+        .contains( "successes only");
     assertThat(json(both).get("faults").findValuesAsString("detect"))
         .containsExactly("untold", "measured");
   }
