@@ -13,6 +13,11 @@ public final class CampaignFolders implements AutoCloseable {
 
   private CampaignFolders() {}
 
+  /** Like {@link #open(Path, Collection, OutputFiles)}, for code that is no command. */
+  public static CampaignFolders open(Path out, Collection<String> scenarios) throws IOException {
+    return open(out, scenarios, OutputFiles.withNotesOnStandardError());
+  }
+
   /**
    * Creates the named scenarios' campaign folders below {@code out} if necessary, and locks them.
    *
