@@ -298,7 +298,7 @@ public final class NewCommand implements Callable<Integer> {
   private void write(Path file, String template, Map<String, String> values) throws IOException {
     Deque<Path> missing = new ArrayDeque<>();
     for (Path each = file;
-        each != null && Files.notExists(each, LinkOption.NOFOLLOW_LINKS);
+        each != null && !Files.exists(each, LinkOption.NOFOLLOW_LINKS);
         each = each.getParent()) {
       missing.push(each);
     }
