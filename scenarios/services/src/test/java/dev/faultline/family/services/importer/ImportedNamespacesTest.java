@@ -1,7 +1,6 @@
 package dev.faultline.family.services.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,8 +21,9 @@ class ImportedNamespacesTest {
     Path back =
         Files.writeString(folder.resolve("back.yaml"), Imports.workload("shop", "args: []"));
 
-    assertThatThrownBy(() -> imported(front.toString(), back.toString()))
-        .hasMessageContaining("as NAMESPACE=PATH");
+    assertThat(warnings(front.toString(), back.toString()))
+        .anySatisfy(
+            warning -> assertThat(warning).contains("shop is left out", "as NAMESPACE=PATH"));
     assertThat(imported("front=" + front, "back=" + back))
         .contains("Deployment front/shop", "Deployment back/shop", "named in SHOP_URL");
   }
@@ -31,5 +31,10 @@ class ImportedNamespacesTest {
   private static String imported(String... sources) throws IOException {
     return ScenarioImporter.scenario(List.of(sources), List.of(), InputStream.nullInputStream())
         .text();
+  }
+
+  private static List<String> warnings(String... sources) throws IOException {
+    return ScenarioImporter.scenario(List.of(sources), List.of(), InputStream.nullInputStream())
+        .warnings();
   }
 }
