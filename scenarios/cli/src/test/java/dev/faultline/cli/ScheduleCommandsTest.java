@@ -150,7 +150,8 @@ class ScheduleCommandsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "shrink", "likelihood",
+        "shrink",
+        "likelihood",
         "sweep --vary system.nodes=3,5",
         "compare --with system.flaw=null"
       })

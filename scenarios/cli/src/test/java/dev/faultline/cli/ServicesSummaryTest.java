@@ -135,7 +135,7 @@ class ServicesSummaryTest {
     assertThat(run(both))
         .containsPattern("from 5 s +rollout api")
         .containsPattern("\\* 5 s +rollout api +100 % .*- +no dip +0\n")
-        .contains( "successes only");
+        .contains("successes only");
     assertThat(json(both).get("faults").findValuesAsString("detect"))
         .containsExactly("untold", "measured");
   }
