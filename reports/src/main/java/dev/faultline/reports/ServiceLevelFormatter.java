@@ -102,8 +102,8 @@ public final class ServiceLevelFormatter {
         .startUp()
         .map(startUp ->
             NumberFormats.duration(startUp.until())
-                + (startUp.until() == levels.faults().first()
-                    ? " until the first fault"
+                + (startUp.isProlonged()
+                    ? " until the first success without faults"
                     : " until the first success")
                 + " · the figures leave out its "
                 + NumberFormats.count(startUp.operations(), "operation")

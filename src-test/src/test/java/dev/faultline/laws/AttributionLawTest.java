@@ -60,34 +60,47 @@ class AttributionLawTest {
     }
   }
 
-  /** None of these systems reads the wall clock. */
+  /**
+   * None of these systems reads the wall clock. An operation that is open and not yet late when a
+   * fault starts is no evidence for an earlier one, so the earlier dip can then end sooner.
+   */
   @ParameterizedTest
   @MethodSource("scenarios")
   void aHarmlessFaultTakesNothingFromAnother(CoreScenario scenario) {
-    String jump =
-        "{ at: %sms, for: 2s, clock: { target: %s, jump: 1ms } }"
-            .formatted(
-                new SplittableRandom(scenario.seed()).nextInt(5_200, 9_000),
-                scenario.setup().targets().getLast());
-    CoreScenario both = scenario.withFaults(List.of(scenario.faults().getFirst(), jump));
-    List<FaultImpact> alone = Scenarios.run(scenario.load()).impacts();
+    int millis = new SplittableRandom(scenario.seed()).nextInt(5_200, 9_000);
+    CoreScenario both =
+        scenario.withFaults(List.of(scenario.faults().getFirst(), clockJump(scenario, millis)));
+    RunResult alone = Scenarios.run(scenario.load());
     List<FaultImpact> together = Scenarios.run(both.load()).impacts();
 
     assertThat(together)
         .as(both.yaml())
         .filteredOn(impact -> impact.fault().effectKind() == EffectKind.CLOCK)
         .allMatch(impact -> impact.lost() == 0 && impact.recover().nanos() == 0);
-    if (!alone.isEmpty()) {
-      assertThat(together.getFirst().recover())
-          .as(both.yaml())
-          .isEqualTo(alone.getFirst().recover());
+    if (!alone.impacts().isEmpty()) {
+      TimeTo expected = alone.impacts().getFirst().recover();
+      TimeTo actual = together.getFirst().recover();
+      ServiceLevels levels = alone.traffic().serviceLevels();
+      long start = millis * 1_000_000L;
+      if (expected.measured().isPresent()
+          && levels.lostWhileOpenAt(start - levels.objective().nanos(), start) > 0) {
+        assertThat(actual.nanos()).as(both.yaml()).isLessThanOrEqualTo(expected.nanos());
+      } else {
+        assertThat(actual).as(both.yaml()).isEqualTo(expected);
+      }
     }
+  }
+
+  private static String clockJump(CoreScenario scenario, int atMillis) {
+    return "{ at: %sms, for: 2s, clock: { target: %s, jump: 1ms } }"
+        .formatted(atMillis, scenario.setup().targets().getLast());
   }
 
   @ParameterizedTest
   @MethodSource("scenarios")
   void theStartUpIsInNoFigureAndNoGate(CoreScenario scenario) {
-    CoreScenario calm = scenario.withFaults(List.of()).withSeconds(6);
+    List<String> harmless = scenario.seed() % 3 == 0 ? List.of(clockJump(scenario, 50)) : List.of();
+    CoreScenario calm = scenario.withFaults(harmless).withSeconds(6);
     RunResult result =
         Scenarios.run(
             calm.load(

@@ -245,12 +245,33 @@ class AttributionTest extends GatesFixture {
   }
 
   @Test
-  void aFaultEndsTheStartUp() {
+  void onlyWhatAFaultAddsToTheStartUpIsMeasured() {
+    JsonNode usual = result(SLOW_ELECTION).at("/availability/startUp/untilMillis");
     JsonNode result =
         result(SLOW_ELECTION, "faults=[{ at: 1s, for: 4s, crash: { target: [n1, n2] } }]");
 
-    assertThat(result.at("/availability/startUp/untilMillis").asDouble()).isEqualTo(1000);
+    assertThat(result.at("/availability/startUp/untilMillis")).isEqualTo(usual);
+    assertThat(result.at("/availability/outages/0/fromMillis")).isEqualTo(usual);
+    assertThat(result.at("/faults/0/recoverMillis").asDouble()).isBetween(4000.0, 7000.0);
     assertThat(Verdicts.of(result)).isEqualTo("violation");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0s", "1s"})
+  void aHarmlessFaultDoesNotEndTheStartUp(String time) {
+    JsonNode result =
+        result(SLOW_ELECTION, "faults=[{ at: " + time + ", slow: { target: n1, factor: 1.1x } }]");
+
+    assertThat(Verdicts.of(result)).isEqualTo("pass");
+    assertThat(result.at("/availability/outages")).isEmpty();
+  }
+
+  @Test
+  void aSystemThatServesAtOnceWithoutFaultsHasNoStartUp() {
+    JsonNode result = result(THREE_SERVERS, "faults=[{ at: 0s, for: 3s, crash: { target: b1 } }]");
+
+    assertThat(result.get("availability").has("startUp")).isFalse();
+    assertThat(result.at("/availability/outages/0/fromMillis").asDouble()).isLessThan(100);
   }
 
   @Test

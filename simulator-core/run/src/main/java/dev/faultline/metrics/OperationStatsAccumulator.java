@@ -76,6 +76,11 @@ public final class OperationStatsAccumulator {
     reruns = Optional.of(others);
   }
 
+  /** Returns when an operation first succeeded, or the largest time while none has. */
+  public long firstSuccess() {
+    return startUp.firstSuccess();
+  }
+
   /** Counts an operation without labels. */
   public void add(LedgerEntry entry) {
     add(entry, entry.type() != OperationClass.NEVER_STARTED, new OperationLabels());
@@ -123,7 +128,7 @@ public final class OperationStatsAccumulator {
     long ok = classes.of(OperationClass.SUCCEEDED) + classes.of(OperationClass.REFUSED);
     long waiting = clientBusy + queued;
     FaultTimeline timeline = new FaultTimeline(faults, Math.min(end, period.until()));
-    Optional<StartUp> unmeasured = startUp.end(timeline.first());
+    Optional<StartUp> unmeasured = startUp.end(timeline.first(), reruns);
     return Tally.Breakdown.deferred(
         classes,
         new Tally.Outcomes(ok, classes.total() - ok - unknown - waiting, unknown, waiting),

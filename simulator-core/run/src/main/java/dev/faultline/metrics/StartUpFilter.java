@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.history.LedgerEntry;
+import dev.faultline.servicelevel.Reruns;
 import dev.faultline.servicelevel.StartUp;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,12 +75,19 @@ final class StartUpFilter {
     firstSuccess = Math.min(firstSuccess, completed);
   }
 
+  long firstSuccess() {
+    return firstSuccess;
+  }
+
   /** Passes on what is not part of the start-up, and returns that if the run has one. */
-  Optional<StartUp> end(long firstFault) {
-    long usual = LongStream.of(responseTimes).sorted().toArray()[REFERENCE / 2];
-    boolean tookLong =
-        references == REFERENCE && firstSuccess - firstScheduled >= Math.max(shortest, 3 * usual);
-    long until = tookLong ? Math.min(firstSuccess, firstFault) : 0;
+  Optional<StartUp> end(long firstFault, Optional<Reruns> reruns) {
+    long until = firstSuccess;
+    if (firstFault < firstSuccess && isLongWait(firstSuccess)) {
+      // Only what the faults add to the wait is measured.
+      long usual = reruns.map(all -> all.firstSuccessWithoutFaults(firstSuccess)).orElse(0L);
+      until = Math.max(firstFault, usual);
+    }
+    until = isLongWait(until) ? until : 0;
     releaseFrom(until);
     return held.isEmpty()
         ? Optional.empty()
@@ -87,7 +95,13 @@ final class StartUpFilter {
             new StartUp(
                 until,
                 held.stream().filter(LedgerEntry::counted).count(),
-                held.stream().filter(LedgerEntry::isLost).count()));
+                held.stream().filter(LedgerEntry::isLost).count(),
+                until < firstSuccess));
+  }
+
+  private boolean isLongWait(long until) {
+    long usual = LongStream.of(responseTimes).sorted().toArray()[REFERENCE / 2];
+    return references == REFERENCE && until - firstScheduled >= Math.max(shortest, 3 * usual);
   }
 
   private void releaseFrom(long time) {

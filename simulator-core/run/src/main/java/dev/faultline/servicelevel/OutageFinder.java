@@ -29,6 +29,10 @@ final class OutageFinder {
   private final OperationTable table;
   private final LatencyObjective objective;
   private final FaultTimeline faults;
+
+  /** From this time on, a subject that has had no success yet is down, and not starting. */
+  private final long startedAt;
+
   private final boolean isClosedLoop;
   private final List<SubjectPartition> partitions;
 
@@ -54,10 +58,12 @@ final class OutageFinder {
       OperationTable table,
       LatencyObjective objective,
       FaultTimeline faults,
+      long startedAt,
       boolean isClosedLoop) {
     this.table = table;
     this.objective = objective;
     this.faults = faults;
+    this.startedAt = startedAt;
     this.isClosedLoop = isClosedLoop;
     this.partitions = SubjectPartition.all(table.dictionary());
     partitions.forEach(this::search);
@@ -178,11 +184,11 @@ final class OutageFinder {
     }
     IntStream.range(0, gap.end())
         .map(i -> rows[i])
-        .filter(row -> table.scheduled(row) < faults.first())
+        .filter(row -> table.scheduled(row) < startedAt)
         .filter(
             row -> subject.isAll() || table.isLost(row) || objective.isMissedBy(table.latency(row)))
         .forEach(inStartUp::set);
-    return gap.after(faults.first());
+    return gap.after(startedAt);
   }
 
   /**
@@ -258,7 +264,7 @@ final class OutageFinder {
 
   private void noteUnresolved(
       OperationSubject subject, int[] rows, SuccessGap gap, BitSet explained) {
-    long from = gap.first() == 0 ? faults.first() : gap.previousSuccess();
+    long from = gap.first() == 0 ? startedAt : gap.previousSuccess();
     for (int i = gap.first(); i < gap.end(); i++) {
       from = explained.get(rows[i]) ? Math.max(from, table.scheduled(rows[i])) : from;
     }

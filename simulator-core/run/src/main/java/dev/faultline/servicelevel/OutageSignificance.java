@@ -104,7 +104,7 @@ final class OutageSignificance {
   boolean isImprobable(int[] rows, SuccessGap gap) {
     Streak streak = longestStreak(rows, gap);
     long sinceChange =
-        Math.max(0, table.rowAt(gap.from()) - table.rowAt(faults.changeUpTo(gap.to())));
+        Math.max(0, table.rowAt(gap.from()) - table.rowAt(faults.changeUpTo(streak.time())));
     double limit =
         StrictMath.pow(
             Significance.LEVEL / (double) (partition.size() + sinceChange),

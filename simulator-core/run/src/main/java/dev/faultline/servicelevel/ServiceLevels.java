@@ -220,7 +220,8 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   private OutageFinder findOutages() {
-    return new OutageFinder(table(), objective, faults, settings.isClosedLoop());
+    long startedAt = Math.max(faults.first(), startUp.map(StartUp::until).orElse(0L));
+    return new OutageFinder(table(), objective, faults, startedAt, settings.isClosedLoop());
   }
 
   OutageFinder outageFinder() {

@@ -84,6 +84,18 @@ final class FaultFreeRuns {
         return serviceLevels(begun == null ? startBaseline() : adopt(begun), time);
       }
 
+      // Only the start-up is simulated, since a campaign seldom needs the rest.
+      @Override
+      public long firstSuccessWithoutFaults(long limit) {
+        try {
+          Simulation run = startBaseline();
+          run.runWhile(() -> run.engine().now() < Math.min(limit, run.metrics().firstSuccess()));
+          return Math.min(limit, run.metrics().firstSuccess());
+        } finally {
+          release();
+        }
+      }
+
       @Override
       public Optional<ServiceLevels> withFaultsBefore(long start, ServiceLevels baseline) {
         Set<String> earlier =

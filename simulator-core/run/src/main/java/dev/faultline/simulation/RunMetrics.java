@@ -206,6 +206,10 @@ final class RunMetrics {
     totals.use(reruns);
   }
 
+  long firstSuccess() {
+    return totals.firstSuccess();
+  }
+
   /** Returns only the service levels of a rerun that ended at this time. */
   ServiceLevels serviceLevels(long end, List<FaultSpan> faults) {
     ServiceLevels levels =
