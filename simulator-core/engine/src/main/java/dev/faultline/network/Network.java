@@ -169,11 +169,17 @@ public final class Network implements Receiver {
     return routes.topology();
   }
 
-  /** Handles a node going down. A power loss drops its messages that still wait for bandwidth. */
+  /**
+   * Handles a node going down. A power loss drops its messages that still wait for bandwidth or for
+   * a retransmission.
+   */
   public void stopped(NodeId node) {
     Endpoint endpoint = directory.get(node);
     if (endpoint == null || !endpoint.isRefusing()) {
       queues.stopped(node, engine.now());
+      if (retransmissions != null) {
+        retransmissions.crashed(node);
+      }
     }
     obstructionsChanged();
   }
@@ -466,6 +472,7 @@ public final class Network implements Receiver {
             message,
             state,
             incarnations,
+            from.life(),
             addresses == null ? from.id() : addresses,
             recorder.current(),
             sent);
@@ -510,6 +517,7 @@ public final class Network implements Receiver {
       Object message,
       byte state,
       int incarnations,
+      int senderLife,
       Object origin,
       long cause,
       long number) {}
@@ -614,6 +622,11 @@ public final class Network implements Receiver {
     event.origin = sending.origin();
     event.cause = sending.cause();
     event.number = sending.number();
+    Endpoint from = sending.from();
+    // The kernel goes on retransmitting for a process that has ended.
+    if (from.life() != sending.senderLife() && (from.isUp() || from.isRefusing())) {
+      deliverAfterSenderExit(event, from, time);
+    }
   }
 
   private Event dispatch(

@@ -3,6 +3,7 @@ package dev.faultline.network;
 import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
 import dev.faultline.values.Hash;
+import dev.faultline.values.NodeId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +41,7 @@ final class Retransmissions {
     @Nullable Event timer;
 
     Runnable retransmit = () -> {};
+    Runnable giveUp = () -> {};
 
     Waiting(boolean keepsOrder, LongConsumer dispatch, long arrival) {
       this.keepsOrder = keepsOrder;
@@ -60,7 +62,7 @@ final class Retransmissions {
       this.to = to;
     }
 
-    void schedule(Waiting message, long timeout, int number, Runnable giveUp) {
+    void schedule(Waiting message, long timeout, int number) {
       message.retransmit =
           () -> {
             message.timer = null;
@@ -70,14 +72,28 @@ final class Retransmissions {
                 dispatch(message);
               }
             } else if (number < MAX_RETRANSMISSIONS) {
-              schedule(message, 2 * timeout, number + 1, giveUp);
+              schedule(message, 2 * timeout, number + 1);
             } else {
-              messages.remove(message);
-              giveUp.run();
+              giveUp(message);
             }
             dispatchInOrder();
           };
       message.timer = engine.schedule(engine.now() + timeout, event -> message.retransmit.run());
+    }
+
+    void giveUp(Waiting message) {
+      messages.remove(message);
+      message.giveUp.run();
+    }
+
+    void giveUpAll() {
+      for (Waiting message : List.copyOf(messages)) {
+        if (message.timer != null) {
+          Engine.defuse(message.timer);
+          giveUp(message);
+        }
+      }
+      dispatchInOrder();
     }
 
     void dispatchInOrder() {
@@ -111,14 +127,24 @@ final class Retransmissions {
    * Retransmits a message that has just been lost.
    *
    * @param dispatch gets its time of arrival once a retransmission has succeeded
-   * @param giveUp runs if the last retransmission is lost too
+   * @param giveUp runs if the last retransmission is lost too, or if the sender crashes
    */
   void add(
       Endpoint from, Endpoint to, long roundTripNanos, LongConsumer dispatch, Runnable giveUp) {
     Backlog backlog = backlogs.computeIfAbsent(key(from, to), key -> new Backlog(from, to));
     Waiting message = new Waiting(network.route(from, to).link().fifo, dispatch, UNKNOWN);
+    message.giveUp = giveUp;
     backlog.messages.add(message);
-    backlog.schedule(message, TcpSocket.MIN_RTO + roundTripNanos, 1, giveUp);
+    backlog.schedule(message, TcpSocket.MIN_RTO + roundTripNanos, 1);
+  }
+
+  /** Gives up the lost messages of a machine that has lost power. */
+  void crashed(NodeId sender) {
+    for (Backlog backlog : List.copyOf(backlogs.values())) {
+      if (backlog.from.id().equals(sender)) {
+        backlog.giveUpAll();
+      }
+    }
   }
 
   /** Passes on a time of arrival, delayed as far as needed to follow the link's lost messages. */

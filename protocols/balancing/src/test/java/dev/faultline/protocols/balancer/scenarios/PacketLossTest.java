@@ -12,6 +12,7 @@ import dev.faultline.testkit.scenario.Scenarios;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests travel over TCP, so that a lost packet delays them. */
@@ -107,12 +108,29 @@ class PacketLossTest {
     assertThat(meanMillis(ordered)).isGreaterThan(2 * meanMillis(run("network.loss=2%")));
   }
 
-  @Test
-  void aResetDoesNotOvertakeALostResponse() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aResetDoesNotOvertakeALostResponse(boolean isFifo) {
+    String fifo = "network.fifo=" + isFifo;
     String stop = "{ at: 1050ms, stop: { target: s1 } }";
     String loss = "{ at: 1s, for: 50ms, network: { from: s1, loss: 100% } }";
 
-    assertThat(failedShare(run("faults=[" + loss + ", " + stop + "]")))
-        .isEqualTo(failedShare(run("faults=[" + stop + "]")));
+    assertThat(failedShare(run(fifo, "faults=[" + loss + ", " + stop + "]")))
+        .isEqualTo(failedShare(run(fifo, "faults=[" + stop + "]")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kill, false, 0", "kill, true, 0", "crash, false, 1", "crash, true, 1"})
+  void onlyAMachineThatStayedUpRetransmits(String fault, boolean isFifo, double failed) {
+    RunResult result =
+        run(
+            "system.nodes.servers=1",
+            "network.fifo=" + isFifo,
+            "history=full",
+            "operations=[{ at: 1050ms, client: c1, request: { work: 1ms } }]",
+            "faults=[{ at: 1s, for: 100ms, network: { from: s1, loss: 100%% } }, { at: 1100ms, for: 50ms, %s: { target: s1 } }]"
+                .formatted(fault));
+
+    assertThat(failedShare(result)).isEqualTo(failed);
   }
 }
