@@ -54,6 +54,12 @@ import java.util.SequencedSet;
  * them after a failure.
  */
 final class Orchestrator implements Role<SagaMessage> {
+  /**
+   * Attempts are not logged. After a crash they continue from this number, so that a service does
+   * not take the next one for the replacement of a request that it has reported as not started.
+   */
+  private static final int FIRST_ATTEMPT_AFTER_CRASH = 1000;
+
   private final Context<SagaMessage> context;
   private final SagaConfig config;
   private final Plan plan;
@@ -128,6 +134,11 @@ final class Orchestrator implements Role<SagaMessage> {
     if (isAllDone(saga)) {
       end(saga, new OrdersResult.Completed());
     } else if (saga.isForward()) {
+      for (Step step : plan.ready(saga.done())) {
+        if (!step.hasIdempotencyKey() && SagaConfig.isProbed(step, context.semantics())) {
+          attempts.put(new Call.Execute(saga.id(), step.name()), FIRST_ATTEMPT_AFTER_CRASH);
+        }
+      }
       advance(saga);
     } else if (saga.isCompensating()) {
       for (String step : saga.deadLettered()) {

@@ -134,6 +134,23 @@ class StepFaultsTest {
         .isEqualTo(3);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        ", { at: 0s, drop: { to: n3, message: Do } }",
+        ", { at: 1s, for: 20ms, errors: { target: bank } }"
+      })
+  void aRestartedOrchestratorRepeatsARunningStep(String earlierFailure) {
+    assertThat(
+            duplicates(
+                ONE_ORDER,
+                PAY + "duration=1s",
+                "faults=[{ at: 1500ms, for: 100ms, crash: { target: orchestrator } }%s]"
+                    .formatted(earlierFailure)))
+        .isOne();
+  }
+
   @Test
   void anAttemptTimeoutSendsARunningStepAgain() {
     assertThat(duplicates(ONE_ORDER, "system.config.attemptTimeout=100ms")).isOne();
