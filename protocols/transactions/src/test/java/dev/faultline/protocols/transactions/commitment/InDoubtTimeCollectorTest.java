@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
+import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
+import dev.faultline.values.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InDoubtTimeCollectorTest {
@@ -123,6 +127,22 @@ class InDoubtTimeCollectorTest {
     for (int seed : new int[] {1, 2, 3, 14, 302}) {
       Scenarios.runPassing(Scenarios.parse(healthy, override, "seed=" + seed));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, true", "201, false"})
+  void anOpenWaitIsInFlightUpToTwiceTheLongestThatEnded(long waited, boolean isExact) {
+    long end = 1000;
+    NodeId participant = NodeId.of("n2");
+    InDoubtTimeCollector collector = new InDoubtTimeCollector(0, end);
+    collector.on(new VotedYes(new Txid(1, 1)), participant, 0);
+    collector.on(new Finished(new Txid(1, 1), true, 0), participant, 100);
+    collector.on(new VotedYes(new Txid(1, 2)), participant, end - waited);
+
+    MetricValue longest = collector.measure(end).value("longestInDoubt").orElseThrow();
+
+    assertThat(longest.isExact()).isEqualTo(isExact);
+    assertThat(longest.knownAmount().orElseThrow()).isEqualTo((double) waited);
   }
 
   private static String update(int millis) {
