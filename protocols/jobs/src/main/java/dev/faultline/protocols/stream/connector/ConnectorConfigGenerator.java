@@ -80,7 +80,6 @@ final class ConnectorConfigGenerator {
   }
 
   private static BrokerConfig broker(BrokerConfig drawn, SeededRandom random) {
-
     SettingsBuilder<BrokerConfig> broker = SettingsBuilder.from(drawn);
     // Without a failover, a partition is offline for the whole of a fault, so that sinks time out.
     if (random.at("unreplicated").chance(0.2)) {

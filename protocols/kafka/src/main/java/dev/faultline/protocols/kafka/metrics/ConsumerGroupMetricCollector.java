@@ -57,6 +57,7 @@ final class ConsumerGroupMetricCollector {
   private final Map<TopicPartition, Long> unassignedSince = new TreeMap<>();
   private final List<PartitionSpan> unassigned = new ArrayList<>();
   private final List<Rebalance> rebalances = new ArrayList<>();
+  private final long loadPeakEnd;
   private final long warmUp;
   private final long duration;
   private boolean hasFormed;
@@ -75,11 +76,13 @@ final class ConsumerGroupMetricCollector {
       TopicMetricCollector topic,
       Optional<TopicMetricCollector> output,
       List<PartitionMetricCollector> partitions,
+      long loadPeakEnd,
       long warmUp,
       long duration) {
     this.group = group;
     this.output = output;
     this.partitions = partitions;
+    this.loadPeakEnd = loadPeakEnd;
     this.warmUp = warmUp;
     this.measuredFrom = warmUp;
     this.duration = duration;
@@ -168,7 +171,8 @@ final class ConsumerGroupMetricCollector {
 
   /**
    * Without a warm-up, restarts the measurement of throughput and latency when the start-up ends,
-   * unless that would leave out the effect of a fault, or over three quarters of the time.
+   * unless that would leave out the effect of a fault or of a peak of load, or over three quarters
+   * of the time.
    */
   private void checkStartUp(int processed, long time) {
     if (startUp.isOver() || !hasFormed) {
@@ -181,7 +185,7 @@ final class ConsumerGroupMetricCollector {
     if (!isOver) {
       return;
     }
-    if (warmUp == 0 && !hasFaultStarted && duration - time >= duration / 4) {
+    if (warmUp == 0 && !hasFaultStarted && time < loadPeakEnd && duration - time >= duration / 4) {
       measuredFrom = time;
       consumed = 0;
       latency.clear();

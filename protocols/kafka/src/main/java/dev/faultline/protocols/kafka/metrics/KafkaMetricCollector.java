@@ -107,6 +107,7 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
               topic(group.topic()),
               group.output().map(this::topic),
               partitionsOf(group.topic()),
+              conditions.loadPeakEnd(),
               warmUpNanos,
               durationNanos));
     }

@@ -10,7 +10,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** What caveats need to know of a run's network and faults, and no node can report. */
+/** What collectors need to know of a run's network, load and faults, and no node can report. */
 public final class RunConditions {
   /** The default network, without faults. */
   public static final RunConditions CALM =
@@ -20,7 +20,8 @@ public final class RunConditions {
           List.of(),
           Optional.empty(),
           false,
-          false);
+          false,
+          LoadPeak.NEVER);
 
   private static final long MEDIAN_BITS = RandomValues.atQuantile(0.5);
 
@@ -30,6 +31,7 @@ public final class RunConditions {
   private final Optional<String> unevenKeys;
   private final boolean mayLosePower;
   private final boolean onlyStopsGracefully;
+  private final long loadPeakEnd;
 
   private RunConditions(
       RoundTrips roundTrips,
@@ -37,13 +39,15 @@ public final class RunConditions {
       List<String> statedCaveats,
       Optional<String> unevenKeys,
       boolean mayLosePower,
-      boolean onlyStopsGracefully) {
+      boolean onlyStopsGracefully,
+      long loadPeakEnd) {
     this.roundTrips = roundTrips;
     this.degradations = degradations;
     this.statedCaveats = statedCaveats;
     this.unevenKeys = unevenKeys;
     this.mayLosePower = mayLosePower;
     this.onlyStopsGracefully = onlyStopsGracefully;
+    this.loadPeakEnd = loadPeakEnd;
   }
 
   public static RunConditions of(ResolvedClusterConfig plan, RunSettings run) {
@@ -60,7 +64,8 @@ public final class RunConditions {
         caveats.sentences(),
         caveats.unevenKeys(),
         downs.stream().anyMatch(Effect.Crash.class::isInstance),
-        !downs.isEmpty() && downs.stream().allMatch(Effect.Stop.class::isInstance));
+        !downs.isEmpty() && downs.stream().allMatch(Effect.Stop.class::isInstance),
+        LoadPeak.end(run));
   }
 
   /** Returns the caveats that follow from the scenario alone. */
@@ -80,6 +85,11 @@ public final class RunConditions {
   /** Returns whether faults take nodes down, and all of them ask for an orderly shutdown. */
   boolean onlyStopsGracefully() {
     return onlyStopsGracefully;
+  }
+
+  /** Returns when the first peak of load is over, or {@link LoadPeak#NEVER}. */
+  long loadPeakEnd() {
+    return loadPeakEnd;
   }
 
   /** Returns the round trip between two nodes while faults add the most latency to it. */

@@ -175,6 +175,32 @@ class DeliveryFiguresTest {
     assertThat(startUpRow(run)).singleElement().asString().startsWith("included in consumed");
   }
 
+  /** The group processes 50 records a second, and would have caught up within 5 s. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # A peak that ends at once, and one that fades.
+          { at: 3s, rate: 100/s }, { at: 8s, rate: 100/s }, { at: 8s, rate: 10/s } | UNDECIDED
+          { at: 3s, rate: 70/s }, { at: 40s, rate: 1/s }                           | UNDECIDED
+          # A load that rises, or falls only a little.
+          { at: 3s, rate: 20/s }                                                   | PASS
+          { at: 60s, rate: 5/s }                                                   | PASS
+          """)
+  void aPeakOfLoadIsNotLeftOutWithTheStartUp(String points, String verdict) {
+    LibraryRun run =
+        run(
+            "measure.from=0s",
+            "system.config.groups={ app: { processing: 20ms } }",
+            "workload={ clients: 1, open: unlimited, arrivals: { curve: [{ at: 0s, rate: 10/s }, "
+                + points
+                + "] } }",
+            "checks=[{ log: { endToEndMax: '< 1s' } }]");
+
+    assertThat(run.result().verdict().name()).isEqualTo(verdict);
+  }
+
   @ParameterizedTest
   @CsvSource({"200ms, 5, had not caught up", "94ms, 10.64, caught up only at"})
   void aStartUpThatTakesMostOfTheRunIsIncluded(String processing, double rate, String words) {
