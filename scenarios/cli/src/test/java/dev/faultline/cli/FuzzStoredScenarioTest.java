@@ -142,6 +142,25 @@ class FuzzStoredScenarioTest extends Sharding {
         .containsPattern("PASS  vote-minimal-\\S+-fixed ");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 30})
+  void theNameOfSuchACampaignIsValidWhateverItsFileIsCalled(int repeats) {
+    String failure = DOUBLE_VOTE.replace(", flaw: R04", "");
+    String stem = "my tests/" + "(copy) ".repeat(repeats);
+    List<String> command =
+        List.of(
+            "fuzz",
+            shell.write(stem + "1.yaml", failure).toString(),
+            shell.write(stem + "2.yaml", failure).toString());
+
+    Answer answer = run(shell, "out", command, "--seeds=1", "--no-canary");
+
+    assertThat(answer.code()).as(answer.out() + answer.err()).isZero();
+    assertThat(answer.out())
+        .containsPattern("PASS  vote-minimal-[\\w-]{1,86}1 ")
+        .containsPattern("PASS  vote-minimal-[\\w-]{1,86}2 ");
+  }
+
   @Test
   void aCounterexampleTakesItsScheduleFirst() {
     Path model =

@@ -3,6 +3,7 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,6 +12,8 @@ import java.util.Map;
 
 /** Ensures that the campaigns of one command have different names, and so different folders. */
 final class CampaignNames {
+  private static final int MAX_ENDING_LENGTH = 60;
+
   private CampaignNames() {}
 
   /**
@@ -29,7 +32,7 @@ final class CampaignNames {
           scenarios.stream().filter(each -> each.name().equals(loaded.name())).count() > 1;
       Scenario scenario =
           isShared && StoredScenarios.describesOneRun(loaded)
-              ? loaded.edited(draft -> draft.name = loaded.name() + "-" + ending(argument))
+              ? loaded.edited(draft -> draft.name = joined(loaded.name(), ending(argument)))
               : loaded;
       String other = argumentOfName.putIfAbsent(scenario.name(), argument);
       if (other != null) {
@@ -41,6 +44,14 @@ final class CampaignNames {
     return named;
   }
 
+  /** The files that a campaign writes state its name, so the loader must accept it. */
+  private static String joined(String name, String ending) {
+    int[] all = ending.codePoints().toArray();
+    int kept = Math.min(all.length, MAX_ENDING_LENGTH);
+    int[] start = name.codePoints().limit(ScenarioLoader.MAX_NAME_LENGTH - 1L - kept).toArray();
+    return new String(start, 0, start.length) + "-" + new String(all, all.length - kept, kept);
+  }
+
   /** Includes the folder, because files that were not renamed differ only in that. */
   private static String ending(String argument) {
     Path path = Path.of(argument).normalize();
@@ -48,6 +59,6 @@ final class CampaignNames {
     return path.subpath(Math.max(0, names - 2), names)
         .toString()
         .replaceFirst("\\.ya?ml$", "")
-        .replaceAll("[/\\\\]", "-");
+        .replaceAll("[^\\p{L}\\p{M}\\p{N}_.-]", "-");
   }
 }
