@@ -14,7 +14,6 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SloSectionPruner;
 import dev.faultline.scenario.fault.FaultKind;
-import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.Deployment;
 import java.time.Duration;
 import java.util.Arrays;
@@ -167,22 +166,12 @@ public final class Swarm {
               : withStatedFaults(stated, pinned, seed, generator(stated, pinned, seed))
                   .map(drawn -> simulates ? targeted.withoutAbsentLeader(drawn, pinned) : drawn)
                   .orElseGet(() -> draw.apply(pinned, seed));
-      return withReachableSlo(
+      // Must come last, because several generators may replace the workload and so its timeout.
+      return SloSectionPruner.prune(
           base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
               ? withoutCauses(scenario, expected)
               : scenario);
     };
-  }
-
-  /** Must come last, because several generators may replace the workload and so its timeout. */
-  private static Scenario withReachableSlo(Scenario scenario) {
-    return scenario
-            .extensions()
-            .get(ServiceLevelObjective.class)
-            .flatMap(ServiceLevelObjective::latency)
-            .isPresent()
-        ? SloSectionPruner.prune(scenario)
-        : scenario;
   }
 
   /** Returns the scenario of a seed that gets stated faults; empty for other seeds. */
@@ -238,7 +227,7 @@ public final class Swarm {
    * @param base says what may be drawn, and what stays as it is
    */
   public Scenario draw(Scenario base, long seed) {
-    return withReachableSlo(draw(PinnedScenarioSections.of(base, protocols), seed));
+    return SloSectionPruner.prune(draw(PinnedScenarioSections.of(base, protocols), seed));
   }
 
   /** Redraws all but the system if nothing can succeed; a system that never works is a finding. */

@@ -108,6 +108,28 @@ class CampaignDrawsTest {
   }
 
   @Test
+  void theSeedsOfAnEarlierReleasesFailureWithAnSloAndNoWorkloadLoad() {
+    Scenario base =
+        load(
+            """
+            semantics: 7
+            duration: 1s
+            system: { protocol: raft, nodes: 2, flaw: R04 }
+            faults: [{ at: 300ms, for: 1ms, crash: { target: n1 } }]
+            slo: { availability: 99.9% }
+            found: { check: raft/one-vote-per-term, version: 1.0.0, witness: [n1 voted] }
+            """);
+    List<Scenario> seeds =
+        LongStream.rangeClosed(1, 10).mapToObj(SWARM.untargeted().scenarios(base)).toList();
+
+    assertThat(seeds).anyMatch(seed -> seed.workload().isEmpty());
+    for (Scenario seed : seeds) {
+      assertThat(load(new ScenarioWriter(PROTOCOLS).printWithSecrets(seed)).extensions())
+          .isEqualTo(seed.extensions());
+    }
+  }
+
+  @Test
   void aStatedFaultOfANanosecondIsRepeatedABoundedNumberOfTimes() {
     Scenario base =
         load(
