@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,26 @@ class FuzzOptionsTest extends Fuzzing {
             "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe tolerates 0\n");
     assertThat(fuzz(kept, "--seeds=1", "--no-shrink", "--beyond-budget").err())
         .doesNotContain("in every seed exceed");
+  }
+
+  @Tag("system")
+  @Test
+  void whatOnlySomeSeedsDoNotTolerateIsSaidWhicheverSeedIsFirst() {
+    Path drifting =
+        shell.write(
+            "drifting.yaml",
+            """
+            system: { protocol: raft, nodes: 3 }
+            clocks: { drift: 30% }
+            fuzz: { keep: [clocks], duration: 1s }
+            """);
+
+    // Raft assumes a bound on drift only in the seeds that draw reads with a lease.
+    for (String seeds : List.of("--seeds=1..4", "--seeds=2..4")) {
+      assertThat(fuzz(drifting, seeds, "--no-shrink").err())
+          .contains("exceed what raft tolerates in some seeds, such as 2;");
+    }
+    assertThat(fuzz(drifting, "--seeds=4..4", "--no-shrink").err()).doesNotContain("exceed");
   }
 
   @Test

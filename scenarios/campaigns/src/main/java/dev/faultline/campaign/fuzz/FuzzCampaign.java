@@ -30,7 +30,6 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.Vocabulary;
-import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.scenario.budget.MutatedScenarioBudgetCheck;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
@@ -286,30 +285,19 @@ public final class FuzzCampaign {
   private Strategy strategy() {
     new Swarm(protocols).neverDrawn(scenario).forEach(listener::note);
     Swarm swarm = swarm();
-    // One seed is enough: all share the kept sections, and generated faults are within the budget.
-    Scenario first = swarm.untargeted().draw(scenario, plan.settings().seeds().first());
+    BudgetSample sample = BudgetSample.of(scenario, plan.settings().seeds(), swarm, protocols);
     if (!plan.beyondBudget()) {
-      warnIfBeyondBudget(first);
+      sample.warning(scenario).ifPresent(listener::warning);
     }
     LongFunction<Scenario> scenarios = swarm.scenarios(scenario);
     warnOfKeptSections(scenarios);
     Predicate<Scenario> valid = new ScenarioValidator(protocols).forVariantsOf(scenario);
-    Predicate<Scenario> tolerated = MutatedScenarioBudgetCheck.forMutations(first, protocols);
+    Predicate<Scenario> tolerated =
+        MutatedScenarioBudgetCheck.forMutations(sample.strictest(), protocols);
     return new ReservedSeedsStrategy(
         plan.strategy().over(scenarios, changed -> valid.test(changed) && tolerated.test(changed)),
         seed -> BaseScenarioSeedSelector.includes(scenario, seed),
         scenarios);
-  }
-
-  private void warnIfBeyondBudget(Scenario drawn) {
-    if (!FaultBudgetCheck.permits(drawn, protocols)) {
-      listener.warning(
-          "the faults and settings that "
-              + scenario.name()
-              + " keeps in every seed exceed what "
-              + scenario.system().protocol()
-              + " tolerates; a violation may not be a bug");
-    }
   }
 
   /** Reports the warnings of {@code run} for the sections of the scenario that seeds keep. */
