@@ -78,7 +78,7 @@ final class FileSnapshot {
 
   /** Takes another snapshot of the same input. */
   FileSnapshot refreshed() {
-    FileSnapshot next = new FileSnapshot(input, outputs);
+    FileSnapshot next = blank();
     next.scan();
     Version file = next.versions.get(input);
     if (file != null) {
@@ -88,6 +88,21 @@ final class FileSnapshot {
       next.checksum = isChecksumValidFor(file) ? checksum : checksum(input);
     }
     return next;
+  }
+
+  /** Returns whether this is a single file that has been written since, with whatever content. */
+  boolean isRewritten() {
+    if (checksum.isEmpty()) {
+      return false;
+    }
+    FileSnapshot now = blank();
+    now.scan();
+    return now.versions.containsKey(input) && !now.versions.equals(versions);
+  }
+
+  /** Returns a snapshot of the same input without files, from which any file differs. */
+  FileSnapshot blank() {
+    return new FileSnapshot(input, outputs);
   }
 
   private static boolean isBeingSaved(Version file) {

@@ -3,6 +3,7 @@ package dev.faultline.cli.watch;
 import dev.faultline.campaign.SystemExitDetector;
 import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.simulation.ExternalProcessSupervisor;
 import dev.faultline.simulation.PluginLoader;
@@ -59,6 +60,10 @@ final class WatchLoop {
             || environment.interruption().happened()
             || SystemExitDetector.isUnderWay()) {
           return code;
+        }
+        // Only then: a run with a result may rewrite its own input, and would repeat forever.
+        if (code == ExitCode.BAD_INPUT) {
+          files.distrustSavedFiles();
         }
         if (!run.wasCancelled()) {
           report(run);

@@ -36,8 +36,8 @@ final class WatchedFiles {
   private final List<Path> outputs;
   private final Map<Path, FileSnapshot> snapshots = new ConcurrentHashMap<>();
 
-  /** The inputs of the current run. Only these start another. */
-  private final Set<Path> current = ConcurrentHashMap.newKeySet();
+  /** The inputs of the current run, as they were when it added them. Only these start another. */
+  private final Map<Path, FileSnapshot> current = new ConcurrentHashMap<>();
 
   /** Creates an empty set that ignores what the command writes to these files and folders. */
   WatchedFiles(List<Path> outputs) {
@@ -50,7 +50,7 @@ final class WatchedFiles {
     if (path.toFile().isFile() && path.toFile().length() == 0) {
       // Polls ignore the truncation of a save in place, but this run reads the empty file.
       snapshots.remove(path);
-    } else if (current.contains(path)) {
+    } else if (current.containsKey(path)) {
       return;
     }
     FileSnapshot snapshot = take(path);
@@ -78,7 +78,7 @@ final class WatchedFiles {
   private FileSnapshot take(Path input) {
     FileSnapshot snapshot =
         snapshots.computeIfAbsent(input, path -> FileSnapshot.of(path, outputsBelow(path)));
-    current.add(input);
+    current.put(input, snapshot);
     return snapshot;
   }
 
@@ -124,16 +124,28 @@ final class WatchedFiles {
     return poll(snapshots.keySet());
   }
 
+  /**
+   * Lets each file that was saved during the current run count as changed. Its content may be the
+   * same as before, although the run has read it while it was empty or incomplete.
+   */
+  void distrustSavedFiles() {
+    current.forEach((input, before) -> {
+      if (before.isRewritten()) {
+        snapshots.put(input, before.blank());
+      }
+    });
+  }
+
   /** Forgets the inputs of earlier runs. */
   void forgetEarlier() {
-    snapshots.keySet().retainAll(current);
+    snapshots.keySet().retainAll(current.keySet());
   }
 
   /** Returns the number of the current run's files that exist. */
   int count() {
     return (int)
         snapshots.entrySet().stream()
-            .filter(each -> current.contains(each.getKey()))
+            .filter(each -> current.containsKey(each.getKey()))
             .flatMap(each -> each.getValue().files().stream())
             .distinct()
             .count();
@@ -177,7 +189,7 @@ final class WatchedFiles {
 
   /** Returns the files of the current run that have changed since the previous poll. */
   List<Path> poll() {
-    return poll(current);
+    return poll(current.keySet());
   }
 
   private List<Path> poll(Set<Path> inputs) {

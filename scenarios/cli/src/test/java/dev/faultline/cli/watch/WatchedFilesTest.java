@@ -77,6 +77,24 @@ class WatchedFilesTest {
   }
 
   @Test
+  void anUnchangedSaveDuringARunChangesItsFileOnceIfTheRunIsDistrusted() throws IOException {
+    Path saved = Files.setLastModifiedTime(write("a.yaml", "one"), FileTime.from(Instant.EPOCH));
+    files.add(saved);
+    files.add(write("b.csv", "two"));
+    write("a.yaml", "");
+    write("a.yaml", "one");
+    assertThat(files.poll()).isEmpty();
+
+    files.distrustSavedFiles();
+    assertThat(files.poll()).containsExactly(saved);
+
+    files.startRun();
+    files.add(saved);
+    files.distrustSavedFiles();
+    assertThat(files.poll()).isEmpty();
+  }
+
+  @Test
   void aNewFileChangesEvenIfItKeepsItsSizeAndTime() throws IOException {
     FileTime time = FileTime.from(Instant.now().plus(Duration.ofDays(1)));
     Path file = Files.setLastModifiedTime(write("a.yaml", "one"), time);
