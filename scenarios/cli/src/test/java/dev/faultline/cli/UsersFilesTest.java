@@ -227,6 +227,24 @@ class UsersFilesTest {
   }
 
   @Test
+  void aHistoryInThePlaceOfItsResultIsRefusedBeforeAnyResultIsRemoved() throws IOException {
+    type(CHECK + " --out @/out --junit-xml @/check.xml");
+    Path result;
+    try (Stream<Path> folders = Files.list(shell.file("out/check"))) {
+      result = folders.findFirst().orElseThrow().resolve("result.json");
+    }
+    Files.delete(result);
+    Files.createSymbolicLink(result, shell.file("history.edn"));
+    Map<String, String> before = contents("");
+
+    Answer answer = type(CHECK + " --out @/out --junit-xml @/check.xml");
+
+    assertThat(answer.code()).isEqualTo(64);
+    assertThat(answer.err()).hasLineCount(1).contains("result.json is an input");
+    assertThat(contents("")).isEqualTo(before);
+  }
+
+  @Test
   void aReportDoesNotReplaceAScenarioThatFaultlineWrote() {
     type(SHRINK);
 

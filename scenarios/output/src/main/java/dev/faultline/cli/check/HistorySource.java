@@ -1,6 +1,5 @@
 package dev.faultline.cli.check;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -14,14 +13,5 @@ import java.util.Optional;
 public record HistorySource(Path path, String name, Optional<String> problem) {
   HistorySource named(String other) {
     return new HistorySource(path, other, problem);
-  }
-
-  /** Resolves symbolic links, if the path exists and is no pipe. */
-  public static Path realPath(Path path) {
-    try {
-      return path.toRealPath();
-    } catch (IOException e) {
-      return path.toAbsolutePath().normalize();
-    }
   }
 }

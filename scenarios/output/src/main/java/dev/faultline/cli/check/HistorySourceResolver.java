@@ -1,5 +1,6 @@
 package dev.faultline.cli.check;
 
+import dev.faultline.cli.record.FilePaths;
 import dev.faultline.cli.record.RunFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ public final class HistorySourceResolver {
     Map<Path, HistorySource> distinct = new LinkedHashMap<>();
     for (Path argument : arguments) {
       expand(argument)
-          .forEach(source -> distinct.putIfAbsent(HistorySource.realPath(source.path()), source));
+          .forEach(source -> distinct.putIfAbsent(FilePaths.real(source.path()), source));
     }
     return numberDuplicates(qualifyDuplicates(List.copyOf(distinct.values())));
   }

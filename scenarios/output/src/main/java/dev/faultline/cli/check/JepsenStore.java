@@ -1,5 +1,6 @@
 package dev.faultline.cli.check;
 
+import dev.faultline.cli.record.FilePaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ final class JepsenStore {
   }
 
   private void visit(Folder folder) {
-    if (!visited.add(HistorySource.realPath(folder.path))) {
+    if (!visited.add(FilePaths.real(folder.path))) {
       return;
     }
     // The subfolders of a test repeat parts of its history, for each key of jepsen.independent.
@@ -112,7 +113,7 @@ final class JepsenStore {
 
   /** Returns {@code NAME/TIME}, also for a link. */
   private static String name(Path test) {
-    Path real = HistorySource.realPath(test);
+    Path real = FilePaths.real(test);
     int count = real.getNameCount();
     return count == 0 ? "" : real.subpath(Math.max(0, count - 2), count).toString();
   }

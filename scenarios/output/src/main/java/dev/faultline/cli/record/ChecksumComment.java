@@ -63,7 +63,7 @@ public enum ChecksumComment {
     }
     // The minimal scenario of a campaign has its checksum in its folder.
     return Pattern.matches(earlierForm, text)
-        && (this != SCENARIO || FolderChecksums.of(OutputFiles.parent(file)).isUnedited(file));
+        && (this != SCENARIO || FolderChecksums.of(FilePaths.parent(file)).isUnedited(file));
   }
 
   /** Returns whether the file has the form that an earlier release gave to one of this kind. */

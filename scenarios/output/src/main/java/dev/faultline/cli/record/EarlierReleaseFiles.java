@@ -92,7 +92,7 @@ final class EarlierReleaseFiles {
   static List<Path> uneditedIn(Path folder) throws IOException {
     List<Path> unedited = new ArrayList<>();
     Map<Path, Instant> written = new LinkedHashMap<>();
-    for (Path entry : OutputFiles.entries(folder)) {
+    for (Path entry : FilePaths.entries(folder)) {
       if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS) && hasKnownName(entry)) {
         written.put(entry, Files.getLastModifiedTime(entry).toInstant());
       } else if (isSubfolderOfResults(entry) || isLog(entry)) {
@@ -149,10 +149,10 @@ final class EarlierReleaseFiles {
   }
 
   private static boolean isLog(Path entry) throws IOException {
-    return OutputFiles.parent(entry).endsWith(NodeLogFileWriter.FOLDER)
+    return FilePaths.parent(entry).endsWith(NodeLogFileWriter.FOLDER)
         && entry.toString().endsWith(".log")
         && Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)
-        && OutputFiles.hasOnly(entry, NodeLogFileWriter::isLine);
+        && FilePaths.hasOnly(entry, NodeLogFileWriter::isLine);
   }
 
   private static boolean hasKnownEnds(Path file) throws IOException {

@@ -53,7 +53,7 @@ final class FolderChecksums {
   /** Writes the lists of a new folder and its subfolders. */
   static void writeForAll(Path folder) throws IOException {
     FolderChecksums checksums = new FolderChecksums(folder);
-    for (Path entry : OutputFiles.entries(folder)) {
+    for (Path entry : FilePaths.entries(folder)) {
       checksums.add(entry);
       if (Files.isDirectory(entry)) {
         writeForAll(entry);

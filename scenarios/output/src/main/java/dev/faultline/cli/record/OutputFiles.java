@@ -3,13 +3,11 @@ package dev.faultline.cli.record;
 import dev.faultline.cli.record.AtomicDirectoryWriter.Contents;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,8 +42,8 @@ public final class OutputFiles {
 
   /** Protects a file that the command reads, and the symbolic link by which it may be named. */
   public void addInput(Path file) {
-    inputs.add(real(file));
-    inputs.add(location(file));
+    inputs.add(FilePaths.real(file));
+    inputs.add(FilePaths.location(file));
   }
 
   /**
@@ -60,9 +58,9 @@ public final class OutputFiles {
   public Path avoidingInputs(Path place, Predicate<Path> isAffected) {
     return Stream.concat(
             Stream.of(place),
-            IntStream.iterate(2, i -> i + 1).mapToObj(i -> withSuffix(place, "-" + i)))
+            IntStream.iterate(2, i -> i + 1).mapToObj(i -> FilePaths.withSuffix(place, "-" + i)))
         .filter(candidate -> {
-          Path real = real(candidate);
+          Path real = FilePaths.real(candidate);
           return inputs.stream()
               .noneMatch(input ->
                   input.equals(real) || (input.startsWith(real) && isAffected.test(input)));
@@ -123,8 +121,8 @@ public final class OutputFiles {
 
   /** Writes one file of a folder of results. */
   public void update(Path file, String text) throws IOException {
-    FolderChecksums checksums = FolderChecksums.of(parent(file));
-    if (!hasText(file, text)) {
+    FolderChecksums checksums = FolderChecksums.of(FilePaths.parent(file));
+    if (!FilePaths.hasText(file, text)) {
       requireNoInput(file);
       if (checksums.lists(file) || !EarlierReleaseFiles.isEquivalent(file, text)) {
         makeRoom(file, checksums);
@@ -140,7 +138,7 @@ public final class OutputFiles {
     FolderChecksums checksums = FolderChecksums.of(folder);
     try (StagingFolder staging = StagingFolder.beside(folder.resolve("new"), this::dissolve)) {
       contents.fill(staging.path());
-      for (Path fresh : entries(staging.path())) {
+      for (Path fresh : FilePaths.entries(staging.path())) {
         Path file = folder.resolve(fresh.getFileName());
         makeRoom(file, checksums);
         AtomicFileWriter.move(fresh, file);
@@ -168,14 +166,14 @@ public final class OutputFiles {
   /** Frees the name of a journal, which is only appended to, unless the file has such a line. */
   public void prepareToAppend(Path file, Predicate<String> isOwnLine) throws IOException {
     requireNoInput(file);
-    if (hasContent(file) && hasOnly(file, isOwnLine.negate())) {
+    if (hasContent(file) && FilePaths.hasOnly(file, isOwnLine.negate())) {
       keep(file, file);
     }
   }
 
   /** Deletes a log that was written line by line, or renames it if it has other lines. */
   void removeAppended(Path file, Predicate<String> isOwnLine) throws IOException {
-    if (hasOnly(file, isOwnLine)) {
+    if (FilePaths.hasOnly(file, isOwnLine)) {
       Files.deleteIfExists(file);
     } else {
       keep(file, file);
@@ -184,7 +182,7 @@ public final class OutputFiles {
 
   /** Rewrites a file of a folder of results, unless it is known to have been edited. */
   public void amend(Path file, String text) throws IOException {
-    FolderChecksums checksums = FolderChecksums.of(parent(file));
+    FolderChecksums checksums = FolderChecksums.of(FilePaths.parent(file));
     if (checksums.isUnedited(file)) {
       update(file, text);
     } else if (!checksums.lists(file) && !Files.isSymbolicLink(file) && !isInput(file)) {
@@ -211,7 +209,7 @@ public final class OutputFiles {
   /** Deletes a folder of results if all of it may be deleted, and returns whether it did. */
   public boolean deleteIfUnedited(Path folder) throws IOException {
     FolderChecksums checksums = FolderChecksums.of(folder);
-    for (Path entry : entries(folder)) {
+    for (Path entry : FilePaths.entries(folder)) {
       if (isInput(entry) || !checksums.isUnedited(entry)) {
         return false;
       }
@@ -227,16 +225,17 @@ public final class OutputFiles {
     }
     FolderChecksums checksums = FolderChecksums.of(former);
     // The user's own files return first, because checksums take time.
-    for (Path entry : entries(former)) {
+    for (Path entry : FilePaths.entries(former)) {
       if (!checksums.lists(entry) && !EarlierReleaseFiles.hasKnownName(entry)) {
         putBack(entry, folder.resolve(entry.getFileName()), false);
       }
     }
-    for (Path entry : entries(former)) {
+    for (Path entry : FilePaths.entries(former)) {
       Path place = folder.resolve(entry.getFileName());
       if (checksums.lists(entry) && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
         dissolve(entry, place);
-      } else if ((isUnedited(entry, place, checksums) && !isInput(place)) || isCopy(entry, place)) {
+      } else if ((isUnedited(entry, place, checksums) && !isInput(place))
+          || FilePaths.isCopy(entry, place)) {
         Files.delete(entry);
       } else {
         putBack(entry, place, checksums.lists(entry));
@@ -257,7 +256,7 @@ public final class OutputFiles {
   private void putBack(Path entry, Path place, boolean isEditedResult) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
-        Files.createDirectories(parent(place));
+        Files.createDirectories(FilePaths.parent(place));
         if (isEditedResult || Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
           keep(entry, place);
         } else {
@@ -282,7 +281,7 @@ public final class OutputFiles {
   /** Moves a file or a link to a free name beside the place where the user knows it. */
   void keep(Path file, Path place) throws IOException {
     for (int number = 1; ; number++) {
-      Path kept = withSuffix(place, number == 1 ? ".kept" : ".kept-" + number);
+      Path kept = FilePaths.withSuffix(place, number == 1 ? ".kept" : ".kept-" + number);
       try {
         Files.move(file, kept);
         notes.accept(place + " may have your changes, and is kept as " + kept.getFileName());
@@ -302,72 +301,11 @@ public final class OutputFiles {
   }
 
   public boolean isInput(Path file) {
-    return Files.isRegularFile(file) && inputs.contains(real(file));
+    return Files.isRegularFile(file) && inputs.contains(FilePaths.real(file));
   }
 
   /** Pipes and devices have no content to lose, and a folder is never written over. */
   private static boolean hasContent(Path file) {
     return Files.isRegularFile(file) && file.toFile().length() > 0;
-  }
-
-  /** Returns whether this is a file, not a link, with exactly this text. */
-  public static boolean hasText(Path file, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    try {
-      return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-          && Files.size(file) == bytes.length
-          && Arrays.equals(Files.readAllBytes(file), bytes);
-    } catch (IOException unreadable) {
-      return false;
-    }
-  }
-
-  private static boolean isCopy(Path one, Path other) throws IOException {
-    try {
-      return Files.isRegularFile(one, LinkOption.NOFOLLOW_LINKS)
-          && Files.isRegularFile(other)
-          && Files.mismatch(one, other) < 0;
-    } catch (NoSuchFileException replacedByAnotherCommand) {
-      return false;
-    }
-  }
-
-  static boolean hasOnly(Path file, Predicate<String> isOwnLine) throws IOException {
-    // Every byte is a character of this encoding, so a torn UTF-8 sequence is no error.
-    try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-      return lines.allMatch(isOwnLine);
-    }
-  }
-
-  /** Lists a folder without its checksums. */
-  static List<Path> entries(Path folder) throws IOException {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.filter(entry -> !entry.endsWith(FolderChecksums.FILE)).sorted().toList();
-    }
-  }
-
-  private static Path withSuffix(Path path, String suffix) {
-    String name = String.valueOf(path.getFileName());
-    int dot = name.lastIndexOf('.');
-    return path.resolveSibling(
-        dot > 0 ? name.substring(0, dot) + suffix + name.substring(dot) : name + suffix);
-  }
-
-  static Path parent(Path path) {
-    return path.toAbsolutePath().resolveSibling("");
-  }
-
-  private static Path real(Path path) {
-    try {
-      return path.toRealPath();
-    } catch (IOException absent) {
-      return path.toAbsolutePath().normalize();
-    }
-  }
-
-  /** Like {@link #real}, but a symbolic link stands for itself. */
-  private static Path location(Path path) {
-    Path name = path.getFileName();
-    return name == null ? path : real(parent(path)).resolve(name);
   }
 }

@@ -76,7 +76,7 @@ public final class PartialLogWriter implements Consumer<NodeLog.Line> {
   /** Removes the logs, once the run's folder has the complete ones. */
   public void delete() {
     try {
-      for (Path file : OutputFiles.entries(folder)) {
+      for (Path file : FilePaths.entries(folder)) {
         if (LOG.matcher(file.toString()).matches() && Files.isRegularFile(file)) {
           files.removeAppended(file, NodeLogFileWriter::isLine);
         }

@@ -178,7 +178,7 @@ public final class RunFolder {
             folder,
             input ->
                 EarlierReleaseFiles.hasKnownName(input)
-                    && !(input.endsWith(SCENARIO) && OutputFiles.hasText(input, yaml))),
+                    && !(input.endsWith(SCENARIO) && FilePaths.hasText(input, yaml))),
         files);
   }
 
@@ -276,6 +276,6 @@ public final class RunFolder {
       return !NAME.matcher(Files.readSymbolicLink(latest).toString()).matches();
     }
     return Files.isDirectory(latest, LinkOption.NOFOLLOW_LINKS)
-        || (Files.isRegularFile(latest) && !OutputFiles.hasOnly(latest, NAME.asMatchPredicate()));
+        || (Files.isRegularFile(latest) && !FilePaths.hasOnly(latest, NAME.asMatchPredicate()));
   }
 }

@@ -37,9 +37,9 @@ final class StagingFolder implements AutoCloseable {
 
   /** Creates one beside the folder that it is for, and removes those of killed commands. */
   static StagingFolder beside(Path folder, Disposal disposal) throws IOException {
-    Path parent = OutputFiles.parent(folder);
+    Path parent = FilePaths.parent(folder);
     Files.createDirectories(parent);
-    for (Path entry : OutputFiles.entries(parent)) {
+    for (Path entry : FilePaths.entries(parent)) {
       removeIfAbandoned(entry, disposal);
     }
     Path path = parent.resolve("." + folder.getFileName() + "-" + PROCESS + nineDigits());

@@ -85,7 +85,7 @@ public final class CheckCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     List<HistorySource> sources = HistorySourceResolver.of(arguments);
-    files.validate(sources, spec.commandLine());
+    files.validate(sources, environment.files(), spec.commandLine());
     files.removeEarlierResults(sources, environment.files());
     HistoryReader reader = options.reader();
     boolean foundNone = sources.size() == 1 && sources.getFirst().problem().isPresent();

@@ -17,12 +17,9 @@ import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -51,21 +48,13 @@ final class HistoryCheckOutputFiles {
   private boolean open;
 
   /** Rejects contradictory options, and an output file that is a history. */
-  void validate(List<HistorySource> histories, CommandLine command) {
+  void validate(List<HistorySource> histories, OutputFiles files, CommandLine command) {
     if (open && noFiles) {
       throw new ParameterException(
           command, "--open cannot be combined with --no-files, because it opens a written file");
     }
-    Set<Path> inputs =
-        histories.stream()
-            .map(history -> HistorySource.realPath(history.path()))
-            .collect(Collectors.toSet());
-    for (Path target : targets(histories)) {
-      if (Files.exists(target) && inputs.contains(HistorySource.realPath(target))) {
-        throw new ParameterException(
-            command, "writing " + target + " would overwrite the history that is being checked");
-      }
-    }
+    histories.forEach(history -> files.addInput(history.path()));
+    targets(histories).forEach(files::requireNoInput);
   }
 
   /** Removes earlier results, which would pass for those of a check that ends in bad input. */

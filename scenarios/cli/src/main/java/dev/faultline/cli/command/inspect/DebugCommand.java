@@ -8,7 +8,7 @@ import dev.faultline.cli.debug.Prompt;
 import dev.faultline.cli.debug.Screen;
 import dev.faultline.cli.debug.Stuck;
 import dev.faultline.cli.record.AtomicFileWriter;
-import dev.faultline.cli.record.OutputFiles;
+import dev.faultline.cli.record.FilePaths;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -100,7 +100,7 @@ public final class DebugCommand implements Callable<Integer> {
     Path file = Path.of(name);
     try {
       AtomicFileWriter.tryOut(file);
-      if (Files.exists(file) && !OutputFiles.hasText(file, saved.getOrDefault(file, ""))) {
+      if (Files.exists(file) && !FilePaths.hasText(file, saved.getOrDefault(file, ""))) {
         throw new FileSystemException(name, null, "the file already exists");
       }
       AtomicFileWriter.write(file, text);
