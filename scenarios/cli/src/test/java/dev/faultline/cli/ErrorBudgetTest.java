@@ -94,6 +94,21 @@ class ErrorBudgetTest {
   }
 
   @Test
+  void theStartUpDoesNotLowerTheRate() {
+    JsonNode result =
+        json(
+            HALF,
+            "run",
+            "--set=duration=4s",
+            "--set=system={ protocol: raft, nodes: 3, config: { electionTimeout: 1500ms..2s } }",
+            "--set=workload={ service: kv, clients: 1, rate: 100/s, arrivals: constant, open: unlimited }",
+            "--set=faults=[{ at: 3s, crash: { target: follower } }]");
+
+    assertThat(result.at("/availability/startUp/untilMillis").asDouble()).isGreaterThan(1500);
+    assertThat(result.at("/errorBudget/operations").asDouble()).isCloseTo(8640, within(50.0));
+  }
+
+  @Test
   void theGateAppliesToEachFault() {
     String twice =
         "--set=faults=[{ at: 1s, for: 1s, crash: { target: s1 } }, { at: 5s, for: 2s, crash: { target: s2 } }]";

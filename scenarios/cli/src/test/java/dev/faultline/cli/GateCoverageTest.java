@@ -71,6 +71,21 @@ class GateCoverageTest extends GateScenarios {
         .contains("requests lost to the pause fault at 5s");
   }
 
+  /** Ten clients time out twenty times each. The network alone would lose a tenth of these. */
+  @Test
+  void theLossesOfAFasterBaselineDoNotExcuseThoseOfBlockedClients() {
+    assertThat(
+            run(
+                FOUR_SERVERS,
+                "duration=20s",
+                "system={ protocol: balancer, nodes: { servers: 1, balancers: 0 } }",
+                "network={ latency: 1ms, loss: 5%, tcp: false }",
+                "workload={ clients: 10, work: 1ms, think: 10ms, timeout: 500ms }",
+                "faults=[{ at: 5s, for: 10s, crash: { target: s1 } }]",
+                "checks=[{ requestsLost: \"< 150\" }]"))
+        .startsWith("VIOLATION");
+  }
+
   @Test
   void slowErrorsBlockAClosedLoopWithoutAnyFault() {
     assertThat(

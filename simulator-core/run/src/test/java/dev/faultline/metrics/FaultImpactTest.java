@@ -249,6 +249,39 @@ class FaultImpactTest {
   }
 
   @Test
+  void aDipLongAfterAFaultIsTimedFromItsOwnStart() {
+    fails = during(7500, 9000).and(time -> time % 30 == 0);
+    assertThat(impacts(fault("a", 1000, 500, crash("n1"))).getFirst().recover())
+        .isEqualTo(TimeTo.NO_DIP);
+    assertThat(verdict(TimeToRecover::new, "< 1400ms")).isEqualTo(Verdict.VIOLATION);
+    assertThat(verdict(TimeToRecover::new, "< 1600ms")).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void anOutageWithoutAFaultThatLastsToTheEndIsNoRecovery() {
+    fails = time -> time >= 8000;
+    assertThat(verdict(TimeToRecover::new, "< 1s")).isEqualTo(Verdict.VIOLATION);
+    assertThat(verdict(TimeToRecover::new, "< 5s")).isEqualTo(Verdict.UNDECIDED);
+  }
+
+  @Test
+  void theUsualResponseTimeIsNoStartUp() {
+    takes = time -> time < 5000 ? 300 : 2;
+    fails = during(0, 100);
+    RunResult result = run(Retention.SUMMARY, new AvailabilityThreshold(Share.ALL));
+    assertThat(result.traffic().serviceLevels().startUp()).isEmpty();
+    assertThat(result.verdict()).isEqualTo(Verdict.VIOLATION);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theShareOfAKindLeavesOutTheStartUp(Retention retention) {
+    fails = during(0, 990);
+    assertThat(run(retention).traffic().byKind())
+        .isEqualTo(Map.of("get", new Tally.Served(450, 450), "put", new Tally.Served(450, 450)));
+  }
+
+  @Test
   void whatIsServedAfterAnOutageDoesNotDiluteItsShare() {
     fails = during(2000, 3200);
     assertThat(impacts(fault("a", 2000, 1000, crash("n1"))).getFirst())
