@@ -90,7 +90,7 @@ final class FaultFreeRuns {
         try {
           Simulation run = startBaseline();
           run.runWhile(() -> run.engine().now() < Math.min(limit, run.metrics().firstSuccess()));
-          return Math.min(limit, run.metrics().firstSuccess());
+          return run.isStopped() ? 0 : Math.min(limit, run.metrics().firstSuccess());
         } finally {
           release();
         }
