@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -254,6 +255,43 @@ class AttributionTest extends GatesFixture {
     assertThat(result.at("/availability/outages/0/fromMillis")).isEqualTo(usual);
     assertThat(result.at("/faults/0/recoverMillis").asDouble()).isBetween(4000.0, 7000.0);
     assertThat(Verdicts.of(result)).isEqualTo("violation");
+  }
+
+  @Test
+  void aFaultThatEndsInTheStartUpIsTimedFromItsStart() {
+    JsonNode result =
+        result(SLOW_ELECTION, "faults=[{ at: 500ms, for: 500ms, crash: { target: all } }]");
+
+    assertThat(result.at("/faults/0/recoverMillis").asDouble())
+        .isCloseTo(result.at("/availability/outages/0/toMillis").asDouble() - 500, within(0.01));
+  }
+
+  @Test
+  void aHarmlessFaultIsNotDetectedThroughAnEarlierCrash() {
+    JsonNode faults =
+        result(
+                SLOW_ELECTION,
+                "faults=[{ at: 4s, for: 5s, crash: { target: leader } }, { at: 4100ms, for: 5s, clock: { target: all, jump: 1h } }]")
+            .get("faults");
+
+    assertThat(faults.findValuesAsString("detect")).containsExactly("measured", "unnoticed");
+  }
+
+  /** The participant is down for 4 s, but a success on the other one ends the outage before. */
+  @ParameterizedTest
+  @CsvSource({"5/s, 3.5s, weak", "50/s, 3.5s, violation", "5/s, 4.5s, pass"})
+  void aRecoveryThatFewOperationsShowCausesAWarning(String rate, String limit, String verdict) {
+    String participantDown =
+        """
+        seed: 8
+        duration: 15s
+        system: { protocol: two-phase-commit, nodes: 3 }
+        workload: { service: txn, clients: 4, open: unlimited, rate: %s, timeout: 3s, keys: { count: 1000 } }
+        faults: [{ at: 5s, for: 4s, crash: { target: n2 } }]
+        checks: [{ timeToRecover: '< %s' }]
+        """;
+
+    assertThat(verdict(participantDown.formatted(rate, limit))).isEqualTo(verdict);
   }
 
   @ParameterizedTest

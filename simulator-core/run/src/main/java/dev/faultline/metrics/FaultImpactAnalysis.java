@@ -12,6 +12,7 @@ import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,10 @@ public final class FaultImpactAnalysis {
   private final List<FaultSpan> faults;
   private final NavigableMap<Long, List<FaultSpan>> byStart;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
+
+  /** For each node, the ends of the faults that stop or pause it, by their start. */
+  private final Map<NodeId, NavigableMap<Long, Long>> stops = new HashMap<>();
+
   private final Symptoms symptoms;
   private final ServiceLevels levels;
 
@@ -56,6 +61,11 @@ public final class FaultImpactAnalysis {
   private FaultImpactAnalysis(List<FaultSpan> faults, Ending ending) {
     this.faults = faults;
     byStart = new TreeMap<>(faults.stream().collect(Collectors.groupingBy(FaultSpan::from)));
+    for (FaultSpan fault : faults) {
+      for (NodeId node : stopsNodes(fault) ? fault.nodes() : List.<NodeId>of()) {
+        stops.computeIfAbsent(node, first -> new TreeMap<>()).put(fault.from(), fault.spent());
+      }
+    }
     symptoms = ending.readings().symptoms();
     suspicions = suspicionsByTime(ending);
     levels = Traffic.of(ending).serviceLevels();
@@ -261,7 +271,7 @@ public final class FaultImpactAnalysis {
     suspicions.subMap(fault.from(), true, until, true).values().stream()
         .flatMap(List::stream)
         .filter(suspicion -> concerns(suspicion, fault))
-        .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfLaterFault(suspicion, fault))
+        .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfOtherFault(suspicion, fault))
         .forEach(suspicion -> firstBySuspect.putIfAbsent(suspicion.suspect(), suspicion.time()));
     return firstBySuspect.values().stream()
         .reduce(stopsNodes(fault) ? Math::max : Math::min)
@@ -280,11 +290,18 @@ public final class FaultImpactAnalysis {
     return fault.effectKind().haltsNodes();
   }
 
-  /** Returns whether a later fault explains why the node was suspected of having failed. */
-  private boolean isOfLaterFault(Symptoms.Suspicion suspicion, FaultSpan fault) {
-    return byStart.subMap(fault.from(), false, suspicion.time(), true).reversed().values().stream()
-        .flatMap(List::stream)
-        .anyMatch(later -> later.spent() >= suspicion.time() && concerns(suspicion, later));
+  /**
+   * Returns whether a later fault explains a suspicion, or an earlier one that stopped the node.
+   */
+  private boolean isOfOtherFault(Symptoms.Suspicion suspicion, FaultSpan fault) {
+    Map.Entry<Long, Long> stop =
+        stops
+            .getOrDefault(suspicion.suspect(), Collections.emptyNavigableMap())
+            .floorEntry(suspicion.time());
+    return (!stopsNodes(fault) && stop != null && stop.getValue() >= suspicion.time())
+        || byStart.subMap(fault.from(), false, suspicion.time(), true).reversed().values().stream()
+            .flatMap(List::stream)
+            .anyMatch(later -> later.spent() >= suspicion.time() && concerns(suspicion, later));
   }
 
   private static boolean concerns(Symptoms.Suspicion suspicion, FaultSpan fault) {

@@ -6,6 +6,7 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
@@ -98,7 +99,20 @@ final class FaultTimeCaveatFinder {
       return Optional.of(
           "no operation succeeded within the time limit; raise workload.rate to see when service was back");
     }
+    if (deadline < undisturbed && isThinlyObserved(impact, deadline)) {
+      return Optional.of(
+          "operations were still waiting at the time limit, and too few others show that service was back; raise workload.rate");
+    }
     return unobserved(impact, limit, levels);
+  }
+
+  /** At a low rate, a few successes can end the dip of a fault that spares some operations. */
+  private boolean isThinlyObserved(FaultImpact impact, long deadline) {
+    long start = impact.fault().from();
+    return impact.recover().kind() == TimeTo.Kind.MEASURED
+        && deadline < impact.fault().spent()
+        && levels.succeeded(start + impact.recover().nanos(), deadline) < Significance.CONCLUSIVE
+        && levels.hasLateOperationAt(start, deadline);
   }
 
   /** Returns why no operation shows whether service came back in time, if none does. */

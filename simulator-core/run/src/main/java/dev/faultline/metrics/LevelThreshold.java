@@ -2,9 +2,12 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.metrics.Threshold.Unit;
+import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.values.About;
+import dev.faultline.values.BinarySearch;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,6 +23,9 @@ import java.util.stream.Collectors;
 @About("A limit on a gauge, a number that nodes report over time.")
 public record LevelThreshold(String level, Measure measure, Threshold threshold)
     implements Validation {
+  /** A period that is open at the end is ordinary up to this multiple of the longest before it. */
+  private static final int ORDINARY_FACTOR = 2;
+
   /** The statistics of a gauge that can be gated. */
   public enum Measure {
     /** The longest time above zero without a break. */
@@ -81,6 +87,13 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
           case LASTS -> summary.longest();
           case MOST -> summary.greatest();
         };
+    if (measure == Measure.LASTS
+        && threshold.admits(measured) != threshold.admits(Double.POSITIVE_INFINITY)
+        && isCutOff(curve, ending)) {
+      return ThresholdResultBuilder.undecided(
+          words(summary)
+              + "; it was still above 0 at the end, and was not observed for long enough to decide");
+    }
     return ThresholdResultBuilder.judgement(
         name(),
         threshold.admits(measured),
@@ -88,6 +101,34 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
         words(summary),
         threshold.toString(),
         ending);
+  }
+
+  /**
+   * Returns whether a period above zero may have been longer, had the run or its faults not ended.
+   * One that is not unusually long, and began under the same faults, is merely work in progress.
+   */
+  private static boolean isCutOff(LevelCurve curve, Ending ending) {
+    List<LevelCurve.Change> changes = curve.changes();
+    int end = BinarySearch.countWhile(changes, change -> change.time() < ending.duration());
+    int first = end;
+    while (first > 0 && changes.get(first - 1).value() > 0) {
+      first--;
+    }
+    if (first == end) {
+      return false;
+    }
+    long since = changes.get(first).time();
+    List<FaultSpan> active =
+        FaultTimeline.effective(ending.faults(), ending.duration()).stream()
+            .filter(fault -> fault.spent() >= ending.duration())
+            .toList();
+    if (active.isEmpty() && changes.stream().skip(end).anyMatch(change -> change.value() <= 0)) {
+      return false;
+    }
+    LevelCurve earlier = new LevelCurve(curve.name(), changes.subList(0, first));
+    return ending.duration() - since
+            > ORDINARY_FACTOR * LevelSummary.of(earlier, since, since).longest()
+        || active.stream().anyMatch(fault -> fault.from() >= since);
   }
 
   private String words(LevelSummary summary) {

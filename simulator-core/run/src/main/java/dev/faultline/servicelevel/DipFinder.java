@@ -111,8 +111,15 @@ final class DipFinder {
       ((double) inBaseline < SAME_OUTAGE * (double) rest.length() ? own : shared)
           .add(
               new Dip(
-                  outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
+                  start(outage), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
     }
+  }
+
+  /** An outage that continues the start-up is the effect of the faults in that. */
+  private long start(SubjectOutage outage) {
+    return levels.startUp().filter(startUp -> startUp.until() == outage.from()).isPresent()
+        ? Math.min(outage.from(), levels.faults().first())
+        : outage.from();
   }
 
   private void addBacklogs(List<Dip> own) {

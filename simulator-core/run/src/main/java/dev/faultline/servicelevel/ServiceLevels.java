@@ -187,6 +187,16 @@ public final class ServiceLevels implements Supplier<Disruptions> {
                 row -> all.scheduled(row) < from && (all.isLost(row) || all.ended(row) < from));
   }
 
+  /**
+   * Returns whether an operation scheduled from {@code since} on was open at a time, and ended
+   * late.
+   */
+  public boolean hasLateOperationAt(long since, long time) {
+    OperationTable all = table();
+    return IntStream.range(Math.max(all.rowAt(since), all.firstOpenAt(time)), all.rowAt(time))
+        .anyMatch(row -> all.ended(row) > time && objective.isMissedBy(all.latency(row)));
+  }
+
   /** Returns when the first of the operations scheduled from a time on succeeded, if one did. */
   public Optional<Long> firstSuccessFrom(long time) {
     OperationTable all = table();

@@ -42,6 +42,9 @@ public final class InDoubtTimeCollector implements FaultAwareMetricCollector {
   /** When the latest wait began that each participant ended in the fault phase. */
   private final Map<NodeId, Long> lastProgress = new HashMap<>();
 
+  /** When each participant last reported a number of transactions in doubt, unless that was 0. */
+  private final Map<NodeId, Long> lastLevel = new HashMap<>();
+
   /** The waits of the fault phase that ended in the recovery phase. */
   private final List<Wait> endedInRecovery = new ArrayList<>();
 
@@ -71,14 +74,18 @@ public final class InDoubtTimeCollector implements FaultAwareMetricCollector {
     Map<Txid, Long> open = since.computeIfAbsent(node, first -> new HashMap<>());
     switch (fact) {
       case VotedYes(Txid id) when time < durationNanos -> open.putIfAbsent(id, time);
-      case InDoubt(Txid id) when time < durationNanos -> open.putIfAbsent(id, time);
+      // A crash can come between the sync of a vote and its message.
+      case InDoubt(Txid id) when lastLevel.getOrDefault(node, time) < durationNanos ->
+          open.putIfAbsent(id, lastLevel.getOrDefault(node, time));
       case Finished finished when open.containsKey(finished.id()) ->
           ended(node, open.remove(finished.id()), time);
       // A participant that has lost its log never finishes the transactions in it.
       case DoubtLevel(long count) when count == 0 -> {
         open.values().forEach(start -> ended(node, start, time));
         open.clear();
+        lastLevel.remove(node);
       }
+      case DoubtLevel level -> lastLevel.put(node, time);
       default -> {}
     }
   }

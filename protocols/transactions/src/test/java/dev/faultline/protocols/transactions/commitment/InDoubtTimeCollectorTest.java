@@ -63,6 +63,17 @@ class InDoubtTimeCollectorTest {
     assertThat(figure(run).amount()).isBetween(3e9, 3.5e9);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"two-phase-commit", "three-phase-commit"})
+  void aVoteThatWasSyncedButNotSentIsInDoubtDuringTheCrash(String protocol) {
+    RunResult run =
+        run(
+            "system.protocol=" + protocol,
+            "faults=[{ on: { disk: after-sync, node: n2, nth: 1 }, for: 3s, crash: { target: n2 } }]");
+
+    assertThat(figure(run).amount()).isBetween(3e9, 4e9);
+  }
+
   @Test
   void aTransactionThatIsStillInDoubtCountsAsALowerBound() {
     String crash = "faults=[{ " + AFTER_THE_VOTES + ", crash: { target: n1 } }]";
