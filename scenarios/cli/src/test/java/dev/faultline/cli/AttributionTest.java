@@ -257,6 +257,93 @@ class AttributionTest extends GatesFixture {
     assertThat(Verdicts.of(result)).isEqualTo("violation");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ at: 0s, for: 8s, partition: [[c1], [n1, n2, n3]] }",
+        "{ at: 0s, for: 4900ms, crash: { target: all } }"
+      })
+  void theStartUpHidesNoOperationThatAFaultHoldsUp(String fault) {
+    assertThat(
+            verdict(
+                SLOW_ELECTION,
+                "system={ protocol: raft, nodes: 3 }",
+                "workload={ service: kv, clients: 3, timeout: 20s, think: 50ms }",
+                "faults=[" + fault + "]",
+                "checks=[{ latency: { max: '< 1s' } }]"))
+        .isEqualTo("violation");
+  }
+
+  @Test
+  void aWarmUpDoesNotChangeTheOutageOfAFaultInTheStartUp() {
+    String crash = "faults=[{ at: 500ms, for: 4s, crash: { target: [n1, n2] } }]";
+
+    assertThat(result(SLOW_ELECTION, crash, "measure.from=3s").at("/faults/0/outages"))
+        .hasSize(1)
+        .isEqualTo(result(SLOW_ELECTION, crash).at("/faults/0/outages"));
+  }
+
+  @Test
+  void aLowRateShowsTheStartUpToo() {
+    JsonNode result = result(SLOW_ELECTION, "workload.rate=1.5/s", "workload.arrivals=constant");
+
+    assertThat(result.at("/availability/startUp/lost").asInt()).isPositive();
+    assertThat(result.at("/availability/share").asDouble()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"480, pass", "481, violation"})
+  void theSuccessesOfTheStartUpCountForAMinimum(int minimum, String verdict) {
+    assertThat(
+            verdict(
+                SLOW_ELECTION,
+                "workload={ service: kv, clients: 1, rate: 40/s, arrivals: constant, open: unlimited, timeout: 5s }",
+                "checks=[{ outcomes: { succeeded: '>= " + minimum + "' } }]"))
+        .isEqualTo(verdict);
+  }
+
+  /** The partition's dip begins after its end, when the follower returns with a higher term. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          rate: 60/s, open: unlimited, timeout: 300ms | { at: 2s, for: 4s, partition: { isolate: follower } } | 6s
+          rate: 60/s, open: unlimited, timeout: 300ms | { at: 2s, for: 4s, partition: { isolate: follower } } | 6001ms
+          timeout: 20s, think: 10ms                   | { at: 3s, for: 4s, crash: { target: all } }           | 3050ms
+          """)
+  void aHarmlessFaultRightAfterAnotherTakesNothing(String load, String fault, String time) {
+    String scenario =
+        """
+        duration: 12s
+        system: { protocol: raft, nodes: 3, config: { preVote: false, checkQuorum: false, electionTimeout: 600ms..900ms } }
+        workload: { service: kv, clients: 3, %s }
+        """
+            .formatted(load);
+    String jump = "{ at: " + time + ", for: 2s, clock: { target: n1, jump: 1ms } }";
+    JsonNode alone = result(scenario, "faults=[" + fault + "]").at("/faults/0");
+    JsonNode both = result(scenario, "faults=[" + fault + ", " + jump + "]").get("faults");
+
+    assertThat(alone.get("recoverMillis").asDouble()).isPositive();
+    assertThat(both.get(0).get("recoverMillis")).isEqualTo(alone.get("recoverMillis"));
+    assertThat(both.get(0).get("lost")).isEqualTo(alone.get("lost"));
+    assertThat(both.get(1).get("recoverMillis").asDouble(0)).isZero();
+    assertThat(both.get(1).get("lost").asInt()).isZero();
+  }
+
+  @Test
+  void aHarmlessFaultIsNotChargedWithLaterDuplicates() {
+    JsonNode faults =
+        result(
+                THREE_SERVERS,
+                "system.config={ workers: 16, balancers: { attemptTimeout: 30ms, retries: { on: [timeout] } } }",
+                "faults=[{ at: 2s, for: 7s, clock: { target: s2, jump: 1ms } }, { at: 4s, for: 2s, slow: { target: s1, factor: 5x } }]")
+            .get("faults");
+
+    assertThat(faults.get(0).get("executedTwice").asInt()).isZero();
+    assertThat(faults.get(1).get("executedTwice").asInt()).isPositive();
+  }
+
   @Test
   void aFaultThatEndsInTheStartUpIsTimedFromItsStart() {
     JsonNode result =

@@ -1,5 +1,7 @@
 package dev.faultline.metrics;
 
+import static dev.faultline.metrics.EarlierFaults.BRIEF;
+
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
@@ -21,8 +23,6 @@ import java.util.stream.IntStream;
 
 /** Assigns the dips of a run to its faults, which are given by index, and times their recovery. */
 final class DipAttribution {
-  /** Service that is normal for less than this has not shown that it recovered. */
-  private static final long BRIEF = 1_000_000_000;
 
   /** Finds the dips of a run against a rerun, or else against the baseline, in time order. */
   interface Dips {
@@ -40,7 +40,7 @@ final class DipAttribution {
   private final List<List<Dip>> dipsByFault = new ArrayList<>();
   private final List<Dip> unowned = new ArrayList<>();
 
-  /** The starts of faults that added nothing to the dip in which they began. */
+  /** The starts of faults that added nothing to a dip. */
   private final Set<Long> harmlessStarts = new HashSet<>();
 
   /** The faults that are active at {@link #now}, the start of the dip that is being assigned. */
@@ -104,6 +104,10 @@ final class DipAttribution {
         all.add(fault);
       }
     }
+    if (byStart.containsKey(change) && now - change < Disruptions.QUIET) {
+      // The dip may be a late effect of a fault that had only just ended.
+      byEnd.subMap(change - BRIEF, false, change, true).values().forEach(all::addAll);
+    }
     return all.stream()
         .collect(
             Collectors.groupingBy(
@@ -127,6 +131,9 @@ final class DipAttribution {
         added.ifPresent(dipsByFault.get(fault)::add);
       }
       isOwned |= added.isPresent();
+      if (added.isEmpty()) {
+        harmlessStarts.add(start);
+      }
       if (start <= now) {
         Optional<Dip> rest =
             without.isEmpty()
@@ -136,8 +143,6 @@ final class DipAttribution {
           break;
         }
         dip = isOwned ? rest.get() : dip;
-      } else if (added.isEmpty()) {
-        harmlessStarts.add(start);
       }
       with = earlier.isExact(start) ? without.orElse(with) : with;
     }
@@ -226,6 +231,9 @@ final class DipAttribution {
       return fault.from();
     }
     long change = timeline.changeUpTo(dip.from());
+    while (change > fault.spent() && harmlessStarts.contains(change)) {
+      change = timeline.changeUpTo(change - 1);
+    }
     long normalSince = Math.max(change, index == 0 ? 0 : own.get(index - 1).to());
     return dip.lost() == 0 && dip.from() - normalSince >= BRIEF ? dip.from() : change;
   }

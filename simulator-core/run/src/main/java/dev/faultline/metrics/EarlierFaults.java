@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Symptoms;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.BinarySearch;
@@ -12,22 +13,28 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The runs that show what a fault adds to earlier ones that are still active, or from which service
- * has not recovered. Each is simulated when it is first needed.
+ * The runs that show what a fault adds to earlier ones that are still active, have only just ended,
+ * or from which service has not recovered. Each is simulated when it is first needed.
  */
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
   private static final int MAX_RUNS = 5;
 
+  /** Service that is normal for less than this has not shown that it recovered. */
+  static final long BRIEF = 1_000_000_000;
+
   private final ServiceLevels levels;
+  private final Optional<Symptoms.Counts> duplicates;
 
   private final NavigableSet<Long> overlappingStarts = new TreeSet<>();
   private long lastWithRun;
   private final Map<Long, Optional<ServiceLevels>> runs = new HashMap<>();
 
   /** Takes the faults in order of their start. */
-  EarlierFaults(List<FaultSpan> faults, ServiceLevels levels) {
+  EarlierFaults(
+      List<FaultSpan> faults, ServiceLevels levels, Optional<Symptoms.Counts> duplicates) {
     this.levels = levels;
+    this.duplicates = duplicates;
     long lastEnd = 0;
     int earlier = 0;
     for (int i = 1; i < faults.size(); i++) {
@@ -35,7 +42,8 @@ final class EarlierFaults {
       for (; earlier < i && faults.get(earlier).from() < start; earlier++) {
         lastEnd = Math.max(lastEnd, faults.get(earlier).spent());
       }
-      boolean overlaps = start > faults.get(0).from() && (lastEnd > start || isInDip(start));
+      boolean overlaps =
+          start > faults.get(0).from() && (lastEnd > start - BRIEF || isInDip(start));
       if (overlaps && hasBadOperations(faults.get(i))) {
         overlappingStarts.add(start);
         lastWithRun = overlappingStarts.size() <= MAX_RUNS ? start : lastWithRun;
@@ -49,9 +57,10 @@ final class EarlierFaults {
   private boolean hasBadOperations(FaultSpan fault) {
     long from = fault.from();
     long to = levels.faults().startAfter(Math.max(from, fault.spent() - 1));
-    return isInDip(from)
+    return dipEndingAfter(from).filter(dip -> dip.from() < to).isPresent()
         || levels.lostWhileOpenAt(0, from) + levels.lost(from, to) > 0
-        || levels.slow(from, to) > 0;
+        || levels.slow(from, to) > 0
+        || duplicates.filter(all -> all.between(from, to) > 0).isPresent();
   }
 
   /** Returns the first later start that has its own rerun, or else the largest time. */
@@ -62,9 +71,15 @@ final class EarlierFaults {
 
   /** A fault also hits the operations in progress, so its own dip may begin just before it. */
   private boolean isInDip(long time) {
+    return dipEndingAfter(time)
+        .filter(dip -> levels.objective().isMissedBy(time - dip.from()))
+        .isPresent();
+  }
+
+  private Optional<Dip> dipEndingAfter(long time) {
     List<Dip> dips = levels.dips();
     int next = BinarySearch.countWhile(dips, dip -> dip.to() <= time);
-    return next < dips.size() && levels.objective().isMissedBy(time - dips.get(next).from());
+    return next < dips.size() ? Optional.of(dips.get(next)) : Optional.empty();
   }
 
   /** Returns whether later faults overlap, but no rerun has this start without them. */

@@ -73,7 +73,7 @@ public final class FaultImpactAnalysis {
     measured = ending.duration();
     planned = Math.max(measured, ending.readings().period().until());
     outages = levels.outageSpans();
-    earlier = new EarlierFaults(faults, levels);
+    earlier = new EarlierFaults(faults, levels, symptoms.executedTwice());
     dips = new DipAttribution(faults, levels, earlier, ServiceLevels::dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
     counts = new CausedCounts(faults, periodEnds, levels, earlier, dips);

@@ -139,7 +139,8 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
       return ThresholdResultBuilder.undecided(
           "no operation was scheduled" + ThresholdResultBuilder.afterWarmUp(ending));
     }
-    List<Bound> missed = bounds.stream().filter(bound -> !bound.holds(counts, 0)).toList();
+    List<Bound> missed =
+        bounds.stream().filter(bound -> !bound.holds(counts, inStartUp(bound, ending))).toList();
     List<Bound> shown = missed.isEmpty() ? bounds : missed;
     String measured =
         shown.stream()
@@ -149,7 +150,10 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
                     + bound.count(counts)
                     + " ("
                     + ThresholdResultBuilder.share(bound.count(counts), counts.total())
-                    + ")")
+                    + ")"
+                    + (inStartUp(bound, ending) == 0
+                        ? ""
+                        : " and " + inStartUp(bound, ending) + " in the start-up"))
             .collect(Collectors.joining(", ", "of " + counts.total() + " operations: ", ""));
     String expected =
         shown.stream().map(bound -> bound.threshold().toString()).collect(Collectors.joining(", "));
@@ -163,18 +167,28 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
     }
     for (Bound bound : bounds) {
       long unresolved = unresolved(bound, counts, ending);
-      if (reading.verdict() == Verdict.PASS && !bound.holds(counts, unresolved)) {
+      long more = inStartUp(bound, ending) + unresolved;
+      if (reading.verdict() == Verdict.PASS && !bound.holds(counts, more)) {
         reading =
             reading.undecided(
                 unresolved + " more got no answer, and may count as '" + bound.key() + "'");
-      } else if (reading.verdict() == Verdict.PASS
-          && !bound.holds(counts, unresolved + unstarted)) {
+      } else if (reading.verdict() == Verdict.PASS && !bound.holds(counts, more + unstarted)) {
         reading =
             reading.undecided(
                 "the operations that never started might have counted as '" + bound.key() + "'");
       }
     }
     return reading.judgement(name(), expected, ending);
+  }
+
+  /** Leaving the start-up out must not make a run miss a minimum number of operations. */
+  private static long inStartUp(Bound bound, Ending ending) {
+    boolean isMinimum =
+        bound.threshold().unit() != Threshold.Unit.SHARE && !bound.threshold().admits(0);
+    Traffic traffic = Traffic.of(ending);
+    return isMinimum && ending.readings().period().from() == 0
+        ? bound.count(traffic.classes()) - bound.count(traffic.measured().counts())
+        : 0;
   }
 
   @Override

@@ -14,8 +14,10 @@ import java.util.stream.LongStream;
  * its first success took much longer than the following ones.
  */
 final class StartUpFilter {
-  /** The number of successes that show the usual response time. */
-  private static final int REFERENCE = 20;
+  /** The bounds on the number of successes that show the usual response time. */
+  private static final int MIN_REFERENCES = 5;
+
+  private static final int MAX_REFERENCES = 20;
 
   /** A system that fails more operations before its first success is down, and not starting. */
   private static final int MAX_HELD = 100_000;
@@ -32,7 +34,7 @@ final class StartUpFilter {
   private boolean holds = true;
   private long firstScheduled = NEVER;
   private long firstSuccess = NEVER;
-  private final long[] responseTimes = new long[REFERENCE];
+  private final long[] responseTimes = new long[MAX_REFERENCES];
   private int references;
 
   /**
@@ -50,7 +52,7 @@ final class StartUpFilter {
   void add(LedgerEntry entry) {
     long scheduled = entry.operation().intended();
     firstScheduled = Math.min(firstScheduled, scheduled);
-    if (entry.succeeded() && references < REFERENCE) {
+    if (entry.succeeded() && references < MAX_REFERENCES) {
       noteSuccess(entry);
     }
     if (scheduled < warmUp) {
@@ -79,7 +81,7 @@ final class StartUpFilter {
     return firstSuccess;
   }
 
-  /** Passes on what is not part of the start-up, and returns that if the run has one. */
+  /** Passes on what is not part of the start-up, and returns that, even if it is in the warm-up. */
   Optional<StartUp> end(long firstFault, Optional<Reruns> reruns) {
     long until = firstSuccess;
     if (firstFault < firstSuccess && isLongWait(firstSuccess)) {
@@ -87,9 +89,9 @@ final class StartUpFilter {
       long usual = reruns.map(all -> all.firstSuccessWithoutFaults(firstSuccess)).orElse(0L);
       until = Math.max(firstFault, usual);
     }
-    until = isLongWait(until) ? until : 0;
+    until = isLongWait(until) && !hidesFault(until, firstFault) ? until : 0;
     releaseFrom(until);
-    return held.isEmpty()
+    return until == 0
         ? Optional.empty()
         : Optional.of(
             new StartUp(
@@ -100,8 +102,23 @@ final class StartUpFilter {
   }
 
   private boolean isLongWait(long until) {
-    long usual = LongStream.of(responseTimes).sorted().toArray()[REFERENCE / 2];
-    return references == REFERENCE && until - firstScheduled >= Math.max(shortest, 3 * usual);
+    if (references < MIN_REFERENCES || !holds) {
+      return false;
+    }
+    long usual = LongStream.of(responseTimes).limit(references).sorted().toArray()[references / 2];
+    return until - firstScheduled >= Math.max(shortest, 3 * usual);
+  }
+
+  /**
+   * Returns whether a fault may have held up an operation of the start-up. Clients that back off
+   * exponentially need at most as long again.
+   */
+  private boolean hidesFault(long until, long firstFault) {
+    long over = until + (until - firstScheduled) + shortest;
+    return firstFault <= over
+        && held.stream()
+            .map(LedgerEntry::operation)
+            .anyMatch(operation -> operation.intended() < until && operation.completed() > over);
   }
 
   private void releaseFrom(long time) {

@@ -97,8 +97,9 @@ final class DipFinder {
     }
     Map<OperationSubject, List<SubjectOutage>> usual =
         baseline.get().outages().stream().collect(Collectors.groupingBy(SubjectOutage::subject));
-    // A fault turns the rest of the start-up into an outage, which the baseline does not report.
-    long startUp = baseline.get().startUp().map(StartUp::until).orElse(0L);
+    // Where a fault leaves a run no start-up, that is an outage, which the baseline does not
+    // report.
+    long startUp = baseline.get().startUpEnd();
     // Until the first fault that the baseline lacks, both runs are the same.
     FaultTimeline common = baseline.get().faults();
     long differs =
@@ -117,7 +118,7 @@ final class DipFinder {
 
   /** An outage that continues the start-up is the effect of the faults in that. */
   private long start(SubjectOutage outage) {
-    return levels.startUp().filter(startUp -> startUp.until() == outage.from()).isPresent()
+    return outage.from() == levels.startUpEnd()
         ? Math.min(outage.from(), levels.faults().first())
         : outage.from();
   }

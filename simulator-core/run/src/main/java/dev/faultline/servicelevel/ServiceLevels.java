@@ -95,12 +95,17 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Returns the start-up, if the run has one that outlasts its warm-up. */
   public Optional<StartUp> startUp() {
-    return startUp;
+    return startUp.filter(phase -> phase.until() > settings.warmUp());
+  }
+
+  /** Returns the end of the start-up, even if it is in the warm-up; 0 without one. */
+  long startUpEnd() {
+    return startUp.map(StartUp::until).orElse(0L);
   }
 
   /** Returns the end of the warm-up and the start-up, from which the clients' figures count. */
   public long measuredFrom() {
-    return startUp.map(StartUp::until).orElse(settings.warmUp());
+    return Math.max(startUpEnd(), settings.warmUp());
   }
 
   public ServiceLevelObjective slo() {
@@ -230,7 +235,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   private OutageFinder findOutages() {
-    long startedAt = Math.max(faults.first(), startUp.map(StartUp::until).orElse(0L));
+    long startedAt = Math.max(faults.first(), startUpEnd());
     return new OutageFinder(table(), objective, faults, startedAt, settings.isClosedLoop());
   }
 

@@ -64,12 +64,13 @@ class InDoubtTimeCollectorTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"two-phase-commit", "three-phase-commit"})
-  void aVoteThatWasSyncedButNotSentIsInDoubtDuringTheCrash(String protocol) {
+  @CsvSource({"two-phase-commit, 1", "three-phase-commit, 2"})
+  void aVoteThatWasSyncedButNotSentIsInDoubtDuringTheCrash(String protocol, int syncOfVote) {
     RunResult run =
         run(
             "system.protocol=" + protocol,
-            "faults=[{ on: { disk: after-sync, node: n2, nth: 1 }, for: 3s, crash: { target: n2 } }]");
+            "faults=[{ on: { disk: after-sync, node: n2, nth: %s }, for: 3s, crash: { target: n2 } }]"
+                .formatted(syncOfVote));
 
     assertThat(figure(run).amount()).isBetween(3e9, 4e9);
   }
