@@ -1,6 +1,7 @@
 package dev.faultline.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.EffectKind;
@@ -20,6 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A fault is charged only with what it caused, and the start-up with nothing. */
 @Tag("system")
 class AttributionLawTest {
+  private static final long SECOND = 1_000_000_000;
+
   static Stream<CoreScenario> scenarios() {
     return CoreScenario.sample(20).map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
@@ -61,8 +64,8 @@ class AttributionLawTest {
   }
 
   /**
-   * None of these systems reads the wall clock. An operation that is open and not yet late when a
-   * fault starts is no evidence for an earlier one, so the earlier dip can then end sooner.
+   * None of these systems reads the wall clock. The search for the end of a dip stops at a fault's
+   * start, so a fault within a dip can move that end a little.
    */
   @ParameterizedTest
   @MethodSource("scenarios")
@@ -70,24 +73,19 @@ class AttributionLawTest {
     int millis = new SplittableRandom(scenario.seed()).nextInt(5_200, 9_000);
     CoreScenario both =
         scenario.withFaults(List.of(scenario.faults().getFirst(), clockJump(scenario, millis)));
-    RunResult alone = Scenarios.run(scenario.load());
+    List<FaultImpact> alone = Scenarios.run(scenario.load()).impacts();
     List<FaultImpact> together = Scenarios.run(both.load()).impacts();
 
     assertThat(together)
         .as(both.yaml())
         .filteredOn(impact -> impact.fault().effectKind() == EffectKind.CLOCK)
         .allMatch(impact -> impact.lost() == 0 && impact.recover().nanos() == 0);
-    if (!alone.impacts().isEmpty()) {
-      TimeTo expected = alone.impacts().getFirst().recover();
+    if (!alone.isEmpty()) {
+      TimeTo expected = alone.getFirst().recover();
       TimeTo actual = together.getFirst().recover();
-      ServiceLevels levels = alone.traffic().serviceLevels();
-      long start = millis * 1_000_000L;
-      if (expected.measured().isPresent()
-          && levels.lostWhileOpenAt(start - levels.objective().nanos(), start) > 0) {
-        assertThat(actual.nanos()).as(both.yaml()).isLessThanOrEqualTo(expected.nanos());
-      } else {
-        assertThat(actual).as(both.yaml()).isEqualTo(expected);
-      }
+      long tolerance = millis * 1_000_000L < alone.getFirst().until() ? SECOND : 0;
+      assertThat(actual.kind()).as(both.yaml()).isEqualTo(expected.kind());
+      assertThat(actual.nanos()).as(both.yaml()).isCloseTo(expected.nanos(), within(tolerance));
     }
   }
 

@@ -96,6 +96,7 @@ final class DipAttribution {
   private NavigableMap<Long, List<Integer>> candidates(Dip dip, long previousDip) {
     Set<Integer> all = new TreeSet<>(active);
     byStart.subMap(now, false, Math.max(now, dip.to()), false).values().forEach(all::addAll);
+    byEnd.subMap(now - Disruptions.QUIET, false, now, true).values().forEach(all::addAll);
     long change = timeline.changeUpTo(now);
     for (int fault : byStart.getOrDefault(change, byEnd.getOrDefault(change, List.of()))) {
       if (now - Math.max(change, previousDip) < Disruptions.QUIET
@@ -103,10 +104,6 @@ final class DipAttribution {
           || (active.isEmpty() && dip.hasOutage())) {
         all.add(fault);
       }
-    }
-    if (byStart.containsKey(change) && now - change < Disruptions.QUIET) {
-      // The dip may be a late effect of a fault that had only just ended.
-      byEnd.subMap(change - BRIEF, false, change, true).values().forEach(all::addAll);
     }
     return all.stream()
         .collect(

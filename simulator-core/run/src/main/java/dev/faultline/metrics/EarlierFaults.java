@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -52,12 +53,15 @@ final class EarlierFaults {
   }
 
   /**
-   * Without any until the fault has ended and the next has begun, there is nothing to attribute.
+   * Without any until the fault has ended and the next has begun, and without a dip that may be its
+   * late effect, there is nothing to attribute.
    */
   private boolean hasBadOperations(FaultSpan fault) {
     long from = fault.from();
     long to = levels.faults().startAfter(Math.max(from, fault.spent() - 1));
-    return dipEndingAfter(from).filter(dip -> dip.from() < to).isPresent()
+    return dipEndingAfter(from)
+            .filter(dip -> dip.from() < Math.max(to, fault.spent() + Disruptions.QUIET))
+            .isPresent()
         || levels.lostWhileOpenAt(0, from) + levels.lost(from, to) > 0
         || levels.slow(from, to) > 0
         || duplicates.filter(all -> all.between(from, to) > 0).isPresent();
