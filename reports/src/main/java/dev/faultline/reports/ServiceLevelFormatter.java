@@ -102,8 +102,8 @@ public final class ServiceLevelFormatter {
         .startUp()
         .map(startUp ->
             NumberFormats.duration(startUp.until())
-                + (startUp.isProlonged()
-                    ? " until the first success without faults"
+                + (startUp.isCutShort()
+                    ? " until a fault delayed service"
                     : " until the first success")
                 + " · the figures leave out its "
                 + NumberFormats.count(startUp.operations(), "operation")

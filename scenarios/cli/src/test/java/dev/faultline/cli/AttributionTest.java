@@ -245,23 +245,63 @@ class AttributionTest extends GatesFixture {
         .isEqualTo("longStartUp");
   }
 
-  @Test
-  void onlyWhatAFaultAddsToTheStartUpIsMeasured() {
-    JsonNode usual = result(SLOW_ELECTION).at("/availability/startUp/untilMillis");
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{ at: 0s, for: 10s, clock: { target: n3, jump: 1ms } },"})
+  void onlyWhatAFaultAddsToTheStartUpIsMeasured(String harmless) {
+    double usual = result(SLOW_ELECTION).at("/availability/startUp/untilMillis").asDouble();
     JsonNode result =
-        result(SLOW_ELECTION, "faults=[{ at: 1s, for: 4s, crash: { target: [n1, n2] } }]");
+        result(
+            SLOW_ELECTION,
+            "faults=[" + harmless + "{ at: 1400ms, for: 4s, crash: { target: [n1, n2] } }]");
+    JsonNode until = result.at("/availability/startUp/untilMillis");
+    JsonNode crash = result.get("faults").get(harmless.isEmpty() ? 0 : 1);
 
-    assertThat(result.at("/availability/startUp/untilMillis")).isEqualTo(usual);
-    assertThat(result.at("/availability/outages/0/fromMillis")).isEqualTo(usual);
-    assertThat(result.at("/faults/0/recoverMillis").asDouble()).isBetween(4000.0, 7000.0);
+    assertThat(until.asDouble()).as("less at most the timeout").isBetween(usual - 500, usual);
+    assertThat(result.at("/availability/outages/0/fromMillis").asDouble())
+        .isBetween(until.asDouble(), 1400.0);
+    assertThat(crash.get("recoverMillis").asDouble()).isBetween(4000.0, 7000.0);
+    assertThat(result.get("faults").findValuesAsString("recover")).containsOnlyOnce("measured");
     assertThat(Verdicts.of(result)).isEqualTo("violation");
+  }
+
+  @Test
+  void aHarmlessFaultLeavesTheStartUpOfALossyNetwork() {
+    String lossy =
+        """
+        duration: 4s
+        system: { protocol: raft, nodes: 3 }
+        network: { loss: 5% }
+        workload: { service: kv, clients: 3, rate: 200/s, open: unlimited, timeout: 5s }
+        """;
+    String jump = "faults=[{ at: 0s, for: 1s, clock: { target: n3, jump: 1ms } }]";
+
+    assertThat(result(lossy, jump).at("/availability/startUp"))
+        .isNotEmpty()
+        .isEqualTo(result(lossy).at("/availability/startUp"));
+  }
+
+  @Test
+  void faultsInCloseSuccessionLeaveTheRerunsToOverlappingOnes() {
+    JsonNode faults =
+        result(
+                SLOW_ELECTION,
+                "system={ protocol: raft, nodes: 3 }",
+                "duration=16s",
+                "faults=[{ every: 3s, from: 1s, until: 11s, for: 1s, crash: { target: leader } },"
+                    + " { every: 3s, from: 2500ms, until: 11s, for: 1s, pause: { target: leader } },"
+                    + " { at: 14s, crash: { target: leader } }, { at: 14050ms, clock: { target: all, jump: 1ms } }]")
+            .get("faults");
+
+    assertThat(faults.size()).isGreaterThan(7);
+    assertThat(faults.get(faults.size() - 1).get("recover").asString()).isEqualTo("no dip");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "{ at: 0s, for: 8s, partition: [[c1], [n1, n2, n3]] }",
-        "{ at: 0s, for: 4900ms, crash: { target: all } }"
+        "{ at: 0s, for: 4900ms, crash: { target: all } }",
+        "{ at: 0s, for: 150ms, crash: { target: all } }"
       })
   void theStartUpHidesNoOperationThatAFaultHoldsUp(String fault) {
     assertThat(
@@ -270,7 +310,7 @@ class AttributionTest extends GatesFixture {
                 "system={ protocol: raft, nodes: 3 }",
                 "workload={ service: kv, clients: 3, timeout: 20s, think: 50ms }",
                 "faults=[" + fault + "]",
-                "checks=[{ latency: { max: '< 1s' } }]"))
+                "checks=[{ latency: { max: '< 300ms' } }]"))
         .isEqualTo("violation");
   }
 
@@ -320,7 +360,7 @@ class AttributionTest extends GatesFixture {
         workload: { service: kv, clients: 3, %s }
         """
             .formatted(load);
-    String jump = "{ at: " + time + ", for: 2s, clock: { target: n1, jump: 1ms } }";
+    String jump = "{ at: " + time + ", for: 10ms, clock: { target: n1, jump: 1ms } }";
     JsonNode alone = result(scenario, "faults=[" + fault + "]").at("/faults/0");
     JsonNode both = result(scenario, "faults=[" + fault + ", " + jump + "]").get("faults");
 

@@ -131,16 +131,16 @@ final class DipAttribution {
       if (added.isEmpty()) {
         harmlessStarts.add(start);
       }
-      if (start <= now) {
-        Optional<Dip> rest =
-            without.isEmpty()
-                ? Optional.empty()
-                : dip.partIn(dips.of(without.get(), Optional.empty()), 0);
-        if (rest.isEmpty()) {
-          break;
-        }
-        dip = isOwned ? rest.get() : dip;
+      Optional<Dip> rest =
+          without.isEmpty()
+              ? Optional.empty()
+              : dip.partIn(dips.of(without.get(), Optional.empty()), 0);
+      // A fault that began within the dip is its only cause if an exact rerun shows that.
+      if (rest.isEmpty()
+          && (start <= now || (isOwned && without.isPresent() && earlier.isExact(start)))) {
+        break;
       }
+      dip = isOwned && start <= now ? rest.orElseThrow() : dip;
       with = earlier.isExact(start) ? without.orElse(with) : with;
     }
     return isOwned;
@@ -223,15 +223,22 @@ final class DipAttribution {
    */
   private long cause(FaultSpan fault, List<Dip> own, int index) {
     Dip dip = own.get(index);
-    // The rollback of a rollout only begins when the fault ends.
-    if (dip.from() < fault.spent() || fault.effectKind() == EffectKind.ROLLOUT) {
+    // The start-up hides the beginning of a dip, and a rollback only begins when its fault ends.
+    if (dip.from() < fault.spent()
+        || dip.from() <= levels.startUpEnd()
+        || fault.effectKind() == EffectKind.ROLLOUT) {
       return fault.from();
     }
     long change = timeline.changeUpTo(dip.from());
-    while (change > fault.spent() && harmlessStarts.contains(change)) {
+    while (change > fault.spent() && isHarmless(change)) {
       change = timeline.changeUpTo(change - 1);
     }
     long normalSince = Math.max(change, index == 0 ? 0 : own.get(index - 1).to());
     return dip.lost() == 0 && dip.from() - normalSince >= BRIEF ? dip.from() : change;
+  }
+
+  private boolean isHarmless(long change) {
+    return byStart.getOrDefault(change, byEnd.getOrDefault(change, List.of())).stream()
+        .allMatch(fault -> harmlessStarts.contains(faults.get(fault).from()));
   }
 }

@@ -28,7 +28,7 @@ final class EarlierFaults {
   private final Optional<Symptoms.Counts> duplicates;
 
   private final NavigableSet<Long> overlappingStarts = new TreeSet<>();
-  private long lastWithRun;
+  private final long lastWithRun;
   private final Map<Long, Optional<ServiceLevels>> runs = new HashMap<>();
 
   /** Takes the faults in order of their start. */
@@ -36,20 +36,26 @@ final class EarlierFaults {
       List<FaultSpan> faults, ServiceLevels levels, Optional<Symptoms.Counts> duplicates) {
     this.levels = levels;
     this.duplicates = duplicates;
-    long lastEnd = 0;
+    NavigableSet<Long> closeStarts = new TreeSet<>();
+    FaultSpan lastToEnd = faults.getFirst();
     int earlier = 0;
-    for (int i = 1; i < faults.size(); i++) {
-      long start = faults.get(i).from();
-      for (; earlier < i && faults.get(earlier).from() < start; earlier++) {
-        lastEnd = Math.max(lastEnd, faults.get(earlier).spent());
+    for (FaultSpan fault : faults) {
+      long start = fault.from();
+      for (; faults.get(earlier).from() < start; earlier++) {
+        lastToEnd =
+            faults.get(earlier).spent() > lastToEnd.spent() ? faults.get(earlier) : lastToEnd;
       }
-      boolean overlaps =
-          start > faults.get(0).from() && (lastEnd > start - BRIEF || isInDip(start));
-      if (overlaps && hasBadOperations(faults.get(i))) {
-        overlappingStarts.add(start);
-        lastWithRun = overlappingStarts.size() <= MAX_RUNS ? start : lastWithRun;
+      boolean overlaps = lastToEnd.spent() > start || (earlier > 0 && isInDip(start));
+      // A repetition is as likely a cause as the fault before it.
+      boolean isClose = lastToEnd.spent() > start - BRIEF && !lastToEnd.kind().equals(fault.kind());
+      if (earlier > 0 && (overlaps || isClose) && hasBadOperations(fault)) {
+        (overlaps ? overlappingStarts : closeStarts).add(start);
       }
     }
+    closeStarts.stream()
+        .limit(Math.max(0, MAX_RUNS - overlappingStarts.size()))
+        .forEach(overlappingStarts::add);
+    lastWithRun = overlappingStarts.stream().limit(MAX_RUNS).reduce(0L, Math::max);
   }
 
   /**

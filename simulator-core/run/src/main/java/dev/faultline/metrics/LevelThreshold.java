@@ -105,7 +105,7 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
 
   /**
    * Returns whether a period above zero may have been longer, had the run or its faults not ended.
-   * One that is not unusually long, and began under the same faults, is merely work in progress.
+   * One that is not much longer than others under the same faults is merely work in progress.
    */
   private static boolean isCutOff(LevelCurve curve, Ending ending) {
     List<LevelCurve.Change> changes = curve.changes();
@@ -125,10 +125,13 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
     if (active.isEmpty() && changes.stream().skip(end).anyMatch(change -> change.value() <= 0)) {
       return false;
     }
-    LevelCurve earlier = new LevelCurve(curve.name(), changes.subList(0, first));
+    long latestFault = active.isEmpty() ? 0 : active.getLast().from();
+    LevelCurve earlier =
+        new LevelCurve(
+            curve.name(),
+            BinarySearch.since(latestFault, changes.subList(0, first), LevelCurve.Change::time));
     return ending.duration() - since
-            > ORDINARY_FACTOR * LevelSummary.of(earlier, since, since).longest()
-        || active.stream().anyMatch(fault -> fault.from() >= since);
+        > ORDINARY_FACTOR * LevelSummary.of(earlier, since, since).longest();
   }
 
   private String words(LevelSummary summary) {

@@ -81,6 +81,11 @@ public final class OperationStatsAccumulator {
     return startUp.firstSuccess();
   }
 
+  /** Returns how many of the operations scheduled until the first success have ended. */
+  public long endedEarly() {
+    return startUp.endedEarly();
+  }
+
   /** Counts an operation without labels. */
   public void add(LedgerEntry entry) {
     add(entry, entry.type() != OperationClass.NEVER_STARTED, new OperationLabels());

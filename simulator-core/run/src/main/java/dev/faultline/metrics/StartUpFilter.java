@@ -1,7 +1,9 @@
 package dev.faultline.metrics;
 
 import dev.faultline.history.LedgerEntry;
+import dev.faultline.history.Operation;
 import dev.faultline.servicelevel.Reruns;
+import dev.faultline.servicelevel.Reruns.FirstService;
 import dev.faultline.servicelevel.StartUp;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +30,11 @@ final class StartUpFilter {
   private final long shortest;
   private final Consumer<LedgerEntry> measured;
 
-  /** The operations after the warm-up that were scheduled before the first success. */
+  /** The operations that were scheduled before the first success. */
   private final List<LedgerEntry> held = new ArrayList<>();
 
   private boolean holds = true;
+  private long endedEarly;
   private long firstScheduled = NEVER;
   private long firstSuccess = NEVER;
   private final long[] responseTimes = new long[MAX_REFERENCES];
@@ -55,9 +58,7 @@ final class StartUpFilter {
     if (entry.succeeded() && references < MAX_REFERENCES) {
       noteSuccess(entry);
     }
-    if (scheduled < warmUp) {
-      return;
-    }
+    endedEarly += scheduled <= firstSuccess ? 1 : 0;
     if (holds && scheduled < firstSuccess) {
       held.add(entry);
       if (held.size() > MAX_HELD) {
@@ -65,7 +66,7 @@ final class StartUpFilter {
         releaseFrom(0);
       }
     } else {
-      measured.accept(entry);
+      release(entry);
     }
   }
 
@@ -77,20 +78,20 @@ final class StartUpFilter {
     firstSuccess = Math.min(firstSuccess, completed);
   }
 
+  long endedEarly() {
+    return endedEarly;
+  }
+
   long firstSuccess() {
     return firstSuccess;
   }
 
   /** Passes on what is not part of the start-up, and returns that, even if it is in the warm-up. */
   Optional<StartUp> end(long firstFault, Optional<Reruns> reruns) {
-    long until = firstSuccess;
-    if (firstFault < firstSuccess && isLongWait(firstSuccess)) {
-      // Only what the faults add to the wait is measured.
-      long usual = reruns.map(all -> all.firstSuccessWithoutFaults(firstSuccess)).orElse(0L);
-      until = Math.max(firstFault, usual);
-    }
-    until = isLongWait(until) && !hidesFault(until, firstFault) ? until : 0;
+    long end = isLongWait(firstSuccess) ? netOfFaults(firstFault, reruns) : 0;
+    long until = isLongWait(end) ? end : 0;
     releaseFrom(until);
+    held.removeIf(entry -> entry.operation().intended() < warmUp);
     return until == 0
         ? Optional.empty()
         : Optional.of(
@@ -101,6 +102,26 @@ final class StartUpFilter {
                 until < firstSuccess));
   }
 
+  /**
+   * Returns the end of the start-up without what faults added to it: the first success without
+   * them, or else the first operation that they held up.
+   */
+  private long netOfFaults(long firstFault, Optional<Reruns> reruns) {
+    long drained =
+        held.stream().mapToLong(entry -> entry.operation().completed()).max().orElse(firstSuccess);
+    if (firstFault >= drained) {
+      return firstSuccess;
+    }
+    FirstService usual =
+        reruns.map(all -> all.firstServiceWithoutFaults(drained)).orElse(FirstService.UNKNOWN);
+    long overdue = Math.max(firstFault, usual.drained()) + shortest;
+    return held.stream()
+        .map(LedgerEntry::operation)
+        .filter(operation -> operation.completed() > overdue)
+        .mapToLong(Operation::intended)
+        .reduce(Math.min(firstSuccess, Math.max(firstFault, usual.firstSuccess())), Math::min);
+  }
+
   private boolean isLongWait(long until) {
     if (references < MIN_REFERENCES || !holds) {
       return false;
@@ -109,20 +130,14 @@ final class StartUpFilter {
     return until - firstScheduled >= Math.max(shortest, 3 * usual);
   }
 
-  /**
-   * Returns whether a fault may have held up an operation of the start-up. Clients that back off
-   * exponentially need at most as long again.
-   */
-  private boolean hidesFault(long until, long firstFault) {
-    long over = until + (until - firstScheduled) + shortest;
-    return firstFault <= over
-        && held.stream()
-            .map(LedgerEntry::operation)
-            .anyMatch(operation -> operation.intended() < until && operation.completed() > over);
+  private void release(LedgerEntry entry) {
+    if (entry.operation().intended() >= warmUp) {
+      measured.accept(entry);
+    }
   }
 
   private void releaseFrom(long time) {
-    held.stream().filter(entry -> entry.operation().intended() >= time).forEach(measured);
+    held.stream().filter(entry -> entry.operation().intended() >= time).forEach(this::release);
     held.removeIf(entry -> entry.operation().intended() >= time);
   }
 }

@@ -112,15 +112,8 @@ final class DipFinder {
       ((double) inBaseline < SAME_OUTAGE * (double) rest.length() ? own : shared)
           .add(
               new Dip(
-                  start(outage), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
+                  outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
     }
-  }
-
-  /** An outage that continues the start-up is the effect of the faults in that. */
-  private long start(SubjectOutage outage) {
-    return outage.from() == levels.startUpEnd()
-        ? Math.min(outage.from(), levels.faults().first())
-        : outage.from();
   }
 
   private void addBacklogs(List<Dip> own) {

@@ -1,17 +1,30 @@
 package dev.faultline.servicelevel;
 
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Simulates the seed of a run again with fewer faults, to tell what the others caused. */
 public interface Reruns {
   ServiceLevels withoutFaults();
 
   /**
-   * Returns when the run without faults first had a success, but at most the limit; 0 if that is
-   * not known.
+   * How a run began to serve.
+   *
+   * @param drained when all operations had ended that were scheduled until the first success
    */
-  default long firstSuccessWithoutFaults(long limit) {
-    return Math.min(limit, withoutFaults().firstSuccessFrom(0).orElse(0L));
+  record FirstService(long firstSuccess, long drained) {
+    public static final FirstService UNKNOWN = new FirstService(0, 0);
+  }
+
+  /** Returns how the run without faults began. Times beyond the limit may be given as that. */
+  default FirstService firstServiceWithoutFaults(long limit) {
+    OperationTable table = withoutFaults().table();
+    long first = table.firstSuccess();
+    return first == OperationTable.NEVER
+        ? FirstService.UNKNOWN
+        : new FirstService(
+            first,
+            IntStream.range(0, table.rowAt(first)).mapToLong(table::ended).max().orElse(first));
   }
 
   /**

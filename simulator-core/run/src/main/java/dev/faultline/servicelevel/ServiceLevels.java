@@ -99,7 +99,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   /** Returns the end of the start-up, even if it is in the warm-up; 0 without one. */
-  long startUpEnd() {
+  public long startUpEnd() {
     return startUp.map(StartUp::until).orElse(0L);
   }
 

@@ -86,11 +86,16 @@ final class FaultFreeRuns {
 
       // Only the start-up is simulated, since a campaign seldom needs the rest.
       @Override
-      public long firstSuccessWithoutFaults(long limit) {
+      public FirstService firstServiceWithoutFaults(long limit) {
         try {
           Simulation run = startBaseline();
-          run.runWhile(() -> run.engine().now() < Math.min(limit, run.metrics().firstSuccess()));
-          return run.isStopped() ? 0 : Math.min(limit, run.metrics().firstSuccess());
+          RunMetrics metrics = run.metrics();
+          run.runWhile(() -> run.engine().now() < Math.min(limit, metrics.firstSuccess()));
+          long scheduled = metrics.ledger().scheduledCount();
+          run.runWhile(() -> run.engine().now() < limit && metrics.endedEarly() < scheduled);
+          return run.isStopped()
+              ? FirstService.UNKNOWN
+              : new FirstService(Math.min(limit, metrics.firstSuccess()), run.engine().now());
         } finally {
           release();
         }

@@ -206,6 +206,10 @@ final class RunMetrics {
     totals.use(reruns);
   }
 
+  long endedEarly() {
+    return totals.endedEarly();
+  }
+
   long firstSuccess() {
     return totals.firstSuccess();
   }

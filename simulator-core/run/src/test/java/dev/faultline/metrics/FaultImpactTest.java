@@ -337,6 +337,7 @@ class FaultImpactTest {
   @Test
   void theNextFaultCutsAnAftermathShort() {
     fails = during(2000, 6000);
+    failsWithFirstFault = during(2000, 5000);
     List<FaultImpact> both =
         impacts(fault("a", 2000, 1000, crash("n1")), fault("b", 5000, 500, crash("n2")));
     assertThat(both).extracting(FaultImpact::lost).containsExactly(300L, 100L);

@@ -55,10 +55,11 @@ import java.util.SequencedSet;
  */
 final class Orchestrator implements Role<SagaMessage> {
   /**
-   * Attempts are not logged. After a crash they continue from this number, so that a service does
-   * not take the next one for the replacement of a request that it has reported as not started.
+   * Attempts are not logged. Each incarnation numbers them from a new multiple of this, so that a
+   * service does not take the next one for the replacement of a request that it has reported as not
+   * started.
    */
-  private static final int FIRST_ATTEMPT_AFTER_CRASH = 1000;
+  private static final int ATTEMPTS_PER_INCARNATION = 1000;
 
   private final Context<SagaMessage> context;
   private final SagaConfig config;
@@ -136,7 +137,9 @@ final class Orchestrator implements Role<SagaMessage> {
     } else if (saga.isForward()) {
       for (Step step : plan.ready(saga.done())) {
         if (!step.hasIdempotencyKey() && SagaConfig.isProbed(step, context.semantics())) {
-          attempts.put(new Call.Execute(saga.id(), step.name()), FIRST_ATTEMPT_AFTER_CRASH);
+          attempts.put(
+              new Call.Execute(saga.id(), step.name()),
+              Math.toIntExact(log.incarnation() * ATTEMPTS_PER_INCARNATION));
         }
       }
       advance(saga);

@@ -63,6 +63,10 @@ final class SagaLog {
     wal = new DurableState<>(disk, compactEvery, this::apply, this::snapshot);
   }
 
+  long incarnation() {
+    return incarnation;
+  }
+
   /**
    * Recovers the state and starts a new incarnation.
    *
