@@ -23,8 +23,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AttributionLawTest {
   private static final long SECOND = 1_000_000_000;
 
+  /** In the two further ones, a fault's start makes a streak of waits count as an outage. */
   static Stream<CoreScenario> scenarios() {
-    return CoreScenario.sample(20).map(all -> all.withFaults(all.faults().subList(0, 1)));
+    return Stream.concat(
+            CoreScenario.sample(20),
+            Stream.of(CoreScenario.draw(3_000_142), CoreScenario.draw(3_000_262)))
+        .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
 
   /** The run without the fault is simulated here, so that the product's baseline is tested too. */

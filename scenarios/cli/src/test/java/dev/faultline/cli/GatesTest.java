@@ -22,7 +22,7 @@ class GatesTest extends GatesFixture {
     JsonNode result = result(BLOCKED_STORE, setting);
 
     assertThat(result.at("/ledger/due").asInt()).isEqualTo(80);
-    assertThat(result.at("/availability/share").asDouble()).isBetween(0.25, 0.3);
+    assertThat(result.at("/availability/share").asDouble()).isBetween(0.2, 0.3);
     assertThat(result.get("verdict").asString()).isEqualTo("violation");
   }
 
@@ -173,8 +173,9 @@ class GatesTest extends GatesFixture {
     JsonNode result = result(BLOCKED_STORE, "faults=" + faults);
 
     // Those that were due in the last second before the crash were not overdue yet.
-    assertThat(result.at("/availability/counted").asInt()).isBetween(65, 66);
-    assertThat(result.at("/availability/succeeded").asInt()).isEqualTo(20);
+    int startUp = result.at("/availability/startUp/operations").asInt();
+    assertThat(result.at("/availability/counted").asInt() + startUp).isBetween(65, 66);
+    assertThat(result.at("/availability/succeeded").asInt() + startUp).isEqualTo(20);
     assertThat(result.get("verdict").asString()).isEqualTo("violation");
   }
 

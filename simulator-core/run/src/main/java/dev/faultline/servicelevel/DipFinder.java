@@ -109,11 +109,22 @@ final class DipFinder {
       long inBaseline =
           overlap(rest, usual.getOrDefault(outage.subject(), List.of()))
               + Math.max(0, Math.min(startUp, rest.to()) - rest.from());
-      ((double) inBaseline < SAME_OUTAGE * (double) rest.length() ? own : shared)
+      boolean isOwn = (double) inBaseline < SAME_OUTAGE * (double) rest.length() && isWorse(rest);
+      (isOwn ? own : shared)
           .add(
               new Dip(
                   outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
     }
+  }
+
+  /** The baseline can lack an outage only because none of its faults starts in that period. */
+  private boolean isWorse(SubjectOutage outage) {
+    ServiceLevels usual = baseline.get();
+    long from = outage.from() - outage.length();
+    long to = outage.to();
+    return levels.lost(from, to) > usual.lost(from, to)
+        || levels.slow(from, to) > levels.slowIn(usual, from, to)
+        || levels.succeeded(from, to) < usual.succeeded(from, to);
   }
 
   private void addBacklogs(List<Dip> own) {

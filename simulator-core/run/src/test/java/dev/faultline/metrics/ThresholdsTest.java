@@ -165,7 +165,7 @@ class ThresholdsTest {
           100 1, 400 0, 500 7, 600 0           | MOST  | < 7       | VIOLATION | q is at most 7, expected < 7
           100 1, 200 0, 200 2, 300 0           | LASTS | < 1s      | PASS      | q is above 0 for 200ms from 100ms
           900 1, 1150 0, 1150 9, 1160 0        | LASTS | < 1s      | PASS      | q is above 0 for 260ms from 900ms
-          900 1                                | LASTS | < 1s      | PASS      | q is above 0 for 300ms from 900ms
+          900 1                                | LASTS | < 1s      | UNDECIDED | q is above 0 for 300ms from 900ms; it was still above 0 at the end, and was not observed for long enough to decide
           900 1, 910 0, 1000 9                 | LASTS | < 1s      | PASS      | q is above 0 for 10ms from 900ms
           900 1, 910 0, 1000 9                 | MOST  | < 9       | PASS      | q is at most 1
           100 0                                | LASTS | < 1s      | PASS      | q is never above 0 for any time
