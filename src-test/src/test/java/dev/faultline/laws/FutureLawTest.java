@@ -29,8 +29,10 @@ class FutureLawTest {
   /** A second of good service is left before the later fault. */
   private static final long QUIET = LATER_MILLIS * 1_000_000L - SECOND;
 
+  /** In the further one, a follower suspects the slow leader after its partition has ended. */
   static Stream<CoreScenario> scenarios() {
-    return CoreScenario.sample(20).map(all -> all.withFaults(all.faults().subList(0, 1)));
+    return Stream.concat(CoreScenario.sample(20), Stream.of(CoreScenario.draw(3_000_415)))
+        .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
 
   @ParameterizedTest

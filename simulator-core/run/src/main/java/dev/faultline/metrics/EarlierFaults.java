@@ -47,7 +47,8 @@ final class EarlierFaults {
       }
       boolean overlaps = lastToEnd.spent() > start || (earlier > 0 && isInDip(start));
       // A repetition is as likely a cause as the fault before it.
-      boolean isClose = lastToEnd.spent() > start - BRIEF && !lastToEnd.kind().equals(fault.kind());
+      boolean isClose =
+          lastToEnd.spent() > start - BRIEF && lastToEnd.effectKind() != fault.effectKind();
       if (earlier > 0 && (overlaps || isClose) && hasBadOperations(fault)) {
         (overlaps ? overlappingStarts : closeStarts).add(start);
       }

@@ -3,6 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.Dip;
@@ -298,10 +299,16 @@ public final class FaultImpactAnalysis {
         stops
             .getOrDefault(suspicion.suspect(), Collections.emptyNavigableMap())
             .floorEntry(suspicion.time());
-    return (!stopsNodes(fault) && stop != null && stop.getValue() >= suspicion.time())
-        || byStart.subMap(fault.from(), false, suspicion.time(), true).reversed().values().stream()
-            .flatMap(List::stream)
-            .anyMatch(later -> later.spent() >= suspicion.time() && concerns(suspicion, later));
+    if (!stopsNodes(fault) && stop != null && stop.getValue() >= suspicion.time()) {
+      return true;
+    }
+    // After a running node has long gone unsuspected, an election is due to the newer fault.
+    long unnoticedAfter = stopsNodes(fault) ? Long.MAX_VALUE : fault.from() + Disruptions.QUIET;
+    return byStart.subMap(fault.from(), false, suspicion.time(), true).reversed().values().stream()
+        .flatMap(List::stream)
+        .anyMatch(later ->
+            later.from() > unnoticedAfter
+                || (later.spent() >= suspicion.time() && concerns(suspicion, later)));
   }
 
   private static boolean concerns(Symptoms.Suspicion suspicion, FaultSpan fault) {
