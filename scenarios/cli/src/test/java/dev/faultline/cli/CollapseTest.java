@@ -19,6 +19,26 @@ class CollapseTest {
   }
 
   @Test
+  void requestsThatWaitedBehindADelayedMessageAreNoOverload() {
+    Shell shell = Shell.in(folder);
+    String file =
+        scenario(
+            shell,
+            """
+            duration: 20s
+            system: { protocol: balancer, nodes: { servers: 2, balancers: 1 } }
+            network: { fifo: true }
+            workload: { clients: 2, rate: 20/s, work: 10ms, timeout: 2s }
+            faults: [{ at: 15s, for: 5s, duplicate: { to: b1, message: Call, count: 100, after: 3s } }]
+            """);
+
+    assertThat(shell.run("run", file, "--no-files").out()).startsWith("PASS");
+    assertThat(shell.run("run", file, "--no-files", "--set=semantics=7").out())
+        .as("stored runs keep their end")
+        .startsWith("VIOLATION");
+  }
+
+  @Test
   void aSweepPassesOverACollapsedPointAndNamesTheLeastSize() {
     Shell shell = Shell.in(folder);
     String file =

@@ -133,7 +133,7 @@ public record OutageGroup(List<SubjectOutage> outages) {
     if (distinct.size() == 1) {
       return OperationSubject.name(longest);
     }
-    String kinds = longest.kind() + "s";
+    String kinds = longest.kind().endsWith("s") ? longest.kind() : longest.kind() + "s";
     return distinct.size() > MAX_NAMED
         ? NumberFormats.count(distinct.size()) + " " + kinds + commonMembers(distinct)
         : kinds

@@ -1,6 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.check.ViolationMessage;
+import dev.faultline.values.Semantics;
 import dev.faultline.workload.Cohorts;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -24,6 +25,9 @@ final class OverloadCollapseDetector {
   /** The time between two backlog samples, in {@link Cohorts} time slots. */
   private final long interval;
 
+  /** When the ordered links deliver what they held at the end of the fault phase. */
+  private final long releasedAt;
+
   private Optional<LivenessResult> verdict = Optional.empty();
 
   OverloadCollapseDetector(
@@ -32,6 +36,10 @@ final class OverloadCollapseDetector {
     this.run = run;
     this.baseline = baseline;
     this.interval = interval;
+    this.releasedAt =
+        simulation.settings().semantics().isAtLeast(Semantics.V8)
+            ? simulation.network().lastArrivalInOrder()
+            : 0;
   }
 
   /** Returns the time slots between backlog samples: a multiple of the load's burst period. */
@@ -68,6 +76,10 @@ final class OverloadCollapseDetector {
     }
     QueueBacklogSample first = run.sample(now - 2);
     QueueBacklogSample last = run.sample(now);
+    // What waited behind a delayed message arrives all at once, which is no overload.
+    if (first.slot() < releasedAt / Cohorts.SLOT_NANOS) {
+      return Optional.empty();
+    }
     // Operations scheduled in the earlier interval have had the later one to succeed.
     long middle = run.sample(now - 1).slot();
     GoodputSample window =
