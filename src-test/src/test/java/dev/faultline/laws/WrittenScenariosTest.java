@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every command takes every scenario that another wrote. It refuses, in one line, only where it has
  * nothing to work on: {@code replay} without a recorded run, an analysis of a failure without a
  * violation, and a command that varies or measures timing on a schedule, which has none. {@code
- * explore} also refuses what its model lacks, such as TCP connections and worker pools.
+ * explore} also refuses what its model lacks, such as TCP, worker pools and bounds on clock drift.
  *
  * <p>Each scenario gets one writer. {@code -Dfaultline.laws.readers} says how many commands read
  * its file.
@@ -48,7 +48,7 @@ class WrittenScenariosTest {
   private static final Set<String> NEED_A_VIOLATION = Set.of("shrink", "likelihood");
   private static final Set<String> NEED_TIMING = Set.of("shrink", "likelihood", "compare", "sweep");
   private static final Pattern NO_MODEL =
-      Pattern.compile("explore has no model of|that explore lacks");
+      Pattern.compile("explore has no model of|that explore lacks|depends on bounded clock drift");
   private static final Set<String> WRITE = Set.of("fuzz", "shrink", "likelihood");
 
   private static final List<String> READERS =
