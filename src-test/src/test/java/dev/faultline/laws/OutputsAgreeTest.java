@@ -54,8 +54,9 @@ class OutputsAgreeTest {
 
   @TempDir private Path folder;
 
+  /** In the further one, a sampled event is the stop signal, after which the node exits. */
   static Stream<CoreScenario> scenarios() {
-    return CoreScenario.sample(10);
+    return Stream.concat(CoreScenario.sample(10), Stream.of(CoreScenario.draw(5_000_001)));
   }
 
   /** A run that shares its page with many others loses as much of its data as a long run does. */

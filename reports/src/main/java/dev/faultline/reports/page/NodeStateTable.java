@@ -116,12 +116,16 @@ final class NodeStateTable {
    */
   private static List<StateChange> withStartsAndStops(Recording recording) {
     List<StateChange> all = new ArrayList<>();
+    // The sort is stable, so a stop between events precedes all that the next event changes.
+    recording.stops().stream()
+        .filter(recording::isBetweenEvents)
+        .forEach(at -> all.add(new StateChange(at.event() + 1, at.node(), "", Change.DOWN)));
     recording
         .starts()
         .forEach(at -> all.add(new StateChange(at.event(), at.node(), "", Change.UP)));
     recording.changes().stream().filter(change -> !change.field().isEmpty()).forEach(all::add);
-    recording
-        .stops()
+    recording.stops().stream()
+        .filter(at -> !recording.isBetweenEvents(at))
         .forEach(at -> all.add(new StateChange(at.event(), at.node(), "", Change.DOWN)));
     all.sort(Comparator.comparingLong(StateChange::event));
     return all;

@@ -249,7 +249,9 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     int lostWrites = disk == null ? 0 : how == Termination.CRASH ? disk.crash() : disk.writeBack();
     Recorder recorder = world.recorder();
     Tape tape = recorder.tape();
-    if (tape != null) {
+    if (tape != null && recorder.current() == 0) {
+      tape.stoppedAfter(recorder.events(), world.engine().now(), id, unhandled, lostWrites);
+    } else if (tape != null) {
       tape.stopped(recorder.events(), world.engine().now(), id, unhandled, lostWrites);
     }
     if (tape instanceof NodeLogListener logs) {

@@ -80,6 +80,11 @@ public interface Tape {
    */
   default void stopped(long event, long time, NodeId node, long unhandled, long writes) {}
 
+  /** Called instead if the node stops after that event and before the next, as when it exits. */
+  default void stoppedAfter(long event, long time, NodeId node, long unhandled, long writes) {
+    stopped(event, time, node, unhandled, writes);
+  }
+
   /** Called when a client starts an operation, which is numbered as in the history. */
   default void began(long event, long operation) {}
 

@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -54,6 +56,7 @@ public class Recording implements NodeLogListener {
   private final NodeStateDiffTracker states = new NodeStateDiffTracker();
   private final List<Wait> waits = new ArrayList<>();
   private final List<Stop> stops = new ArrayList<>();
+  private final Set<Stop> stopsBetweenEvents = new HashSet<>();
   private final Map<Class<?>, long[]> skippedFacts = new HashMap<>();
   private final SortedMap<NodeId, NodeLog> logs = new TreeMap<>();
   private UnaryOperator<String> logFilter = UnaryOperator.identity();
@@ -242,6 +245,12 @@ public class Recording implements NodeLogListener {
   }
 
   @Override
+  public void stoppedAfter(long event, long time, NodeId node, long unhandled, long writes) {
+    stopped(event, time, node, unhandled, writes);
+    stopsBetweenEvents.add(stops.getLast());
+  }
+
+  @Override
   public void began(long event, long operation) {
     if (!isSkipping()) {
       operationStarts.put(operation, event);
@@ -377,6 +386,11 @@ public class Recording implements NodeLogListener {
   /** Returns all stops of nodes, in order. */
   public List<Stop> stops() {
     return Collections.unmodifiableList(stops);
+  }
+
+  /** Returns whether the node was still up when the event of its stop had ended. */
+  public boolean isBetweenEvents(Stop stop) {
+    return stopsBetweenEvents.contains(stop);
   }
 
   /** Returns the number of the event in which a client began an operation; 0 if it never began. */

@@ -177,6 +177,11 @@ public final class TailRecorder implements NodeLogListener {
   }
 
   @Override
+  public void stoppedAfter(long event, long time, NodeId node, long unhandled, long writes) {
+    forward(() -> recording.stoppedAfter(event, time, node, unhandled, writes));
+  }
+
+  @Override
   public void began(long event, long operation) {
     forward(() -> recording.began(event, operation));
   }
