@@ -1,7 +1,6 @@
 package dev.faultline.laws;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.EffectKind;
@@ -13,6 +12,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,13 +21,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A fault is charged only with what it caused, and the start-up with nothing. */
 @Tag("system")
 class AttributionLawTest {
-  private static final long SECOND = 1_000_000_000;
 
-  /** In the two further ones, a fault's start makes a streak of waits count as an outage. */
+  /**
+   * In the further ones, the time of a harmless fault would make a stall an outage, move the end of
+   * a dip, make a backlog grow, or take a late collapse.
+   */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
             CoreScenario.sample(20),
-            Stream.of(CoreScenario.draw(3_000_142), CoreScenario.draw(3_000_262)))
+            LongStream.of(
+                    3_000_142, 3_000_262, 5_000_089, 5_000_399, 5_000_764, 5_001_114, 5_001_450)
+                .mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
 
@@ -67,10 +71,7 @@ class AttributionLawTest {
     }
   }
 
-  /**
-   * None of these systems reads the wall clock. The search for the end of a dip stops at a fault's
-   * start, so a fault within a dip can move that end a little.
-   */
+  /** None of these systems reads the wall clock. */
   @ParameterizedTest
   @MethodSource("scenarios")
   void aHarmlessFaultTakesNothingFromAnother(CoreScenario scenario) {
@@ -85,11 +86,10 @@ class AttributionLawTest {
         .filteredOn(impact -> impact.fault().effectKind() == EffectKind.CLOCK)
         .allMatch(impact -> impact.lost() == 0 && impact.recover().nanos() == 0);
     if (!alone.isEmpty()) {
-      TimeTo expected = alone.getFirst().recover();
-      TimeTo actual = together.getFirst().recover();
-      long tolerance = millis * 1_000_000L < alone.getFirst().until() ? SECOND : 0;
-      assertThat(actual.kind()).as(both.yaml()).isEqualTo(expected.kind());
-      assertThat(actual.nanos()).as(both.yaml()).isCloseTo(expected.nanos(), within(tolerance));
+      assertThat(together.getFirst().recover())
+          .as(both.yaml())
+          .isEqualTo(alone.getFirst().recover());
+      assertThat(together.getFirst().lost()).as(both.yaml()).isEqualTo(alone.getFirst().lost());
     }
   }
 

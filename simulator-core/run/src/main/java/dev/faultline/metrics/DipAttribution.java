@@ -9,7 +9,7 @@ import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -34,14 +34,17 @@ final class DipAttribution {
   private final EarlierFaults earlier;
   private final Dips dips;
   private final FaultTimeline timeline;
+  private final FaultTimeline allFaults;
   private final long planned;
   private final NavigableMap<Long, List<Integer>> byStart = new TreeMap<>();
   private final NavigableMap<Long, List<Integer>> byEnd = new TreeMap<>();
   private final List<List<Dip>> dipsByFault = new ArrayList<>();
   private final List<Dip> unowned = new ArrayList<>();
 
-  /** The starts of faults that added nothing to a dip. */
-  private final Set<Long> harmlessStarts = new HashSet<>();
+  /** The starts of the faults that are left out, because they had no effect on clients. */
+  private final Set<Long> harmless;
+
+  private final Map<ServiceLevels, ServiceLevels> withoutHarmless = new HashMap<>();
 
   /** The faults that are active at {@link #now}, the start of the dip that is being assigned. */
   private final NavigableSet<Integer> active = new TreeSet<>();
@@ -49,25 +52,47 @@ final class DipAttribution {
   private long now = -1;
 
   /**
-   * Assigns the dips of a run.
+   * Assigns the dips of a run. The search for dips uses the times of faults, so it is repeated
+   * without those that prove harmless.
    *
    * @param planned the planned end of the fault phase
    */
-  DipAttribution(
+  static DipAttribution of(
       List<FaultSpan> faults,
       ServiceLevels levels,
       EarlierFaults earlier,
       Dips dips,
       long planned) {
+    DipAttribution all = new DipAttribution(faults, levels, earlier, dips, planned, Set.of());
+    Set<Long> harmless =
+        all.byStart.tailMap(faults.getFirst().from(), false).keySet().stream()
+            .filter(all::isHarmless)
+            .collect(Collectors.toSet());
+    return harmless.isEmpty()
+        ? all
+        : new DipAttribution(faults, levels, earlier, dips, planned, harmless);
+  }
+
+  private DipAttribution(
+      List<FaultSpan> faults,
+      ServiceLevels run,
+      EarlierFaults earlier,
+      Dips dips,
+      long planned,
+      Set<Long> harmless) {
     this.faults = faults;
-    this.levels = levels;
+    this.harmless = harmless;
+    this.levels = run.ignoringFaultsAt(harmless);
     this.earlier = earlier;
     this.dips = dips;
     this.timeline = levels.faults();
+    this.allFaults = run.faults();
     this.planned = planned;
     for (int i = 0; i < faults.size(); i++) {
-      byStart.computeIfAbsent(faults.get(i).from(), time -> new ArrayList<>()).add(i);
-      byEnd.computeIfAbsent(faults.get(i).spent(), time -> new ArrayList<>()).add(i);
+      if (!harmless.contains(faults.get(i).from())) {
+        byStart.computeIfAbsent(faults.get(i).from(), time -> new ArrayList<>()).add(i);
+        byEnd.computeIfAbsent(faults.get(i).spent(), time -> new ArrayList<>()).add(i);
+      }
       dipsByFault.add(new ArrayList<>());
     }
     long lastEnd = 0;
@@ -121,16 +146,18 @@ final class DipAttribution {
     Dip dip = whole;
     for (Map.Entry<Long, List<Integer>> each : candidates.descendingMap().entrySet()) {
       long start = each.getKey();
-      Optional<ServiceLevels> without = earlier.before(start);
+      Optional<ServiceLevels> without =
+          earlier
+              .before(start)
+              .map(
+                  run -> withoutHarmless.computeIfAbsent(run, it -> it.ignoringFaultsAt(harmless)));
       Optional<Dip> added =
           without.isEmpty() ? Optional.of(dip) : dip.partIn(dips.of(with, without), start);
       for (int fault : each.getValue()) {
         added.ifPresent(dipsByFault.get(fault)::add);
       }
       isOwned |= added.isPresent();
-      if (added.isEmpty()) {
-        harmlessStarts.add(start);
-      }
+
       Optional<Dip> rest =
           without.isEmpty()
               ? Optional.empty()
@@ -176,14 +203,14 @@ final class DipAttribution {
 
   /**
    * Returns when the first fault starts after one has ended, or else when the fault phase ends. A
-   * fault that adds nothing to its dip does not count.
+   * fault within its dips that has none of its own does not count.
    */
   long nextFault(int index) {
     FaultSpan fault = faults.get(index);
-    long next = timeline.startAfter(Math.max(fault.from(), fault.spent() - 1));
+    long next = allFaults.startAfter(Math.max(fault.from(), fault.spent() - 1));
     List<Dip> own = dipsOf(index);
-    while (harmlessStarts.contains(next) && !own.isEmpty() && own.getLast().to() > next) {
-      next = timeline.startAfter(next);
+    while (!own.isEmpty() && own.getLast().to() > next && hasNoDip(next)) {
+      next = allFaults.startAfter(next);
     }
     return next;
   }
@@ -230,15 +257,20 @@ final class DipAttribution {
       return fault.from();
     }
     long change = timeline.changeUpTo(dip.from());
-    while (change > fault.spent() && isHarmless(change)) {
-      change = timeline.changeUpTo(change - 1);
-    }
+
     long normalSince = Math.max(change, index == 0 ? 0 : own.get(index - 1).to());
     return dip.lost() == 0 && dip.from() - normalSince >= BRIEF ? dip.from() : change;
   }
 
-  private boolean isHarmless(long change) {
-    return byStart.getOrDefault(change, byEnd.getOrDefault(change, List.of())).stream()
-        .allMatch(fault -> harmlessStarts.contains(faults.get(fault).from()));
+  private boolean isHarmless(long start) {
+    return hasNoDip(start)
+        && byStart.getOrDefault(start, List.of()).stream()
+            .noneMatch(fault -> earlier.addsBadOperations(faults.get(fault)));
+  }
+
+  /** Returns whether faults start at a time, and none of them has a dip. */
+  private boolean hasNoDip(long start) {
+    return allFaults.startsAt(start)
+        && byStart.getOrDefault(start, List.of()).stream().allMatch(it -> dipsOf(it).isEmpty());
   }
 }

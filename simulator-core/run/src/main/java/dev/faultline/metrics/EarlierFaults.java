@@ -5,6 +5,7 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
 import java.util.HashMap;
 import java.util.List;
@@ -14,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The runs that show what a fault adds to earlier ones that are still active, have only just ended,
- * or from which service has not recovered. Each is simulated when it is first needed.
+ * The runs that show what a fault adds to earlier ones. Each is simulated when it is first needed.
+ * Faults that begin during another fault or a dip get theirs first.
  */
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
@@ -27,7 +28,9 @@ final class EarlierFaults {
   private final ServiceLevels levels;
   private final Optional<Symptoms.Counts> duplicates;
 
-  private final NavigableSet<Long> overlappingStarts = new TreeSet<>();
+  /** The starts of the faults that are compared with a rerun instead of the baseline. */
+  private final NavigableSet<Long> rerunStarts = new TreeSet<>();
+
   private final long lastWithRun;
   private final Map<Long, Optional<ServiceLevels>> runs = new HashMap<>();
 
@@ -36,7 +39,7 @@ final class EarlierFaults {
       List<FaultSpan> faults, ServiceLevels levels, Optional<Symptoms.Counts> duplicates) {
     this.levels = levels;
     this.duplicates = duplicates;
-    NavigableSet<Long> closeStarts = new TreeSet<>();
+    NavigableSet<Long> laterStarts = new TreeSet<>();
     FaultSpan lastToEnd = faults.getFirst();
     int earlier = 0;
     for (FaultSpan fault : faults) {
@@ -47,16 +50,15 @@ final class EarlierFaults {
       }
       boolean overlaps = lastToEnd.spent() > start || (earlier > 0 && isInDip(start));
       // A repetition is as likely a cause as the fault before it.
-      boolean isClose =
-          lastToEnd.spent() > start - BRIEF && lastToEnd.effectKind() != fault.effectKind();
-      if (earlier > 0 && (overlaps || isClose) && hasBadOperations(fault)) {
-        (overlaps ? overlappingStarts : closeStarts).add(start);
+      boolean differs = lastToEnd.effectKind() != fault.effectKind();
+      if (earlier > 0 && (overlaps || differs) && hasBadOperations(fault)) {
+        (overlaps ? rerunStarts : laterStarts).add(start);
       }
     }
-    closeStarts.stream()
-        .limit(Math.max(0, MAX_RUNS - overlappingStarts.size()))
-        .forEach(overlappingStarts::add);
-    lastWithRun = overlappingStarts.stream().limit(MAX_RUNS).reduce(0L, Math::max);
+    laterStarts.stream()
+        .limit(Math.max(0, MAX_RUNS - rerunStarts.size()))
+        .forEach(rerunStarts::add);
+    lastWithRun = rerunStarts.stream().limit(MAX_RUNS).reduce(0L, Math::max);
   }
 
   /**
@@ -65,18 +67,38 @@ final class EarlierFaults {
    */
   private boolean hasBadOperations(FaultSpan fault) {
     long from = fault.from();
-    long to = levels.faults().startAfter(Math.max(from, fault.spent() - 1));
+    long to = nextStart(fault);
     return dipEndingAfter(from)
             .filter(dip -> dip.from() < Math.max(to, fault.spent() + Disruptions.QUIET))
             .isPresent()
-        || levels.lostWhileOpenAt(0, from) + levels.lost(from, to) > 0
-        || levels.slow(from, to) > 0
+        || bad(levels, fault, to) > 0
         || duplicates.filter(all -> all.between(from, to) > 0).isPresent();
+  }
+
+  private long nextStart(FaultSpan fault) {
+    return levels.faults().startAfter(Math.max(fault.from(), fault.spent() - 1));
+  }
+
+  /** Returns whether significantly more operations were lost or slow than without a fault. */
+  boolean addsBadOperations(FaultSpan fault) {
+    long to = nextStart(fault);
+    if (bad(levels, fault, to) == 0) {
+      return false;
+    }
+    long next = nextRerun(fault.from());
+    ServiceLevels with = next < to ? before(next).orElse(levels) : levels;
+    ServiceLevels without = before(fault.from()).orElseGet(levels::baseline);
+    return without == levels || Significance.exceeds(bad(with, fault, to), bad(without, fault, to));
+  }
+
+  private long bad(ServiceLevels run, FaultSpan fault, long to) {
+    long from = fault.from();
+    return run.lostWhileOpenAt(0, from) + run.lost(from, to) + levels.slowIn(run, from, to);
   }
 
   /** Returns the first later start that has its own rerun, or else the largest time. */
   long nextRerun(long start) {
-    Long next = overlappingStarts.higher(start);
+    Long next = rerunStarts.higher(start);
     return next != null && isExact(next) ? next : Long.MAX_VALUE;
   }
 
@@ -93,9 +115,9 @@ final class EarlierFaults {
     return next < dips.size() ? Optional.of(dips.get(next)) : Optional.empty();
   }
 
-  /** Returns whether later faults overlap, but no rerun has this start without them. */
+  /** Returns whether later faults need reruns, but none has this start without them. */
   boolean isBeyondLimit(long start) {
-    return start >= lastWithRun && overlappingStarts.higher(start) != null;
+    return start >= lastWithRun && rerunStarts.higher(start) != null;
   }
 
   /** Returns whether {@link #before} has all faults before this start. */
@@ -104,11 +126,11 @@ final class EarlierFaults {
   }
 
   /**
-   * Returns the run without the faults from this start on; empty if they overlap no earlier one.
+   * Returns the run without the faults from this start on; empty if the baseline serves instead.
    * Beyond the limit, the last run stands in, which lacks some earlier faults too.
    */
   Optional<ServiceLevels> before(long start) {
-    return overlappingStarts.contains(start)
+    return rerunStarts.contains(start)
         ? runs.computeIfAbsent(Math.min(start, lastWithRun), levels::withFaultsBefore)
         : Optional.empty();
   }

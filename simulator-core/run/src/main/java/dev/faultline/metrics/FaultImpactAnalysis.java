@@ -75,7 +75,7 @@ public final class FaultImpactAnalysis {
     planned = Math.max(measured, ending.readings().period().until());
     outages = levels.outageSpans();
     earlier = new EarlierFaults(faults, levels, symptoms.executedTwice());
-    dips = new DipAttribution(faults, levels, earlier, ServiceLevels::dips, planned);
+    dips = DipAttribution.of(faults, levels, earlier, ServiceLevels::dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
     counts = new CausedCounts(faults, periodEnds, levels, earlier, dips);
     perFault = List.copyOf(measureAll());
@@ -210,7 +210,7 @@ public final class FaultImpactAnalysis {
    */
   Map<FaultSpan, TimeTo> recoveryFromSlowdowns(boolean includesQueueing) {
     DipAttribution all =
-        new DipAttribution(
+        DipAttribution.of(
             faults,
             levels,
             earlier,

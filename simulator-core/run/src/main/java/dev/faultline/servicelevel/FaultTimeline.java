@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -41,6 +42,12 @@ public final class FaultTimeline {
         .filter(fault -> fault.skipped().isEmpty() && fault.from() < until)
         .sorted(Comparator.comparingLong(FaultSpan::from))
         .toList();
+  }
+
+  /** Returns the timeline without the faults that start at these times. */
+  FaultTimeline without(Set<Long> starts) {
+    return new FaultTimeline(
+        faults.stream().filter(fault -> !starts.contains(fault.from())).toList(), until);
   }
 
   List<FaultSpan> faults() {

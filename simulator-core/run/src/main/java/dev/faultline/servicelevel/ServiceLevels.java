@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -68,6 +69,24 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         new Lazy<>(() -> faults.isEmpty() ? this : reruns.map(Reruns::withoutFaults).orElse(this));
     this.objective =
         new LatencyObjective(settings.slo().latency(), () -> baseline().table(), settings.warmUp());
+  }
+
+  private ServiceLevels(ServiceLevels run, FaultTimeline faults) {
+    this.settings = run.settings;
+    this.faults = faults;
+    this.onlyRefusals = run.onlyRefusals;
+    this.startUp = run.startUp;
+    this.table = run.table;
+    this.reruns = run.reruns;
+    this.baseline = run.baseline;
+    this.objective = run.objective;
+  }
+
+  /** Returns the same operations, judged as if no fault had started at these times. */
+  public ServiceLevels ignoringFaultsAt(Set<Long> starts) {
+    return starts.stream().anyMatch(faults::startsAt)
+        ? new ServiceLevels(this, faults.without(starts))
+        : this;
   }
 
   OperationTable table() {
