@@ -84,8 +84,7 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate {
 
   /** Returns whether more errors could change the verdict. */
   private boolean isOpen(Usage usage) {
-    return usage.isLowerBound()
-        && threshold.admits(usage.share()) != threshold.admits(Double.POSITIVE_INFINITY);
+    return usage.isLowerBound() && threshold.isOpenAt(usage.share());
   }
 
   private boolean misses(Usage usage) {

@@ -87,9 +87,7 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
           case LASTS -> summary.longest();
           case MOST -> summary.greatest();
         };
-    if (measure == Measure.LASTS
-        && threshold.admits(measured) != threshold.admits(Double.POSITIVE_INFINITY)
-        && isCutOff(curve, ending)) {
+    if (measure == Measure.LASTS && threshold.isOpenAt(measured) && isCutOff(curve, ending)) {
       return ThresholdResultBuilder.undecided(
           words(summary)
               + "; it was still above 0 at the end, and was not observed for long enough to decide");

@@ -144,16 +144,7 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
     List<Bound> shown = missed.isEmpty() ? bounds : missed;
     String measured =
         shown.stream()
-            .map(bound ->
-                bound.key()
-                    + " "
-                    + bound.count(counts)
-                    + " ("
-                    + ThresholdResultBuilder.share(bound.count(counts), counts.total())
-                    + ")"
-                    + (inStartUp(bound, ending) == 0
-                        ? ""
-                        : " and " + inStartUp(bound, ending) + " in the start-up"))
+            .map(bound -> inWords(bound, counts, inStartUp(bound, ending)))
             .collect(Collectors.joining(", ", "of " + counts.total() + " operations: ", ""));
     String expected =
         shown.stream().map(bound -> bound.threshold().toString()).collect(Collectors.joining(", "));
@@ -179,6 +170,17 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
       }
     }
     return reading.judgement(name(), expected, ending);
+  }
+
+  private static String inWords(Bound bound, ClassCounts counts, long inStartUp) {
+    long count = bound.count(counts);
+    return bound.key()
+        + " "
+        + count
+        + " ("
+        + ThresholdResultBuilder.share(count, counts.total())
+        + ")"
+        + (inStartUp == 0 ? "" : " and " + inStartUp + " in the start-up");
   }
 
   /** Leaving the start-up out must not make a run miss a minimum number of operations. */

@@ -91,14 +91,14 @@ final class StartUpFilter {
     long end = isLongWait(firstSuccess) ? netOfFaults(firstFault, reruns) : 0;
     long until = isLongWait(end) ? end : 0;
     releaseFrom(until);
-    held.removeIf(entry -> entry.operation().intended() < warmUp);
+    List<LedgerEntry> omitted = held.stream().filter(this::isAfterWarmUp).toList();
     return until == 0
         ? Optional.empty()
         : Optional.of(
             new StartUp(
                 until,
-                held.stream().filter(LedgerEntry::counted).count(),
-                held.stream().filter(LedgerEntry::isLost).count(),
+                omitted.stream().filter(LedgerEntry::counted).count(),
+                omitted.stream().filter(LedgerEntry::isLost).count(),
                 until < firstSuccess));
   }
 
@@ -130,8 +130,12 @@ final class StartUpFilter {
     return until - firstScheduled >= Math.max(shortest, 3 * usual);
   }
 
+  private boolean isAfterWarmUp(LedgerEntry entry) {
+    return entry.operation().intended() >= warmUp;
+  }
+
   private void release(LedgerEntry entry) {
-    if (entry.operation().intended() >= warmUp) {
+    if (isAfterWarmUp(entry)) {
       measured.accept(entry);
     }
   }

@@ -114,6 +114,11 @@ public record Threshold(Comparison comparison, double limit, Unit unit) {
     return comparison.holds(measured, limit);
   }
 
+  /** Returns whether a value above a lower bound could change the verdict. */
+  boolean isOpenAt(double lowerBound) {
+    return admits(lowerBound) != admits(Double.POSITIVE_INFINITY);
+  }
+
   /** Returns the share of operations that may count against this limit on a share. */
   double toleratedShare() {
     return admits(0) ? limit : 1 - limit;

@@ -66,8 +66,7 @@ record Wait(String cause, TimeTo time) {
   }
 
   private boolean isOpen(Threshold limit) {
-    return time.stayedOut()
-        && limit.admits((double) time.nanos()) != limit.admits(Double.POSITIVE_INFINITY);
+    return time.stayedOut() && limit.isOpenAt((double) time.nanos());
   }
 
   private boolean misses(Threshold limit) {
