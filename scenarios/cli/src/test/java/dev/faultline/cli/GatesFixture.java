@@ -47,6 +47,23 @@ abstract class GatesFixture {
       faults: [{ at: 9s, for: 2s, slow: { target: s1, factor: 20x } }]
       """;
 
+  /** Each server is busy for 30 % of the time. */
+  static final String THREE_SERVERS =
+      """
+      duration: 20s
+      system: { protocol: balancer, nodes: { servers: 3, balancers: 1 }, config: { policy: round-robin } }
+      workload: { clients: 2, rate: 90/s, work: 10ms, timeout: 500ms }
+      """;
+
+  /** The first election outlasts the timeout of the first operations. */
+  static final String SLOW_ELECTION =
+      """
+      duration: 12s
+      system: { protocol: raft, nodes: 3, config: { electionTimeout: 1500ms..2s } }
+      workload: { service: kv, clients: 3, rate: 40/s, open: unlimited, timeout: 500ms }
+      checks: [{ availability: { atLeast: 100% } }, { latency: { max: "< 200ms", window: 4s } }]
+      """;
+
   @TempDir Path folder;
 
   Answer run(String scenario, String... settings) {

@@ -22,7 +22,8 @@ class GatesTest extends GatesFixture {
     JsonNode result = result(BLOCKED_STORE, setting);
 
     assertThat(result.at("/ledger/due").asInt()).isEqualTo(80);
-    assertThat(result.at("/availability/share").asDouble()).isBetween(0.2, 0.3);
+    assertThat(result.at("/availability/startUp/operations").asInt()).isEqualTo(2);
+    assertThat(result.at("/availability/share").asDouble()).isCloseTo(18.0 / 78, within(1e-4));
     assertThat(result.get("verdict").asString()).isEqualTo("violation");
   }
 
