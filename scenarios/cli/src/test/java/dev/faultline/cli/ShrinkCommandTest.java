@@ -55,6 +55,30 @@ class ShrinkCommandTest {
             "# What has to happen, in (1[0-9]|2[0-2]) steps; all other messages can be lost:\n");
   }
 
+  /** The load is too heavy to list, and one run is too few to change anything. */
+  @Test
+  void aRecordingThatContinuedAfterItsViolationGetsANewFingerprint() {
+    Path source =
+        shell.write(
+            "stop.yaml",
+            """
+            duration: 1s
+            system: { protocol: balancer, nodes: { servers: 4, balancers: 1 }, config: { workers: 2 }, flaw: B08 }
+            workload: { clients: 4, rate: 150/s, open: unlimited, work: 40ms }
+            faults: [{ at: 800ms, kill: { target: s3 } }]
+            checks: [balancer]
+            """);
+    shell.run("run", source.toString(), "--keep-going", "--out", folder.toString());
+    Path file = folder.resolve("minimal.yaml");
+
+    Answer answer =
+        shrink(folder.resolve("stop/seed-1/scenario.yaml"), "--shrink-runs=1", "--out=" + file);
+
+    assertThat(answer.code()).as(answer.err()).isZero();
+    assertThat(Shell.read(file)).contains("\nrecorded: ");
+    assertThat(shell.run("replay", file.toString()).out()).contains("is broken, as it was found");
+  }
+
   @Test
   void theFileCanBeRunAndReplayed() {
     Path file = folder.resolve("minimal.yaml");

@@ -312,12 +312,14 @@ public final class Shrinker {
   }
 
   /**
-   * Turns a scenario that is too large for a scenario file into a recording, which may be larger.
+   * Turns a scenario that is too large for a scenario file into a recording, which may be larger. A
+   * recording gets a new fingerprint, because its run may have continued after the violation.
    */
   private Scenario writable(ScenarioWithResult sample) {
-    return new ScenarioWriter(protocols).fitsInFile(sample.scenario())
-        ? sample.scenario()
-        : sample.scenario().recording(sample.result(), version);
+    Scenario scenario = sample.scenario();
+    return scenario.recorded().isEmpty() && new ScenarioWriter(protocols).fitsInFile(scenario)
+        ? scenario
+        : scenario.recording(sample.result(), version);
   }
 
   /**
