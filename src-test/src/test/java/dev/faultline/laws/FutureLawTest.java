@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
+import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
@@ -19,6 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The future does not change the past. A fault that goes on losing single operations, as when nginx
  * tests a dead server again, is left out: a later fault's period covers some of those losses.
+ *
+ * <p>Near 100 % load, only a long run shows whether a queue grows. A recovery may then turn into
+ * {@code never}, but the gate must have warned of it in the shorter run.
  */
 @Tag("system")
 class FutureLawTest {
@@ -29,9 +34,14 @@ class FutureLawTest {
   /** A second of good service is left before the later fault. */
   private static final long QUIET = LATER_MILLIS * 1_000_000L - SECOND;
 
-  /** In the further one, a follower suspects the slow leader after its partition has ended. */
+  /**
+   * In the further ones, a follower suspects the slow leader after its partition has ended, and the
+   * remaining servers have a load of 108 %.
+   */
   static Stream<CoreScenario> scenarios() {
-    return Stream.concat(CoreScenario.sample(20), Stream.of(CoreScenario.draw(3_000_415)))
+    return Stream.concat(
+            CoreScenario.sample(20),
+            LongStream.of(3_000_415, 5_000_029).mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
 
@@ -46,8 +56,11 @@ class FutureLawTest {
     CoreScenario longer = scenario.withSeconds(LONGER_SECONDS);
     RunResult longerResult = Scenarios.run(longer.load());
     FaultImpact alone = longerResult.impacts().getFirst();
-    if (early.recover().measured().isPresent()) {
-      assertThat(alone.recover().kind()).as(longer.yaml()).isEqualTo(TimeTo.Kind.MEASURED);
+    if (early.recover().kind() == TimeTo.Kind.MEASURED && alone.recover().stayedOut()) {
+      Threshold limit = Threshold.parse("< " + (early.recover().nanos() + SECOND) + "ns");
+      assertThat(new TimeToRecover(limit).warning(result.ending()))
+          .as(longer.yaml())
+          .hasValueSatisfying(warning -> assertThat(warning).contains("operations took over"));
     }
     ServiceLevels levels = longerResult.traffic().serviceLevels();
     if (!hasRecovered(alone)
