@@ -42,6 +42,7 @@ import dev.faultline.protocols.saga.SagaMessage.Undone;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.Semantics;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -448,6 +449,8 @@ final class Orchestrator implements Role<SagaMessage> {
     log.find(call.id())
         .ifPresent(saga -> {
           switch (call) {
+            case Call.Execute(Txid id, String step) when isGivenUp(saga, step) ->
+                askToRefuse(saga, step);
             case Call.Execute(Txid id, String step) ->
                 context.send(serverOf(step), requestOrProbe(call, saga, plan.step(step)));
             case Call.Compensate(Txid id, String step) ->
@@ -458,6 +461,13 @@ final class Orchestrator implements Role<SagaMessage> {
                 context.send(server, new Settle(id, log.oldest()));
           }
         });
+  }
+
+  /** A pivot that has timed out is not sent again, or it would race with its own refusal. */
+  private boolean isGivenUp(Saga saga, String step) {
+    return saga.isTimedOut(step)
+        && plan.isPivot(plan.step(step))
+        && context.semantics().isAtLeast(Semantics.V8);
   }
 
   private Request requestOrProbe(Call call, Saga saga, Step step) {

@@ -3,6 +3,7 @@ package dev.faultline.protocols.business.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.InlineTestScenario;
 import java.util.stream.Stream;
@@ -67,6 +68,24 @@ class StepDurationsTest {
             "system.config.steps=[{ do: charge, at: bank, pivot: true }, { do: notify, at: mail, duration: 2m }]");
 
     assertThat(result.violations()).isEmpty();
+  }
+
+  /** The pivot's service is down from 1 s to 3.5 s, and its timeout is 1 s. */
+  @ParameterizedTest
+  @ValueSource(strings = {"system.config.retry=50ms..100ms", "system.config.steps[1].duration=0s"})
+  void aPivotThatHasTimedOutIsNotSentAgain(String setting) {
+    RunResult result =
+        SHOP.run(
+            setting,
+            "workload.open=unlimited",
+            "faults=[{ at: 1s, for: 2500ms, crash: { target: bank } }]");
+    long second = 1_000_000_000;
+    ServiceLevels levels = result.traffic().serviceLevels();
+
+    assertThat(result.violations()).isEmpty();
+    assertThat(levels.succeeded(second, 2 * second)).isZero();
+    assertThat(levels.lost(second, 2 * second)).isPositive();
+    assertThat(levels.lost(3 * second, 4 * second)).isZero();
   }
 
   @ParameterizedTest
