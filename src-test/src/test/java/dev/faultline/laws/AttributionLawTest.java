@@ -1,5 +1,6 @@
 package dev.faultline.laws;
 
+import static dev.faultline.laws.CoreSystem.pick;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
@@ -12,6 +13,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -71,26 +73,38 @@ class AttributionLawTest {
     }
   }
 
-  /** None of these systems reads the wall clock. */
+  /** None of these systems reads the wall clock. It jumps before, with or after the fault. */
   @ParameterizedTest
   @MethodSource("scenarios")
   void aHarmlessFaultTakesNothingFromAnother(CoreScenario scenario) {
-    int millis = new SplittableRandom(scenario.seed()).nextInt(5_200, 9_000);
-    CoreScenario both =
-        scenario.withFaults(List.of(scenario.faults().getFirst(), clockJump(scenario, millis)));
     List<FaultImpact> alone = Scenarios.run(scenario.load()).impacts();
-    List<FaultImpact> together = Scenarios.run(both.load()).impacts();
-
-    assertThat(together)
-        .as(both.yaml())
-        .filteredOn(impact -> impact.fault().effectKind() == EffectKind.CLOCK)
-        .allMatch(impact -> impact.lost() == 0 && impact.recover().nanos() == 0);
-    if (!alone.isEmpty()) {
-      assertThat(together.getFirst().recover())
-          .as(both.yaml())
-          .isEqualTo(alone.getFirst().recover());
-      assertThat(together.getFirst().lost()).as(both.yaml()).isEqualTo(alone.getFirst().lost());
+    if (alone.isEmpty()) {
+      return;
     }
+    FaultImpact expected = alone.getFirst();
+    RandomGenerator random = new SplittableRandom(scenario.seed());
+    int later = random.nextInt(5_200, 9_000);
+    int start = (int) (expected.fault().from() / 1_000_000);
+    for (int millis : List.of(later, pick(random, start, random.nextInt(1_000, start)))) {
+      List<String> faults = List.of(scenario.faults().getFirst(), clockJump(scenario, millis));
+      CoreScenario both = scenario.withFaults(pick(random, faults, faults.reversed()));
+
+      assertThat(Scenarios.run(both.load()).impacts())
+          .as(both.yaml())
+          .hasSize(2)
+          .allSatisfy(impact ->
+              assertThat(charges(impact))
+                  .as("recover, lost and twice of %s", impact.inWords())
+                  .isEqualTo(
+                      impact.fault().effectKind() == EffectKind.CLOCK
+                          ? List.of(0L, 0L, 0L)
+                          : charges(expected)))
+          .anyMatch(impact -> impact.recover().equals(expected.recover()));
+    }
+  }
+
+  private static List<Long> charges(FaultImpact impact) {
+    return List.of(impact.recover().nanos(), impact.lost(), impact.executedTwice().orElse(0L));
   }
 
   private static String clockJump(CoreScenario scenario, int atMillis) {

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** What is charged to each fault of a run. */
@@ -42,12 +43,15 @@ class AttributionTest extends GatesFixture {
     assertThat(faults.get(1).get("lost").asInt()).isZero();
   }
 
-  @Test
-  void twoFaultsAtOnceDivideTheirLosses() {
+  @ParameterizedTest
+  @ValueSource(strings = {"6s", "2s"})
+  void twoFaultsAtOnceDivideTheirLosses(String start) {
     JsonNode result =
         result(
             THREE_SERVERS,
-            "faults=[{ at: 2s, for: 12s, crash: { target: s1 } }, { at: 6s, for: 4s, crash: { target: s2 } }]");
+            "faults=[{ at: 2s, for: 12s, crash: { target: s1 } }, { at: "
+                + start
+                + ", for: 4s, crash: { target: s2 } }]");
     int first = result.at("/faults/0/lost").asInt();
     int second = result.at("/faults/1/lost").asInt();
 
@@ -64,6 +68,71 @@ class AttributionTest extends GatesFixture {
                 "faults=[{ at: 2s, for: 4s, crash: { target: b1 } }, { at: 6s, for: 5s, crash: { target: servers } }]",
                 "checks=[{ timeToRecover: '< " + limit + "' }]"))
         .isEqualTo(verdict);
+  }
+
+  @Test
+  void theLossesOfAnEarlierFaultDoNotHideALowErrorRate() {
+    String load = "workload={ clients: 2, rate: 300/s, work: 1ms, timeout: 500ms }";
+    String errors = "{ at: 8s, for: 10s, errors: { target: s2, share: 2% } }";
+    JsonNode alone = result(THREE_SERVERS, load, "faults=[" + errors + "]").at("/faults/0");
+    JsonNode later =
+        result(
+                THREE_SERVERS,
+                load,
+                "faults=[{ at: 1s, for: 1s, crash: { target: s1 } }, " + errors + "]")
+            .at("/faults/1");
+
+    assertThat(alone.get("recoverMillis").asDouble()).isGreaterThan(8000);
+    assertThat(later.get("recoverMillis").asDouble(0)).isGreaterThan(8000);
+  }
+
+  /** About 24 requests are in progress: 300 a second, for 80 ms each. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1% | { at: 2s, for: 1s, clock: { target: s1, jump: 1ms } }
+          0% | { at: 1s, errors: { target: servers, share: 5% } }
+          """)
+  void aBriefCrashAmidOtherLossesKeepsTheRequestsThatItInterrupted(String loss, String earlier) {
+    JsonNode faults =
+        result(
+                THREE_SERVERS,
+                "system.config.workers=64",
+                "network={ tcp: false, loss: " + loss + " }",
+                "workload={ clients: 2, rate: 300/s, work: 80ms, timeout: 1s }",
+                "faults=[" + earlier + ", { at: 6s, for: 1ms, crash: { target: b1 } }]")
+            .get("faults");
+
+    assertThat(faults.at("/1/lost").asInt()).isBetween(12, 40);
+  }
+
+  @Test
+  void aPauseAmidSlowOperationsKeepsItsOutage() {
+    JsonNode faults =
+        result(
+                THREE_SERVERS,
+                "system.config.workers=64",
+                "workload.timeout=10s",
+                "faults=[{ at: 2s, for: 14s, network: { latency: 40ms } }, { at: 9s, for: 2s, pause: { target: b1 } }]")
+            .get("faults");
+
+    assertThat(faults.at("/0/recover").asString()).isEqualTo("no dip");
+    assertThat(faults.at("/1/recoverMillis").asDouble()).isBetween(2000.0, 2300.0);
+  }
+
+  @Test
+  void aHarmlessFaultLeavesAnEarlierOneItsLateDuplicates() {
+    JsonNode faults =
+        result(
+                THREE_SERVERS,
+                "system.config={ workers: 16, balancers: { attemptTimeout: 200ms, retries: { on: [timeout] } } }",
+                "faults=[{ at: 2s, for: 1s, delay: { to: s1, by: 3s } }, { at: 4500ms, for: 1s, clock: { target: s2, jump: 1ms } }]")
+            .get("faults");
+
+    assertThat(faults.at("/0/executedTwice").asInt()).isPositive();
+    assertThat(faults.at("/1/executedTwice").asInt()).isZero();
   }
 
   @Test
@@ -148,12 +217,15 @@ class AttributionTest extends GatesFixture {
     assertThat(faults.get(1).get("executedTwice").asInt()).isPositive();
   }
 
-  @Test
-  void aHarmlessFaultIsNotDetectedThroughAnEarlierCrash() {
+  @ParameterizedTest
+  @ValueSource(strings = {"crash: { target: leader }", "partition: { isolate: leader }"})
+  void aHarmlessFaultIsNotDetectedThroughAnEarlierOne(String effect) {
     JsonNode faults =
         result(
                 SLOW_ELECTION,
-                "faults=[{ at: 4s, for: 5s, crash: { target: leader } }, { at: 4100ms, for: 5s, clock: { target: all, jump: 1h } }]")
+                "faults=[{ at: 4s, for: 5s, "
+                    + effect
+                    + " }, { at: 4100ms, for: 5s, clock: { target: all, jump: 1h } }]")
             .get("faults");
 
     assertThat(faults.findValuesAsString("detect")).containsExactly("measured", "unnoticed");

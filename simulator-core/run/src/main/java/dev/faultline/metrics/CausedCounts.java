@@ -40,9 +40,21 @@ final class CausedCounts {
     findOpenSince();
   }
 
+  /** A loss that is open when a fault starts counts from that start. */
   long lost(int fault) {
+    long start = faults.get(fault).from();
+    // A rerun shows which of the open operations would have been lost anyway.
+    boolean isSeparated =
+        levels.lostWhileOpenAt(0, start) > 0 && earlier.hasOwnRerun(earlier.group(fault));
+    long since = isSeparated ? 0 : openSince(start);
     // Even a fault without a duration has the operations that it interrupted.
-    return caused(fault, Math.max(periodEnds[fault], faults.get(fault).from() + 1), this::lost);
+    return caused(
+        fault,
+        Math.max(periodEnds[fault], start + 1),
+        (run, from, to) ->
+            run.lost(from, to)
+                + run.lostWhileOpenAt(from == start ? since : openSince(from), from)
+                - run.lostWhileOpenAt(openSince(to), to));
   }
 
   long slow(int fault) {
@@ -59,10 +71,13 @@ final class CausedCounts {
         (run, from, to) -> levels.slowIn(run, from == start ? since : from, to));
   }
 
-  long executedTwice(int fault, long until, Symptoms.Counts inRun) {
+  /** Counts until the next fault, or to the end if a rerun tells the later duplicates apart. */
+  long executedTwice(int fault, long next, Symptoms.Counts inRun) {
+    long rerun = earlier.nextRerun(fault);
+    boolean isSeparated = rerun <= next || inRun.between(next, rerun) == 0;
     return caused(
         fault,
-        until,
+        isSeparated ? Long.MAX_VALUE : next,
         (run, from, to) -> (run == levels ? inRun : run.duplicates()).between(from, to));
   }
 
@@ -90,13 +105,6 @@ final class CausedCounts {
     return openSince.getOrDefault(time, time);
   }
 
-  /** A loss that is open when a fault starts counts from that start. */
-  private long lost(ServiceLevels run, long from, long to) {
-    return run.lost(from, to)
-        + run.lostWhileOpenAt(openSince(from), from)
-        - run.lostWhileOpenAt(openSince(to), to);
-  }
-
   /** Counts something in a period of a run. */
   private interface Counter {
     long count(ServiceLevels run, long from, long to);
@@ -110,22 +118,21 @@ final class CausedCounts {
     long from = faults.get(fault).from();
     List<Dip> own = dips.dipsOf(fault);
     long back = own.isEmpty() ? from : Math.clamp(own.getLast().to(), from, until);
-    return excess(from, from, back, counter, (count, usual) -> count > usual)
-        + excess(from, back, until, counter, CausedCounts::isSignificant);
+    return excess(fault, from, back, counter, (count, usual) -> count > usual)
+        + excess(fault, back, until, counter, CausedCounts::isSignificant);
   }
 
-  /** Compares the runs with and without the fault that has a start, both without later faults. */
+  /** Compares the runs with and without a fault, both without later faults. */
   private long excess(
-      long start, long from, long to, Counter counter, BiPredicate<Long, Long> exceeds) {
+      int fault, long from, long to, Counter counter, BiPredicate<Long, Long> exceeds) {
     long count = from < to ? counter.count(levels, from, to) : 0;
-    long next = earlier.nextRerun(start);
-    if (next < to && counter.count(levels, Math.max(from, next), to) > 0) {
-      count = Math.min(count, counter.count(earlier.before(next).orElse(levels), from, to));
+    if (count > 0 && earlier.nextRerun(fault) <= to) {
+      count = Math.min(count, counter.count(earlier.withoutLater(fault), from, to));
     }
     if (count <= 0) {
       return 0;
     }
-    ServiceLevels without = earlier.before(start).orElseGet(levels::baseline);
+    ServiceLevels without = earlier.before(earlier.group(fault)).orElseGet(levels::baseline);
     // A run that cannot be repeated is its own baseline.
     long usual = without == levels ? 0 : counter.count(without, from, to);
     if (levels.isClosedLoop() && operations(without, from, to) > operations(levels, from, to)) {

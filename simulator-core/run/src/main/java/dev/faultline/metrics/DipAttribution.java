@@ -41,8 +41,8 @@ final class DipAttribution {
   private final List<List<Dip>> dipsByFault = new ArrayList<>();
   private final List<Dip> unowned = new ArrayList<>();
 
-  /** The starts of the faults that are left out, because they had no effect on clients. */
-  private final Set<Long> harmless;
+  /** The ids of the faults that are left out, because they had no effect on clients. */
+  private final Set<String> harmless;
 
   private final Map<ServiceLevels, ServiceLevels> withoutHarmless = new HashMap<>();
 
@@ -64,11 +64,13 @@ final class DipAttribution {
       Dips dips,
       long planned) {
     DipAttribution all = new DipAttribution(faults, levels, earlier, dips, planned, Set.of());
-    Set<Long> harmless =
-        all.byStart.tailMap(faults.getFirst().from(), false).keySet().stream()
-            .filter(all::isHarmless)
+    // The search begins with the first fault, so the dips of no fault would be lost without it.
+    Set<String> harmless =
+        IntStream.range(all.unowned.isEmpty() ? 0 : 1, faults.size())
+            .filter(fault -> all.dipsOf(fault).isEmpty() && !earlier.addsBadOperations(fault))
+            .mapToObj(fault -> faults.get(fault).id())
             .collect(Collectors.toSet());
-    return harmless.isEmpty()
+    return harmless.isEmpty() || harmless.size() == faults.size()
         ? all
         : new DipAttribution(faults, levels, earlier, dips, planned, harmless);
   }
@@ -79,17 +81,17 @@ final class DipAttribution {
       EarlierFaults earlier,
       Dips dips,
       long planned,
-      Set<Long> harmless) {
+      Set<String> harmless) {
     this.faults = faults;
     this.harmless = harmless;
-    this.levels = run.ignoringFaultsAt(harmless);
+    this.levels = run.ignoring(harmless);
     this.earlier = earlier;
     this.dips = dips;
     this.timeline = levels.faults();
     this.allFaults = run.faults();
     this.planned = planned;
     for (int i = 0; i < faults.size(); i++) {
-      if (!harmless.contains(faults.get(i).from())) {
+      if (!harmless.contains(faults.get(i).id())) {
         byStart.computeIfAbsent(faults.get(i).from(), time -> new ArrayList<>()).add(i);
         byEnd.computeIfAbsent(faults.get(i).spent(), time -> new ArrayList<>()).add(i);
       }
@@ -117,8 +119,8 @@ final class DipAttribution {
     return precedesItsFault ? next : dip.from();
   }
 
-  /** Returns by their start the faults that are active in a dip, or that ended shortly before. */
-  private NavigableMap<Long, List<Integer>> candidates(Dip dip, long previousDip) {
+  /** Returns in groups the faults that are active in a dip, or that ended shortly before. */
+  private NavigableMap<Integer, List<Integer>> candidates(Dip dip, long previousDip) {
     Set<Integer> all = new TreeSet<>(active);
     byStart.subMap(now, false, Math.max(now, dip.to()), false).values().forEach(all::addAll);
     byEnd.subMap(now - Disruptions.QUIET, false, now, true).values().forEach(all::addAll);
@@ -131,44 +133,41 @@ final class DipAttribution {
       }
     }
     return all.stream()
-        .collect(
-            Collectors.groupingBy(
-                fault -> faults.get(fault).from(), TreeMap::new, Collectors.toList()));
+        .collect(Collectors.groupingBy(earlier::group, TreeMap::new, Collectors.toList()));
   }
 
   /**
    * Removes the candidates from the run, the newest first, until the dip is gone. Each gets the
    * part of it that its removal improves. Returns whether any does.
    */
-  private boolean assign(Dip whole, NavigableMap<Long, List<Integer>> candidates) {
+  private boolean assign(Dip whole, NavigableMap<Integer, List<Integer>> candidates) {
     boolean isOwned = false;
     ServiceLevels with = levels;
     Dip dip = whole;
-    for (Map.Entry<Long, List<Integer>> each : candidates.descendingMap().entrySet()) {
-      long start = each.getKey();
+    for (Map.Entry<Integer, List<Integer>> each : candidates.descendingMap().entrySet()) {
+      int first = each.getKey();
+      long start = faults.get(first).from();
       Optional<ServiceLevels> without =
           earlier
-              .before(start)
-              .map(
-                  run -> withoutHarmless.computeIfAbsent(run, it -> it.ignoringFaultsAt(harmless)));
+              .before(first)
+              .map(run -> withoutHarmless.computeIfAbsent(run, it -> it.ignoring(harmless)));
       Optional<Dip> added =
           without.isEmpty() ? Optional.of(dip) : dip.partIn(dips.of(with, without), start);
       for (int fault : each.getValue()) {
         added.ifPresent(dipsByFault.get(fault)::add);
       }
       isOwned |= added.isPresent();
-
       Optional<Dip> rest =
           without.isEmpty()
               ? Optional.empty()
               : dip.partIn(dips.of(without.get(), Optional.empty()), 0);
       // A fault that began within the dip is its only cause if an exact rerun shows that.
       if (rest.isEmpty()
-          && (start <= now || (isOwned && without.isPresent() && earlier.isExact(start)))) {
+          && (start <= now || (isOwned && without.isPresent() && earlier.isExact(first)))) {
         break;
       }
       dip = isOwned && start <= now ? rest.orElseThrow() : dip;
-      with = earlier.isExact(start) ? without.orElse(with) : with;
+      with = earlier.isExact(first) ? without.orElse(with) : with;
     }
     return isOwned;
   }
@@ -177,7 +176,7 @@ final class DipAttribution {
   private void resume(Dip dip) {
     for (int fault : active) {
       List<Dip> own = dipsOf(fault);
-      if (earlier.isBeyondLimit(faults.get(fault).from())
+      if (earlier.isBeyondLimit(earlier.group(fault))
           && !own.isEmpty()
           && own.getLast().to() < dip.from()
           && dip.from() - own.getLast().to() < BRIEF) {
@@ -257,15 +256,8 @@ final class DipAttribution {
       return fault.from();
     }
     long change = timeline.changeUpTo(dip.from());
-
     long normalSince = Math.max(change, index == 0 ? 0 : own.get(index - 1).to());
     return dip.lost() == 0 && dip.from() - normalSince >= BRIEF ? dip.from() : change;
-  }
-
-  private boolean isHarmless(long start) {
-    return hasNoDip(start)
-        && byStart.getOrDefault(start, List.of()).stream()
-            .noneMatch(fault -> earlier.addsBadOperations(faults.get(fault)));
   }
 
   /** Returns whether faults start at a time, and none of them has a dip. */

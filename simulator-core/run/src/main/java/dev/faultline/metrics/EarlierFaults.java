@@ -7,16 +7,18 @@ import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /**
- * The runs that show what a fault adds to earlier ones. Each is simulated when it is first needed.
- * Faults that begin during another fault or a dip get theirs first.
+ * The runs that show what a fault, given by its index, adds to earlier ones. Each is simulated when
+ * it is first needed. Faults that begin during another fault or a dip get theirs first.
  */
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
@@ -25,40 +27,53 @@ final class EarlierFaults {
   /** Service that is normal for less than this has not shown that it recovered. */
   static final long BRIEF = 1_000_000_000;
 
+  private final List<FaultSpan> faults;
   private final ServiceLevels levels;
   private final Optional<Symptoms.Counts> duplicates;
 
-  /** The starts of the faults that are compared with a rerun instead of the baseline. */
-  private final NavigableSet<Long> rerunStarts = new TreeSet<>();
+  /** The faults that are compared with a rerun instead of the baseline. */
+  private final NavigableSet<Integer> withRerun = new TreeSet<>();
 
-  private final long lastWithRun;
-  private final Map<Long, Optional<ServiceLevels>> runs = new HashMap<>();
+  private final int lastWithOwnRun;
+  private final Map<Integer, Optional<ServiceLevels>> runs = new HashMap<>();
 
-  /** Takes the faults in order of their start. */
+  /** For each fault, the first of those with the same start from which no rerun separates it. */
+  private final int[] groups;
+
+  /** Takes the faults in the order in which they were injected. */
   EarlierFaults(
       List<FaultSpan> faults, ServiceLevels levels, Optional<Symptoms.Counts> duplicates) {
+    this.faults = faults;
     this.levels = levels;
     this.duplicates = duplicates;
-    NavigableSet<Long> laterStarts = new TreeSet<>();
+    List<Integer> separate = new ArrayList<>();
     FaultSpan lastToEnd = faults.getFirst();
-    int earlier = 0;
-    for (FaultSpan fault : faults) {
-      long start = fault.from();
-      for (; faults.get(earlier).from() < start; earlier++) {
-        lastToEnd =
-            faults.get(earlier).spent() > lastToEnd.spent() ? faults.get(earlier) : lastToEnd;
-      }
-      boolean overlaps = lastToEnd.spent() > start || (earlier > 0 && isInDip(start));
+    for (int i = 1; i < faults.size(); i++) {
+      FaultSpan fault = faults.get(i);
+      boolean overlaps =
+          isSimultaneous(i) || lastToEnd.spent() > fault.from() || isInDip(fault.from());
       // A repetition is as likely a cause as the fault before it.
       boolean differs = lastToEnd.effectKind() != fault.effectKind();
-      if (earlier > 0 && (overlaps || differs) && hasBadOperations(fault)) {
-        (overlaps ? rerunStarts : laterStarts).add(start);
+      if ((overlaps || differs) && hasBadOperations(fault)) {
+        (overlaps ? withRerun : separate).add(i);
       }
+      lastToEnd = fault.spent() > lastToEnd.spent() ? fault : lastToEnd;
     }
-    laterStarts.stream()
-        .limit(Math.max(0, MAX_RUNS - rerunStarts.size()))
-        .forEach(rerunStarts::add);
-    lastWithRun = rerunStarts.stream().limit(MAX_RUNS).reduce(0L, Math::max);
+    separate.stream().limit(Math.max(0, MAX_RUNS - withRerun.size())).forEach(withRerun::add);
+    lastWithOwnRun = withRerun.stream().limit(MAX_RUNS).reduce(0, Math::max);
+    groups = new int[faults.size()];
+    for (int i = 1; i < faults.size(); i++) {
+      groups[i] = isSimultaneous(i) && !hasOwnRerun(i) ? groups[i - 1] : i;
+    }
+  }
+
+  private boolean isSimultaneous(int fault) {
+    return faults.get(fault - 1).from() == faults.get(fault).from();
+  }
+
+  /** Returns the first of the faults that share their figures with this one. */
+  int group(int fault) {
+    return groups[fault];
   }
 
   /**
@@ -80,15 +95,18 @@ final class EarlierFaults {
   }
 
   /** Returns whether significantly more operations were lost or slow than without a fault. */
-  boolean addsBadOperations(FaultSpan fault) {
+  boolean addsBadOperations(int index) {
+    FaultSpan fault = faults.get(index);
     long to = nextStart(fault);
     if (bad(levels, fault, to) == 0) {
       return false;
     }
-    long next = nextRerun(fault.from());
-    ServiceLevels with = next < to ? before(next).orElse(levels) : levels;
-    ServiceLevels without = before(fault.from()).orElseGet(levels::baseline);
-    return without == levels || Significance.exceeds(bad(with, fault, to), bad(without, fault, to));
+    ServiceLevels with = nextRerun(index) < to ? withoutLater(index) : levels;
+    ServiceLevels without = before(group(index)).orElseGet(levels::baseline);
+    // The background errors of a long period would hide the operations that the fault interrupted.
+    return without == levels
+        || LongStream.of(fault.from(), to)
+            .anyMatch(end -> Significance.exceeds(bad(with, fault, end), bad(without, fault, end)));
   }
 
   private long bad(ServiceLevels run, FaultSpan fault, long to) {
@@ -96,10 +114,15 @@ final class EarlierFaults {
     return run.lostWhileOpenAt(0, from) + run.lost(from, to) + levels.slowIn(run, from, to);
   }
 
-  /** Returns the first later start that has its own rerun, or else the largest time. */
-  long nextRerun(long start) {
-    Long next = rerunStarts.higher(start);
-    return next != null && isExact(next) ? next : Long.MAX_VALUE;
+  /** Returns the start of the next fault that has its own rerun, or else the largest time. */
+  long nextRerun(int fault) {
+    Integer next = withRerun.higher(fault);
+    return next != null && isExact(next) ? faults.get(next).from() : Long.MAX_VALUE;
+  }
+
+  /** Returns the run without the faults from {@link #nextRerun} on, or else the run itself. */
+  ServiceLevels withoutLater(int fault) {
+    return Optional.ofNullable(withRerun.higher(fault)).flatMap(this::before).orElse(levels);
   }
 
   /** A fault also hits the operations in progress, so its own dip may begin just before it. */
@@ -115,23 +138,29 @@ final class EarlierFaults {
     return next < dips.size() ? Optional.of(dips.get(next)) : Optional.empty();
   }
 
-  /** Returns whether later faults need reruns, but none has this start without them. */
-  boolean isBeyondLimit(long start) {
-    return start >= lastWithRun && rerunStarts.higher(start) != null;
+  /** Returns whether later faults need reruns, but none has this fault without them. */
+  boolean isBeyondLimit(int fault) {
+    return fault >= lastWithOwnRun && withRerun.higher(fault) != null;
   }
 
-  /** Returns whether {@link #before} has all faults before this start. */
-  boolean isExact(long start) {
-    return start <= lastWithRun;
+  /** Returns whether a rerun has exactly the faults before this one. */
+  boolean hasOwnRerun(int fault) {
+    return isExact(fault) && before(fault).isPresent();
+  }
+
+  /** Returns whether {@link #before} has all faults before this one. */
+  boolean isExact(int fault) {
+    return fault <= lastWithOwnRun;
   }
 
   /**
-   * Returns the run without the faults from this start on; empty if the baseline serves instead.
+   * Returns the run without the faults from this one on; empty if the baseline serves instead.
    * Beyond the limit, the last run stands in, which lacks some earlier faults too.
    */
-  Optional<ServiceLevels> before(long start) {
-    return rerunStarts.contains(start)
-        ? runs.computeIfAbsent(Math.min(start, lastWithRun), levels::withFaultsBefore)
+  Optional<ServiceLevels> before(int fault) {
+    return withRerun.contains(fault)
+        ? runs.computeIfAbsent(
+            Math.min(fault, lastWithOwnRun), first -> levels.withFaultsBefore(faults.get(first)))
         : Optional.empty();
   }
 }

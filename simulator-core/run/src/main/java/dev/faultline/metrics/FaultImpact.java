@@ -19,8 +19,7 @@ import org.apiguardian.api.API;
  * @param lost those that did not, including those that were open when the fault was injected, less
  *     those that the same seed loses without it and later faults
  * @param outages the outages, clipped to the impact period
- * @param executedTwice duplicate executions until the next fault, likewise; empty if the system
- *     does not report them
+ * @param executedTwice duplicate executions, likewise; empty if the system does not report them
  * @param writesLost lost writes until the next fault; empty if the system does not report them
  */
 @API(status = API.Status.STABLE)

@@ -1,9 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.Dip;
@@ -11,18 +9,13 @@ import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
-import dev.faultline.values.NodeId;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Measures the impact period of each fault of a run. Times are virtual nanoseconds. */
@@ -30,12 +23,6 @@ public final class FaultImpactAnalysis {
   private static final long SECOND = 1_000_000_000;
 
   private final List<FaultSpan> faults;
-  private final NavigableMap<Long, List<FaultSpan>> byStart;
-  private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
-
-  /** For each node, the ends of the faults that stop or pause it, by their start. */
-  private final Map<NodeId, NavigableMap<Long, Long>> stops = new HashMap<>();
-
   private final Symptoms symptoms;
   private final ServiceLevels levels;
 
@@ -46,6 +33,7 @@ public final class FaultImpactAnalysis {
   private final DipAttribution dips;
   private final long[] periodEnds;
   private final CausedCounts counts;
+  private final DetectionTimes detections;
   private final List<FaultImpact> perFault;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
 
@@ -61,14 +49,7 @@ public final class FaultImpactAnalysis {
 
   private FaultImpactAnalysis(List<FaultSpan> faults, Ending ending) {
     this.faults = faults;
-    byStart = new TreeMap<>(faults.stream().collect(Collectors.groupingBy(FaultSpan::from)));
-    for (FaultSpan fault : faults) {
-      for (NodeId node : stopsNodes(fault) ? fault.nodes() : List.<NodeId>of()) {
-        stops.computeIfAbsent(node, first -> new TreeMap<>()).put(fault.from(), fault.spent());
-      }
-    }
     symptoms = ending.readings().symptoms();
-    suspicions = suspicionsByTime(ending);
     levels = Traffic.of(ending).serviceLevels();
 
     measured = ending.duration();
@@ -78,13 +59,8 @@ public final class FaultImpactAnalysis {
     dips = DipAttribution.of(faults, levels, earlier, ServiceLevels::dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
     counts = new CausedCounts(faults, periodEnds, levels, earlier, dips);
+    detections = new DetectionTimes(faults, dips, ending);
     perFault = List.copyOf(measureAll());
-  }
-
-  static NavigableMap<Long, List<Symptoms.Suspicion>> suspicionsByTime(Ending ending) {
-    return new TreeMap<>(
-        ending.readings().symptoms().suspicions().orElse(List.of()).stream()
-            .collect(Collectors.groupingBy(Symptoms.Suspicion::time)));
   }
 
   /** Returns the impact of each fault, in order; none without an analysis. */
@@ -147,7 +123,7 @@ public final class FaultImpactAnalysis {
         served,
         counts.lost(index),
         outagesIn(dips.dipsOf(index), fault.from(), until),
-        detection(fault, until, recovery),
+        detections.of(fault, until, recovery),
         recovery,
         symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
         symptoms.writesLost().map(all -> all.between(fault.from(), next)));
@@ -261,57 +237,5 @@ public final class FaultImpactAnalysis {
       covered = Math.max(covered, impact.until());
     }
     return lost + run.lost(covered, measured);
-  }
-
-  private TimeTo detection(FaultSpan fault, long until, TimeTo recovery) {
-    // A rollout is no failure, and a suspicion of its service may be due to any other fault.
-    if (symptoms.suspicions().isEmpty() || fault.effectKind() == EffectKind.ROLLOUT) {
-      return TimeTo.UNTOLD;
-    }
-    Map<NodeId, Long> firstBySuspect = new LinkedHashMap<>();
-    suspicions.subMap(fault.from(), true, until, true).values().stream()
-        .flatMap(List::stream)
-        .filter(suspicion -> concerns(suspicion, fault))
-        .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfOtherFault(suspicion, fault))
-        .forEach(suspicion -> firstBySuspect.putIfAbsent(suspicion.suspect(), suspicion.time()));
-    return firstBySuspect.values().stream()
-        .reduce(stopsNodes(fault) ? Math::max : Math::min)
-        .map(time -> TimeTo.took(time - fault.from()))
-        .orElse(
-            fault.isOrder()
-                ? TimeTo.UNTOLD
-                : new TimeTo(TimeTo.Kind.UNNOTICED, until - fault.from()));
-  }
-
-  /**
-   * For a fault that stops or pauses nodes, the time to detect lasts until the last node is
-   * suspected, instead of the first.
-   */
-  private static boolean stopsNodes(FaultSpan fault) {
-    return fault.effectKind().haltsNodes();
-  }
-
-  /**
-   * Returns whether a later fault explains a suspicion, or an earlier one that stopped the node.
-   */
-  private boolean isOfOtherFault(Symptoms.Suspicion suspicion, FaultSpan fault) {
-    Map.Entry<Long, Long> stop =
-        stops
-            .getOrDefault(suspicion.suspect(), Collections.emptyNavigableMap())
-            .floorEntry(suspicion.time());
-    if (!stopsNodes(fault) && stop != null && stop.getValue() >= suspicion.time()) {
-      return true;
-    }
-    // After a running node has long gone unsuspected, an election is due to the newer fault.
-    long unnoticedAfter = stopsNodes(fault) ? Long.MAX_VALUE : fault.from() + Disruptions.QUIET;
-    return byStart.subMap(fault.from(), false, suspicion.time(), true).reversed().values().stream()
-        .flatMap(List::stream)
-        .anyMatch(later ->
-            later.from() > unnoticedAfter
-                || (later.spent() >= suspicion.time() && concerns(suspicion, later)));
-  }
-
-  private static boolean concerns(Symptoms.Suspicion suspicion, FaultSpan fault) {
-    return fault.affected().explains(suspicion.node(), suspicion.suspect());
   }
 }

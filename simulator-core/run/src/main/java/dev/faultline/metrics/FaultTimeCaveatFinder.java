@@ -38,7 +38,7 @@ final class FaultTimeCaveatFinder {
     this.slowOperations = analysis.map(all -> all.recoveryFromSlowdowns(true)).orElse(Map.of());
     this.impacts = FaultImpactAnalysis.perFault(analysis);
     this.levels = Traffic.of(ending).serviceLevels();
-    this.suspicions = FaultImpactAnalysis.suspicionsByTime(ending);
+    this.suspicions = DetectionTimes.suspicionsByTime(ending);
   }
 
   /** Returns whether the system stayed slow beyond the limit, as when retries hide losses. */

@@ -18,6 +18,8 @@ final class BaselineRate {
 
   private final double[] allBefore;
 
+  private final double overall;
+
   private BaselineRate(OperationTable table, IntToDoubleFunction badShare) {
     this.table = table;
     this.badBefore = new double[table.size() + 1];
@@ -26,6 +28,14 @@ final class BaselineRate {
       badBefore[row + 1] = badBefore[row] + badShare.applyAsDouble(row) * table.weight(row);
       allBefore[row + 1] = allBefore[row] + table.weight(row);
     }
+    this.overall = rate(0, table.size());
+  }
+
+  private BaselineRate(BaselineRate rerun, double overall) {
+    this.table = rerun.table;
+    this.badBefore = rerun.badBefore;
+    this.allBefore = rerun.allBefore;
+    this.overall = overall;
   }
 
   static BaselineRate of(OperationTable table, IntPredicate isBad) {
@@ -61,8 +71,14 @@ final class BaselineRate {
     return Math.round(badBefore[table.rowAt(to + 1)] - badBefore[table.rowAt(from)]);
   }
 
+  /** Returns the rate of background errors. */
   double overall() {
-    return rate(0, table.size());
+    return overall;
+  }
+
+  /** The losses that a rerun's faults cause at other times are no background errors. */
+  BaselineRate withBackgroundOf(BaselineRate faultFree) {
+    return new BaselineRate(this, faultFree.overall);
   }
 
   /** Returns the rate in and around a period. The load may have changed on one side of it. */

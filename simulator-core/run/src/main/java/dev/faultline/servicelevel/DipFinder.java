@@ -123,8 +123,15 @@ final class DipFinder {
     long from = outage.from() - outage.length();
     long to = outage.to();
     return levels.lost(from, to) > usual.lost(from, to)
-        || levels.slow(from, to) > levels.slowIn(usual, from, to)
+        || longWaits(levels.table(), outage) > longWaits(usual.table(), outage)
         || levels.succeeded(from, to) < usual.succeeded(from, to);
+  }
+
+  private static long longWaits(OperationTable run, SubjectOutage outage) {
+    return run.count(
+        outage.from() - outage.length(),
+        outage.to(),
+        row -> run.latency(row) >= outage.length() / 2);
   }
 
   private void addBacklogs(List<Dip> own) {
@@ -179,8 +186,14 @@ final class DipFinder {
   }
 
   private BaselineRate rateOfBaseline(Rule rule) {
-    OperationTable normal = baseline.get().table();
-    return BaselineRate.of(normal, row -> rule.badness().test(normal, row));
+    BaselineRate rate = rate(baseline.get().table(), rule);
+    return baseline.get() == levels.baseline()
+        ? rate
+        : rate.withBackgroundOf(rate(levels.baseline().table(), rule));
+  }
+
+  private static BaselineRate rate(OperationTable run, Rule rule) {
+    return BaselineRate.of(run, row -> rule.badness().test(run, row));
   }
 
   private List<Dip> elevated(Rule rule, Supplier<BaselineRate> normal, long from) {

@@ -44,10 +44,10 @@ public final class FaultTimeline {
         .toList();
   }
 
-  /** Returns the timeline without the faults that start at these times. */
-  FaultTimeline without(Set<Long> starts) {
+  /** Returns the timeline without the faults that have these ids. */
+  FaultTimeline without(Set<String> ids) {
     return new FaultTimeline(
-        faults.stream().filter(fault -> !starts.contains(fault.from())).toList(), until);
+        faults.stream().filter(fault -> !ids.contains(fault.id())).toList(), until);
   }
 
   List<FaultSpan> faults() {

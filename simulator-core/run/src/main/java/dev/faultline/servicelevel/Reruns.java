@@ -1,5 +1,6 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.fault.FaultSpan;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -28,11 +29,11 @@ public interface Reruns {
   }
 
   /**
-   * Returns the run with only the faults that start before a time; empty if that is not possible.
+   * Returns the run with only the faults injected before one; empty if that is not possible.
    *
    * @param baseline the result of {@link #withoutFaults}
    */
-  default Optional<ServiceLevels> withFaultsBefore(long time, ServiceLevels baseline) {
+  default Optional<ServiceLevels> withFaultsBefore(FaultSpan fault, ServiceLevels baseline) {
     return Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
@@ -82,10 +83,10 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     this.objective = run.objective;
   }
 
-  /** Returns the same operations, judged as if no fault had started at these times. */
-  public ServiceLevels ignoringFaultsAt(Set<Long> starts) {
-    return starts.stream().anyMatch(faults::startsAt)
-        ? new ServiceLevels(this, faults.without(starts))
+  /** Returns the same operations, judged as if the faults with these ids had not happened. */
+  public ServiceLevels ignoring(Set<String> ids) {
+    return faults.faults().stream().anyMatch(fault -> ids.contains(fault.id()))
+        ? new ServiceLevels(this, faults.without(ids))
         : this;
   }
 
@@ -98,9 +99,9 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return baseline.get();
   }
 
-  /** Simulates the same seed with only the faults that start before a time, if that is possible. */
-  public Optional<ServiceLevels> withFaultsBefore(long time) {
-    return reruns.flatMap(all -> all.withFaultsBefore(time, baseline()));
+  /** Simulates the same seed with only the faults injected before one, if that is possible. */
+  public Optional<ServiceLevels> withFaultsBefore(FaultSpan fault) {
+    return reruns.flatMap(all -> all.withFaultsBefore(fault, baseline()));
   }
 
   /** Sets the requests that took effect twice in a rerun, which has no other readings. */

@@ -10,6 +10,7 @@ import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.Workload;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -102,10 +103,11 @@ final class FaultFreeRuns {
       }
 
       @Override
-      public Optional<ServiceLevels> withFaultsBefore(long start, ServiceLevels baseline) {
+      public Optional<ServiceLevels> withFaultsBefore(FaultSpan fault, ServiceLevels baseline) {
         Set<String> earlier =
             spans.stream()
-                .filter(span -> span.from() < start)
+                .sorted(Comparator.comparingLong(FaultSpan::from))
+                .takeWhile(span -> !span.id().equals(fault.id()))
                 .map(FaultSpan::id)
                 .collect(Collectors.toSet());
         Simulation run =

@@ -1,0 +1,102 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Disruptions;
+import dev.faultline.history.Symptoms;
+import dev.faultline.values.NodeId;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Assigns the suspicions of a run to its faults, and times their detection. */
+final class DetectionTimes {
+  private final boolean isReported;
+  private final NavigableMap<Long, List<FaultSpan>> byStart;
+  private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
+
+  /** For each node, until when faults halt it or cause a dip through it, by their start. */
+  private final Map<NodeId, NavigableMap<Long, Long>> causes = new HashMap<>();
+
+  DetectionTimes(List<FaultSpan> faults, DipAttribution dips, Ending ending) {
+    isReported = ending.readings().symptoms().suspicions().isPresent();
+    byStart = new TreeMap<>(faults.stream().collect(Collectors.groupingBy(FaultSpan::from)));
+    suspicions = suspicionsByTime(ending);
+    for (int i = 0; i < faults.size(); i++) {
+      FaultSpan fault = faults.get(i);
+      if (stopsNodes(fault) || !dips.dipsOf(i).isEmpty()) {
+        fault.affected().nodes().forEach(node -> addCause(node, fault));
+      }
+    }
+  }
+
+  private void addCause(NodeId node, FaultSpan fault) {
+    NavigableMap<Long, Long> ends = causes.computeIfAbsent(node, first -> new TreeMap<>());
+    ends.put(
+        fault.from(), Math.max(fault.spent(), ends.isEmpty() ? 0 : ends.lastEntry().getValue()));
+  }
+
+  static NavigableMap<Long, List<Symptoms.Suspicion>> suspicionsByTime(Ending ending) {
+    return new TreeMap<>(
+        ending.readings().symptoms().suspicions().orElse(List.of()).stream()
+            .collect(Collectors.groupingBy(Symptoms.Suspicion::time)));
+  }
+
+  TimeTo of(FaultSpan fault, long until, TimeTo recovery) {
+    // A rollout is no failure, and a suspicion of its service may be due to any other fault.
+    if (!isReported || fault.effectKind() == EffectKind.ROLLOUT) {
+      return TimeTo.UNTOLD;
+    }
+    Map<NodeId, Long> firstBySuspect = new LinkedHashMap<>();
+    suspicions.subMap(fault.from(), true, until, true).values().stream()
+        .flatMap(List::stream)
+        .filter(suspicion -> concerns(suspicion, fault))
+        .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfOtherFault(suspicion, fault))
+        .forEach(suspicion -> firstBySuspect.putIfAbsent(suspicion.suspect(), suspicion.time()));
+    return firstBySuspect.values().stream()
+        .reduce(stopsNodes(fault) ? Math::max : Math::min)
+        .map(time -> TimeTo.took(time - fault.from()))
+        .orElse(
+            fault.isOrder()
+                ? TimeTo.UNTOLD
+                : new TimeTo(TimeTo.Kind.UNNOTICED, until - fault.from()));
+  }
+
+  /**
+   * For a fault that stops or pauses nodes, the time to detect lasts until the last node is
+   * suspected, instead of the first.
+   */
+  private static boolean stopsNodes(FaultSpan fault) {
+    return fault.effectKind().haltsNodes();
+  }
+
+  /**
+   * Returns whether a later fault explains a suspicion, or any that stopped the node or has a dip.
+   */
+  private boolean isOfOtherFault(Symptoms.Suspicion suspicion, FaultSpan fault) {
+    Map.Entry<Long, Long> cause =
+        causes
+            .getOrDefault(suspicion.suspect(), Collections.emptyNavigableMap())
+            .floorEntry(suspicion.time());
+    if (!stopsNodes(fault) && cause != null && cause.getValue() >= suspicion.time()) {
+      return true;
+    }
+    // After a running node has long gone unsuspected, an election is due to the newer fault.
+    long unnoticedAfter = stopsNodes(fault) ? Long.MAX_VALUE : fault.from() + Disruptions.QUIET;
+    return byStart.subMap(fault.from(), false, suspicion.time(), true).reversed().values().stream()
+        .flatMap(List::stream)
+        .anyMatch(later ->
+            later.from() > unnoticedAfter
+                || (later.spent() >= suspicion.time() && concerns(suspicion, later)));
+  }
+
+  private static boolean concerns(Symptoms.Suspicion suspicion, FaultSpan fault) {
+    return fault.affected().explains(suspicion.node(), suspicion.suspect());
+  }
+}
