@@ -59,6 +59,24 @@ class EventOrderTest extends HistoryFileFixture {
     }
   }
 
+  /** By time, the last read overlaps the write, whose completion is not the last in the file. */
+  @Test
+  void anInvocationIsComparedWithEveryEarlierCompletion() {
+    String text =
+        """
+        {:process 0, :type :invoke, :f :write, :value 1, :time 10}
+        {:process 1, :type :invoke, :f :read, :value nil, :time 11}
+        {:process 0, :type :ok, :f :write, :value 1, :time 40}
+        {:process 1, :type :ok, :f :read, :value nil, :time 20}
+        {:process 2, :type :invoke, :f :read, :value nil, :time 30}
+        {:process 2, :type :ok, :f :read, :value nil, :time 50}
+        """;
+
+    assertThat(verdict(REGISTER, text)).isEqualTo(Verdict.UNDECIDED);
+    assertThat(verdict(REGISTER.withOrder(EventOrder.LINES), text)).isEqualTo(Verdict.VIOLATION);
+    assertThat(verdict(REGISTER.withOrder(EventOrder.TIME), text)).isEqualTo(Verdict.PASS);
+  }
+
   @Test
   void theReasonNamesTheLineAndBothChoices() {
     RecordedHistory history = read("register", history(EDN, "time", 1, "40 50 30 60"));
