@@ -152,6 +152,14 @@ class StepFaultsTest {
   }
 
   @Test
+  void anExecutedStepThatTimesOutBetweenAttemptsIsCompensated() {
+    String faults = "faults=[{ at: 0s, drop: { from: n3, message: Done, count: 100 } }]";
+
+    assertThat(Scenarios.runWithoutViolations(shop("saga", ONE_ORDER, faults)).traffic().answers())
+        .containsOnlyKeys("timed out at pay");
+  }
+
+  @Test
   void anAttemptTimeoutSendsARunningStepAgain() {
     assertThat(duplicates(ONE_ORDER, "system.config.attemptTimeout=100ms")).isOne();
   }
