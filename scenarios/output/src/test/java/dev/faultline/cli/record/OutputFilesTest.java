@@ -81,6 +81,19 @@ class OutputFilesTest {
   }
 
   @Test
+  void onlyAnUneditedResultIsAmended() throws IOException {
+    Path file = run().resolve("scenario.yaml");
+    run("result");
+    files.amend(file, "amended");
+    assertThat(file).hasContent("amended");
+
+    Files.writeString(file, "edited");
+    files.amend(file, "amended again");
+
+    assertThat(file).hasContent("edited");
+  }
+
+  @Test
   void aHiddenBackupIsNoLeftover() throws IOException {
     List<Path> backups = new ArrayList<>();
     for (String name :
