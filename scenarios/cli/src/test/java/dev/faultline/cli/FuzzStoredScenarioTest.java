@@ -93,6 +93,27 @@ class FuzzStoredScenarioTest extends Sharding {
   }
 
   @Test
+  void aSettingThatOnlyShrinkingChangedIsNoFix() {
+    String campaign =
+        """
+        name: vote
+        duration: 1s
+        system: { protocol: raft, nodes: 1, flaw: R04, config: { electionTimeout: 600ms..900ms } }
+        fuzz: { keep: [system], faults: [] }
+        """;
+    // Shrinking has restored the default timeout. Without a witness, nothing else rejects a retest.
+    String minimal = DOUBLE_VOTE.substring(0, DOUBLE_VOTE.indexOf("found:"));
+    shell.write("out/vote/fuzz/graveyard/earlier/minimal.yaml", minimal);
+    shell.write("out/vote/fuzz/graveyard/earlier/found.yaml", campaign);
+    shell.write("out/vote/fuzz/graveyard/earlier/failure.txt", "a double vote");
+
+    Answer answer = fuzz(campaign, "--seeds=1");
+
+    assertThat(answer.code()).as(answer.out()).isOne();
+    assertThat(answer.out()).contains("still fails");
+  }
+
+  @Test
   void theLoadOfARecordingGetsAWarningOnlyIfTheUserSetsIt() {
     Path calm =
         shell.write(
