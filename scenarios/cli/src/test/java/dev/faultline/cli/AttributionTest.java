@@ -159,6 +159,31 @@ class AttributionTest extends GatesFixture {
         .isEqualTo(verdict);
   }
 
+  /** The first crash has ended when the second begins, but its election has not. */
+  @Test
+  void aRepeatedFaultWithinADipIsChargedOnlyWithWhatItAdds() {
+    String first = "{ at: 4s, for: 100ms, crash: { target: all } }";
+    String second = "{ at: 5s, for: 10ms, crash: { target: n3 } }";
+    JsonNode alone = result(SLOW_ELECTION, "faults=[" + first + "]");
+    JsonNode both = result(SLOW_ELECTION, "faults=[" + first + ", " + second + "]");
+    int added = both.at("/ledger/timedOut").asInt() - alone.at("/ledger/timedOut").asInt();
+
+    assertThat(both.at("/faults/1/lost").asInt()).isEqualTo(added);
+  }
+
+  @Test
+  void aFaultThatSlowsAClosedLoopIsNotChargedWithTheLossesOfTheNetwork() {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "network={ tcp: false, loss: 3% }",
+            "workload={ clients: 8, think: 10ms, work: 10ms, timeout: 200ms }",
+            "faults=[{ at: 5s, for: 10s, slow: { target: servers, factor: 2x } }]");
+
+    assertThat(result.at("/ledger/timedOut").asInt()).isPositive();
+    assertThat(result.at("/faults/0/lost").asInt()).isZero();
+  }
+
   @Test
   void faultsInCloseSuccessionLeaveTheRerunsToOverlappingOnes() {
     JsonNode faults =
