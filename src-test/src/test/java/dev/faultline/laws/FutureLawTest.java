@@ -36,12 +36,12 @@ class FutureLawTest {
 
   /**
    * In the further ones, a follower suspects the slow leader after its partition has ended, and the
-   * remaining servers have a load of 108 %.
+   * remaining servers have a load of 108 % or 105 %.
    */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
             CoreScenario.sample(20),
-            LongStream.of(3_000_415, 5_000_029).mapToObj(CoreScenario::draw))
+            LongStream.of(3_000_415, 5_000_029, 6_100_234).mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
 

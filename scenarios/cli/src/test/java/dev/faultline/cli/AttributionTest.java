@@ -229,28 +229,6 @@ class AttributionTest extends GatesFixture {
     assertThat(both.get(1).get("lost").asInt()).isZero();
   }
 
-  /** The second fault makes requests slow, but within the dip of the first. */
-  @Test
-  void aRecoveryLastsUntilTheBacklogIsGoneAlthoughALaterFaultHasNoDip() {
-    String scenario =
-        """
-        seed: 14
-        duration: 12s
-        system: { protocol: balancer, nodes: { servers: 5, balancers: 1 }, config: { policy: round-robin, workers: 4, health: { check: true } } }
-        network: { latency: 1ms }
-        workload: { clients: 4, rate: 219/s, open: unlimited, timeout: 3s, work: 40ms }
-        faults:
-          - { at: 2s, for: 3702ms, slow: { target: s5, factor: 20x } }
-          - { at: 3019ms, for: 1976ms, slow: { target: s1, factor: 5x } }
-        """;
-    JsonNode first = result(scenario).at("/faults/0");
-    // After the fault, every request to s5 is slow until its queue is empty.
-    double drainMillis = 1000 * first.at("/phases/after/slow").asDouble() / (219.0 / 5);
-
-    assertThat(first.get("recoverMillis").asDouble() - 3702)
-        .isBetween(0.8 * drainMillis, 1.2 * drainMillis);
-  }
-
   @Test
   void aHarmlessFaultEndsTheImpactPeriodOfOneWithoutADip() {
     JsonNode faults =

@@ -98,6 +98,27 @@ class OverloadRecoveryTest extends GatesFixture {
     assertThat(result.at("/faults/0/recover").asString()).isEqualTo("never");
   }
 
+  /** Some queued requests time out. The second fault only makes others slow, within the dip. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{ at: 3s, for: 2s, slow: { target: s1, factor: 5x } }"})
+  void aRecoveryLastsUntilTheBacklogIsGone(String second) {
+    String scenario =
+        """
+        seed: 14
+        duration: 12s
+        system: { protocol: balancer, nodes: { servers: 5, balancers: 1 }, config: { policy: round-robin, workers: 4 } }
+        workload: { clients: 4, rate: 220/s, timeout: 3s, work: 40ms }
+        faults: [{ at: 2s, for: 3700ms, slow: { target: s5, factor: 20x } }, %s]
+        """;
+    JsonNode first = result(scenario.formatted(second)).at("/faults/0");
+    // After the fault, every request to s5 is slow until its queue is empty.
+    double drainMillis = 1000 * first.at("/phases/after/slow").asDouble() / (220.0 / 5);
+
+    assertThat(first.get("lost").asInt()).isPositive();
+    assertThat(first.get("recoverMillis").asDouble() - 3700)
+        .isBetween(0.8 * drainMillis, 1.2 * drainMillis);
+  }
+
   @Test
   void aBriefDipDoesNotHideAGrowingBacklog() {
     JsonNode result =

@@ -21,7 +21,7 @@ final class DetectionTimes {
   private final NavigableMap<Long, List<FaultSpan>> byStart;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
 
-  /** For each node, until when faults halt it or cause a dip through it, by their start. */
+  /** For each node, the periods in which a fault halts it or causes a dip, by their start. */
   private final Map<NodeId, NavigableMap<Long, Long>> causes = new HashMap<>();
 
   DetectionTimes(List<FaultSpan> faults, DipAttribution dips, Ending ending) {
@@ -30,16 +30,15 @@ final class DetectionTimes {
     suspicions = suspicionsByTime(ending);
     for (int i = 0; i < faults.size(); i++) {
       FaultSpan fault = faults.get(i);
-      if (stopsNodes(fault) || !dips.dipsOf(i).isEmpty()) {
-        fault.affected().nodes().forEach(node -> addCause(node, fault));
+      for (NodeId node : fault.affected().nodes()) {
+        NavigableMap<Long, Long> ends = causes.computeIfAbsent(node, first -> new TreeMap<>());
+        if (stopsNodes(fault)) {
+          ends.merge(fault.from(), fault.spent(), Math::max);
+        } else {
+          dips.dipsOf(i).forEach(dip -> ends.merge(dip.from(), dip.to(), Math::max));
+        }
       }
     }
-  }
-
-  private void addCause(NodeId node, FaultSpan fault) {
-    NavigableMap<Long, Long> ends = causes.computeIfAbsent(node, first -> new TreeMap<>());
-    ends.put(
-        fault.from(), Math.max(fault.spent(), ends.isEmpty() ? 0 : ends.lastEntry().getValue()));
   }
 
   static NavigableMap<Long, List<Symptoms.Suspicion>> suspicionsByTime(Ending ending) {
@@ -77,7 +76,8 @@ final class DetectionTimes {
   }
 
   /**
-   * Returns whether a later fault explains a suspicion, or any that stopped the node or has a dip.
+   * Returns whether a later fault explains a suspicion, or any that halts the node or is in its
+   * dip.
    */
   private boolean isOfOtherFault(Symptoms.Suspicion suspicion, FaultSpan fault) {
     Map.Entry<Long, Long> cause =

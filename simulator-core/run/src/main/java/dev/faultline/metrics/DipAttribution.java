@@ -166,7 +166,9 @@ final class DipAttribution {
           && (start <= now || (isOwned && without.isPresent() && earlier.isExact(first)))) {
         break;
       }
-      dip = isOwned && start <= now ? rest.orElseThrow() : dip;
+      // A dip that a fault prolongs stays whole, unless it would have been over by then.
+      boolean wasOver = earlier.isExact(first) && rest.filter(it -> it.to() < start).isPresent();
+      dip = isOwned && (start <= now || wasOver) ? rest.orElseThrow() : dip;
       with = earlier.isExact(first) ? without.orElse(with) : with;
     }
     return isOwned;

@@ -75,9 +75,9 @@ final class Backlog {
   /**
    * Returns the periods above a usual size in which the backlog kept growing, in time order.
    *
-   * @param known the other dips, which already time the growth during them
+   * @param outages the periods without service, in which any backlog grows
    */
-  List<Growth> growths(int usual, List<Dip> known) {
+  List<Growth> growths(int usual, List<Dip> outages) {
     List<Growth> growths = new ArrayList<>();
     int count = BinarySearch.countWhile(entries.length, i -> entries[i] < until);
     for (int first = 0; first < count; first++) {
@@ -88,7 +88,7 @@ final class Backlog {
         }
         long drained = exitAfter(last, usual);
         long peak = last - first < MIN_SIZE ? 0 : peak(first, last);
-        if (grows(entries[first], peak, drained < until, known)) {
+        if (grows(entries[first], peak, drained < until, outages)) {
           long end = drained < until ? drained : Dip.NO_END;
           growths.add(new Growth(new Dip(entries[first] - objective, end, false, 0), peak));
         }
@@ -111,10 +111,10 @@ final class Backlog {
     return BinarySearch.countWhile(entries.length, i -> entries[i] <= time);
   }
 
-  /** Tests each stretch between the known dips. */
-  private boolean grows(long start, long peak, boolean isDrained, List<Dip> known) {
+  /** Tests each stretch between the outages. */
+  private boolean grows(long start, long peak, boolean isDrained, List<Dip> outages) {
     long from = start;
-    for (Dip dip : BinarySearch.since(start, known, Dip::to)) {
+    for (Dip dip : BinarySearch.since(start, outages, Dip::to)) {
       if (dip.from() >= peak) {
         break;
       }

@@ -43,8 +43,8 @@ final class DipFinder {
     this.baseline = baseline;
     List<Dip> own = new ArrayList<>();
     addOutages(own);
-    own.addAll(elevated(new Rule(this::isBad, MIN_EXCESS, 1)));
     addBacklogs(own);
+    own.addAll(elevated(new Rule(this::isBad, MIN_EXCESS, 1)));
     this.dips = Dip.merged(own);
   }
 
@@ -123,6 +123,7 @@ final class DipFinder {
     long from = outage.from() - outage.length();
     long to = outage.to();
     return levels.lost(from, to) > usual.lost(from, to)
+        || levels.slow(from, to) > levels.slowIn(usual, from, to)
         || longWaits(levels.table(), outage) > longWaits(usual.table(), outage)
         || levels.succeeded(from, to) < usual.succeeded(from, to);
   }
@@ -140,8 +141,8 @@ final class DipFinder {
       return;
     }
     Backlog usual = new Backlog(baseline.get().table(), levels.objective(), levels.faults());
-    List<Dip> known = Dip.merged(Stream.concat(own.stream(), shared.stream()).toList());
-    for (Backlog.Growth growth : backlog.growths(usual.usualSize(), known)) {
+    List<Dip> outages = Dip.merged(Stream.concat(own.stream(), shared.stream()).toList());
+    for (Backlog.Growth growth : backlog.growths(usual.usualSize(), outages)) {
       (backlog.sizeAt(growth.peak()) > 2 * usual.sizeAt(growth.peak()) ? own : shared)
           .add(growth.dip());
     }
