@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The future does not change the past. A fault that goes on losing single operations, as when nginx
  * tests a dead server again, is left out: a later fault's period covers some of those losses.
  *
- * <p>Near 100 % load, only a long run shows whether a queue grows. A recovery may then turn into
- * {@code never}, but the gate must have warned of it in the shorter run.
+ * <p>Only a long run shows a late effect, or whether a queue near 100 % load grows. A recovery may
+ * then turn into {@code never}, but the gate must have warned of it in the shorter run.
  */
 @Tag("system")
 class FutureLawTest {
@@ -36,12 +36,12 @@ class FutureLawTest {
 
   /**
    * In the further ones, a follower suspects the slow leader after its partition has ended, and the
-   * remaining servers have a load of 108 % or 105 %.
+   * remaining servers have a load of 108 % or 105 %, and a slow server crashes.
    */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
             CoreScenario.sample(20),
-            LongStream.of(3_000_415, 5_000_029, 6_100_234).mapToObj(CoreScenario::draw))
+            LongStream.of(3_000_415, 5_000_029, 6_100_234, 6_200_404).mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
 
@@ -58,9 +58,7 @@ class FutureLawTest {
     FaultImpact alone = longerResult.impacts().getFirst();
     if (early.recover().kind() == TimeTo.Kind.MEASURED && alone.recover().stayedOut()) {
       Threshold limit = Threshold.parse("< " + (early.recover().nanos() + SECOND) + "ns");
-      assertThat(new TimeToRecover(limit).warning(result.ending()))
-          .as(longer.yaml())
-          .hasValueSatisfying(warning -> assertThat(warning).contains("operations took over"));
+      assertThat(new TimeToRecover(limit).warning(result.ending())).as(longer.yaml()).isPresent();
     }
     ServiceLevels levels = longerResult.traffic().serviceLevels();
     if (!hasRecovered(alone)

@@ -126,7 +126,7 @@ final class CausedCounts {
   private long excess(
       int fault, long from, long to, Counter counter, BiPredicate<Long, Long> exceeds) {
     long count = from < to ? counter.count(levels, from, to) : 0;
-    if (count > 0 && earlier.nextRerun(fault) <= to) {
+    if (count > 0) {
       count = Math.min(count, counter.count(earlier.withoutLater(fault), from, to));
     }
     if (count <= 0) {

@@ -99,6 +99,9 @@ final class DipAttribution {
     }
     long lastEnd = 0;
     for (Dip dip : dips.of(levels, Optional.empty())) {
+      if (isInterruption(dip)) {
+        continue;
+      }
       advanceTo(start(dip));
       if (assign(dip, candidates(dip, lastEnd))) {
         resume(dip);
@@ -107,6 +110,16 @@ final class DipAttribution {
         unowned.add(dip);
       }
     }
+  }
+
+  /** Returns whether a dip has only slow operations, which the next fault then interrupted. */
+  private boolean isInterruption(Dip dip) {
+    Map.Entry<Long, List<Integer>> next = byStart.ceilingEntry(dip.to());
+    if (next == null || dip.hasOutage() || levels.lostWhileOpenAt(dip.from(), next.getKey()) == 0) {
+      return false;
+    }
+    int first = next.getValue().getFirst();
+    return earlier.hasOwnRerun(first) && partIn(before(first), dip).isEmpty();
   }
 
   /** A fault also hits the operations in progress, so its dip may begin just before it. */
@@ -147,20 +160,14 @@ final class DipAttribution {
     for (Map.Entry<Integer, List<Integer>> each : candidates.descendingMap().entrySet()) {
       int first = each.getKey();
       long start = faults.get(first).from();
-      Optional<ServiceLevels> without =
-          earlier
-              .before(first)
-              .map(run -> withoutHarmless.computeIfAbsent(run, it -> it.ignoring(harmless)));
+      Optional<ServiceLevels> without = before(first);
       Optional<Dip> added =
           without.isEmpty() ? Optional.of(dip) : dip.partIn(dips.of(with, without), start);
       for (int fault : each.getValue()) {
         added.ifPresent(dipsByFault.get(fault)::add);
       }
       isOwned |= added.isPresent();
-      Optional<Dip> rest =
-          without.isEmpty()
-              ? Optional.empty()
-              : dip.partIn(dips.of(without.get(), Optional.empty()), 0);
+      Optional<Dip> rest = partIn(without, dip);
       // A fault that began within the dip is its only cause if an exact rerun shows that.
       if (rest.isEmpty()
           && (start <= now || (isOwned && without.isPresent() && earlier.isExact(first)))) {
@@ -172,6 +179,17 @@ final class DipAttribution {
       with = earlier.isExact(first) ? without.orElse(with) : with;
     }
     return isOwned;
+  }
+
+  private Optional<ServiceLevels> before(int fault) {
+    return earlier
+        .before(fault)
+        .map(run -> withoutHarmless.computeIfAbsent(run, it -> it.ignoring(harmless)));
+  }
+
+  /** Returns the part of a dip that a rerun has too. */
+  private Optional<Dip> partIn(Optional<ServiceLevels> rerun, Dip dip) {
+    return rerun.flatMap(run -> dip.partIn(dips.of(run, Optional.empty()), 0));
   }
 
   /** Without a rerun that tells, an active fault keeps the dips that closely follow its own. */

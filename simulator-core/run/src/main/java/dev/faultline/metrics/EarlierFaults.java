@@ -101,7 +101,7 @@ final class EarlierFaults {
     if (bad(levels, fault, to) == 0) {
       return false;
     }
-    ServiceLevels with = nextRerun(index) < to ? withoutLater(index) : levels;
+    ServiceLevels with = withoutLater(index);
     ServiceLevels without = before(group(index)).orElseGet(levels::baseline);
     // The background errors of a long period would hide the operations that the fault interrupted.
     return without == levels
@@ -122,7 +122,10 @@ final class EarlierFaults {
 
   /** Returns the run without the faults from {@link #nextRerun} on, or else the run itself. */
   ServiceLevels withoutLater(int fault) {
-    return Optional.ofNullable(withRerun.higher(fault)).flatMap(this::before).orElse(levels);
+    return Optional.ofNullable(withRerun.higher(fault))
+        .filter(this::isExact)
+        .flatMap(this::before)
+        .orElse(levels);
   }
 
   /** A fault also hits the operations in progress, so its own dip may begin just before it. */

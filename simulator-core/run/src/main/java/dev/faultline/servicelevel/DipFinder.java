@@ -122,17 +122,16 @@ final class DipFinder {
     ServiceLevels usual = baseline.get();
     long from = outage.from() - outage.length();
     long to = outage.to();
+    double half = (double) outage.length() / 2;
     return levels.lost(from, to) > usual.lost(from, to)
         || levels.slow(from, to) > levels.slowIn(usual, from, to)
-        || longWaits(levels.table(), outage) > longWaits(usual.table(), outage)
+        || waits(levels.table(), from, to, half)
+            > waits(usual.table(), from, to, SAME_OUTAGE * half)
         || levels.succeeded(from, to) < usual.succeeded(from, to);
   }
 
-  private static long longWaits(OperationTable run, SubjectOutage outage) {
-    return run.count(
-        outage.from() - outage.length(),
-        outage.to(),
-        row -> run.latency(row) >= outage.length() / 2);
+  private static long waits(OperationTable run, long from, long to, double atLeast) {
+    return run.count(from, to, row -> (double) run.latency(row) >= atLeast);
   }
 
   private void addBacklogs(List<Dip> own) {
