@@ -12,6 +12,9 @@ import tools.jackson.databind.JsonNode;
 /** What is charged to each fault of a run. */
 @Tag("system")
 class AttributionTest extends GatesFixture {
+  private static final String RETRIES =
+      "system.config={ policy: round-robin, workers: 16, balancers: { attemptTimeout: 200ms, retries: { on: [timeout] } } }";
+
   @Test
   void aLaterFaultLeavesTheFiguresOfOneThatIsStillActive() {
     String health = "system.config.health={ check: true }";
@@ -123,11 +126,53 @@ class AttributionTest extends GatesFixture {
   }
 
   @Test
+  void aFaultThatProlongsAnOutageHasItsLastLosses() {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "faults=[{ at: 2s, for: 5s, crash: { target: servers } }, { at: 2s, for: 6s, crash: { target: b1 } }]",
+            "checks=[{ requestsLost: '<= 490' }]");
+
+    assertThat(result.at("/faults/0/recoverMillis").asDouble()).isBetween(5000.0, 5200.0);
+    assertThat(result.at("/faults/1/recoverMillis").asDouble()).isBetween(6000.0, 6200.0);
+    assertThat(result.at("/faults/0/lost").asInt() + result.at("/faults/1/lost").asInt())
+        .isEqualTo(result.at("/ledger/timedOut").asInt());
+    assertThat(Verdicts.of(result)).as("5 s and 1 s at 90/s").isEqualTo("weak");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0%", "3%"})
+  void laterFaultsLeaveTheDuplicatesOfAPause(String loss) {
+    String network = "network={ tcp: false, loss: " + loss + " }";
+    String pause = "{ at: 2s, for: 1s, pause: { target: s1 } }";
+    String later =
+        "{ at: 7s, for: 3s, pause: { target: s2 } }, { at: 8s, for: 1s, slow: { target: s3, factor: 2x } }";
+    JsonNode alone = result(THREE_SERVERS, RETRIES, network, "faults=[" + pause + "]");
+    JsonNode all = result(THREE_SERVERS, RETRIES, network, "faults=[" + pause + ", " + later + "]");
+
+    assertThat(alone.at("/faults/0/executedTwice").asInt()).as("1 s at 30/s").isBetween(15, 40);
+    assertThat(all.at("/faults/0/executedTwice")).isEqualTo(alone.at("/faults/0/executedTwice"));
+  }
+
+  @Test
+  void anErrorRateDoesNotHideTheDetectionOfAPartition() {
+    JsonNode partition =
+        result(
+                THREE_SERVERS,
+                RETRIES,
+                "system.config.health={ check: true }",
+                "faults=[{ at: 1s, for: 12s, errors: { target: servers, share: 5% } }, { at: 4s, for: 8s, partition: { isolate: s1 } }]")
+            .at("/faults/1");
+
+    assertThat(partition.get("detect").asString()).isEqualTo("measured");
+  }
+
+  @Test
   void aHarmlessFaultLeavesAnEarlierOneItsLateDuplicates() {
     JsonNode faults =
         result(
                 THREE_SERVERS,
-                "system.config={ workers: 16, balancers: { attemptTimeout: 200ms, retries: { on: [timeout] } } }",
+                RETRIES,
                 "faults=[{ at: 2s, for: 1s, delay: { to: s1, by: 3s } }, { at: 4500ms, for: 1s, clock: { target: s2, jump: 1ms } }]")
             .get("faults");
 

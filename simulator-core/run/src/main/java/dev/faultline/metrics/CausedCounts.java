@@ -73,12 +73,15 @@ final class CausedCounts {
 
   /** Counts until the next fault, or to the end if a rerun tells the later duplicates apart. */
   long executedTwice(int fault, long next, Symptoms.Counts inRun) {
-    long rerun = earlier.nextRerun(fault);
-    boolean isSeparated = rerun <= next || inRun.between(next, rerun) == 0;
-    return caused(
-        fault,
-        isSeparated ? Long.MAX_VALUE : next,
-        (run, from, to) -> (run == levels ? inRun : run.duplicates()).between(from, to));
+    Counter counter =
+        (run, from, to) -> (run == levels ? inRun : run.duplicates()).between(from, to);
+    // A paused server executes its requests just after the fault.
+    long end = Math.min(next, periodEnds[fault] + EarlierFaults.BRIEF);
+    boolean isSeparated = inRun.between(next, Long.MAX_VALUE) > 0 && earlier.hasOwnRerun(fault + 1);
+    // Tested together, the background of a long run would hide the duplicates of the period.
+    return caused(fault, end, counter)
+        + excess(
+            fault, end, isSeparated ? Long.MAX_VALUE : next, counter, CausedCounts::isSignificant);
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
+import dev.faultline.servicelevel.Dip;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ final class DetectionTimes {
   private final NavigableMap<Long, List<FaultSpan>> byStart;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
 
-  /** For each node, the periods in which a fault halts it or causes a dip, by their start. */
+  /** For each node, until when faults halt it or cause an outage, by the start of each period. */
   private final Map<NodeId, NavigableMap<Long, Long>> causes = new HashMap<>();
 
   DetectionTimes(List<FaultSpan> faults, DipAttribution dips, Ending ending) {
@@ -35,8 +36,17 @@ final class DetectionTimes {
         if (stopsNodes(fault)) {
           ends.merge(fault.from(), fault.spent(), Math::max);
         } else {
-          dips.dipsOf(i).forEach(dip -> ends.merge(dip.from(), dip.to(), Math::max));
+          dips.dipsOf(i).stream()
+              .filter(Dip::hasOutage)
+              .forEach(dip -> ends.merge(dip.from(), dip.to(), Math::max));
         }
+      }
+    }
+    for (NavigableMap<Long, Long> ends : causes.values()) {
+      long latest = 0;
+      for (Map.Entry<Long, Long> period : ends.entrySet()) {
+        latest = Math.max(latest, period.getValue());
+        period.setValue(latest);
       }
     }
   }
@@ -77,7 +87,7 @@ final class DetectionTimes {
 
   /**
    * Returns whether a later fault explains a suspicion, or any that halts the node or is in its
-   * dip.
+   * outage.
    */
   private boolean isOfOtherFault(Symptoms.Suspicion suspicion, FaultSpan fault) {
     Map.Entry<Long, Long> cause =

@@ -114,13 +114,7 @@ final class EarlierFaults {
     return run.lostWhileOpenAt(0, from) + run.lost(from, to) + levels.slowIn(run, from, to);
   }
 
-  /** Returns the start of the next fault that has its own rerun, or else the largest time. */
-  long nextRerun(int fault) {
-    Integer next = withRerun.higher(fault);
-    return next != null && isExact(next) ? faults.get(next).from() : Long.MAX_VALUE;
-  }
-
-  /** Returns the run without the faults from {@link #nextRerun} on, or else the run itself. */
+  /** Returns the first rerun that has a fault and lacks later ones, or else the run itself. */
   ServiceLevels withoutLater(int fault) {
     return Optional.ofNullable(withRerun.higher(fault))
         .filter(this::isExact)

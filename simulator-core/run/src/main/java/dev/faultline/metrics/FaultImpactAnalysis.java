@@ -89,6 +89,11 @@ public final class FaultImpactAnalysis {
         : impact.recover();
   }
 
+  /** Returns whether a fault repeats the figures of an earlier one with the same start. */
+  boolean sharesFigures(FaultImpact impact) {
+    return earlier.group(indexOf(impact)) != indexOf(impact);
+  }
+
   private int indexOf(FaultImpact impact) {
     return Objects.requireNonNull(indexes.get(impact.fault()));
   }

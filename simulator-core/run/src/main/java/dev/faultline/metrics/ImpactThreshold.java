@@ -161,8 +161,12 @@ public sealed interface ImpactThreshold extends Gate {
     @Override
     public Optional<String> warning(Ending ending) {
       CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-      List<FaultImpact> impacts = FaultImpact.of(ending);
-      long unattributed = FaultImpactAnalysis.of(ending).orElseThrow().unattributedLosses();
+      FaultImpactAnalysis analysis = FaultImpactAnalysis.of(ending).orElseThrow();
+      List<FaultImpact> impacts =
+          FaultImpact.of(ending).stream()
+              .filter(impact -> !analysis.sharesFigures(impact))
+              .toList();
+      long unattributed = analysis.unattributedLosses();
       return carriedOver(impacts, 0)
           .or(() -> GateWarnings.onlyRefusals(ending))
           .or(() ->
@@ -173,13 +177,14 @@ public sealed interface ImpactThreshold extends Gate {
 
     /**
      * Returns a warning if consecutive faults together lost more operations than the limit allows,
-     * and service was not back between them.
+     * and they started together or service was not back between them.
      *
      * @param more further losses, which may be due to any of the faults
      */
     private Optional<String> carriedOver(List<FaultImpact> impacts, long more) {
       long lost = 0;
-      for (FaultImpact impact : impacts) {
+      for (int i = 0; i < impacts.size(); i++) {
+        FaultImpact impact = impacts.get(i);
         lost += impact.lost();
         if (threshold.admits(0) && !threshold.admits((double) (lost + more))) {
           return Optional.of(
@@ -188,7 +193,9 @@ public sealed interface ImpactThreshold extends Gate {
                   + " together up to "
                   + impact.inWords());
         }
-        lost = impact.recover().kind() == TimeTo.Kind.CUT_SHORT ? lost : 0;
+        boolean isSimultaneous =
+            i + 1 < impacts.size() && impacts.get(i + 1).fault().from() == impact.fault().from();
+        lost = isSimultaneous || impact.recover().kind() == TimeTo.Kind.CUT_SHORT ? lost : 0;
       }
       return Optional.empty();
     }

@@ -22,6 +22,12 @@ final class DipFinder {
   /** An outage is not due to faults if the baseline has this share of it too. */
   private static final double SAME_OUTAGE = 0.8;
 
+  /**
+   * A rerun differs only in later faults, so they have prolonged an outage that is this much
+   * longer.
+   */
+  private static final long PROLONGED = 500_000_000;
+
   /** Under the default objective, service is slow if this many operations in a period are. */
   private static final int MIN_SLOW = 3;
 
@@ -109,8 +115,10 @@ final class DipFinder {
       long inBaseline =
           overlap(rest, usual.getOrDefault(outage.subject(), List.of()))
               + Math.max(0, Math.min(startUp, rest.to()) - rest.from());
-      boolean isOwn = (double) inBaseline < SAME_OUTAGE * (double) rest.length() && isWorse(rest);
-      (isOwn ? own : shared)
+      boolean isLonger =
+          (double) inBaseline < SAME_OUTAGE * (double) rest.length()
+              || (!common.isEmpty() && rest.length() - inBaseline >= PROLONGED);
+      (isLonger && isWorse(rest) ? own : shared)
           .add(
               new Dip(
                   outage.from(), outage.isOver() ? outage.to() : Dip.NO_END, true, outage.lost()));
