@@ -32,7 +32,8 @@ class AttributionLawTest {
     return Stream.concat(
             CoreScenario.sample(20),
             LongStream.of(
-                    3_000_142, 3_000_262, 5_000_089, 5_000_399, 5_000_764, 5_001_114, 5_001_450)
+                    3_000_142, 3_000_262, 5_000_089, 5_000_399, 5_000_764, 5_001_114, 5_001_450,
+                    7_001_494)
                 .mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }

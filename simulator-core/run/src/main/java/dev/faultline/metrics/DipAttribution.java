@@ -10,6 +10,7 @@ import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -64,13 +65,8 @@ final class DipAttribution {
       Dips dips,
       long planned) {
     DipAttribution all = new DipAttribution(faults, levels, earlier, dips, planned, Set.of());
-    // The search begins with the first fault, so the dips of no fault would be lost without it.
-    Set<String> harmless =
-        IntStream.range(all.unowned.isEmpty() ? 0 : 1, faults.size())
-            .filter(fault -> all.dipsOf(fault).isEmpty() && !earlier.addsBadOperations(fault))
-            .mapToObj(fault -> faults.get(fault).id())
-            .collect(Collectors.toSet());
-    return harmless.isEmpty() || harmless.size() == faults.size()
+    Set<String> harmless = all.findHarmless();
+    return harmless.isEmpty()
         ? all
         : new DipAttribution(faults, levels, earlier, dips, planned, harmless);
   }
@@ -110,6 +106,25 @@ final class DipAttribution {
         unowned.add(dip);
       }
     }
+  }
+
+  /** Returns the ids of the faults without an effect on clients, unless all are like that. */
+  private Set<String> findHarmless() {
+    List<FaultSpan> harmful =
+        IntStream.range(0, faults.size())
+            .filter(fault -> !dipsOf(fault).isEmpty() || earlier.addsBadOperations(fault))
+            .mapToObj(faults::get)
+            .toList();
+    Set<String> ids = new HashSet<>();
+    if (!harmful.isEmpty()) {
+      // The search begins with the first fault, which a dip before the harmful ones therefore
+      // needs.
+      boolean needsFirst =
+          !unowned.isEmpty() && unowned.getFirst().from() < harmful.getFirst().from();
+      faults.stream().skip(needsFirst ? 1 : 0).forEach(fault -> ids.add(fault.id()));
+      harmful.forEach(fault -> ids.remove(fault.id()));
+    }
+    return ids;
   }
 
   /** Returns whether a dip has only slow operations, which the next fault then interrupted. */
@@ -154,6 +169,10 @@ final class DipAttribution {
    * part of it that its removal improves. Returns whether any does.
    */
   private boolean assign(Dip whole, NavigableMap<Integer, List<Integer>> candidates) {
+    if (candidates.isEmpty()
+        || isOfLaterFault(whole, candidates.lastEntry().getValue().getLast())) {
+      return false;
+    }
     boolean isOwned = false;
     ServiceLevels with = levels;
     Dip dip = whole;
@@ -179,6 +198,15 @@ final class DipAttribution {
       with = earlier.isExact(first) ? without.orElse(with) : with;
     }
     return isOwned;
+  }
+
+  /** Returns whether a dip needs a fault after the newest candidate, which has long ended. */
+  private boolean isOfLaterFault(Dip dip, int newest) {
+    int next = newest + 1;
+    return next < faults.size()
+        && faults.get(next).from() <= now
+        && earlier.hasOwnRerun(next)
+        && partIn(before(next), dip).isEmpty();
   }
 
   private Optional<ServiceLevels> before(int fault) {

@@ -361,18 +361,22 @@ class FaultImpactTest {
   }
 
   @Test
-  void aLateDipBelongsToTheNewestActiveFault() {
+  void aLateDipBelongsToAnEndedFaultIfTheRunWithoutItHasNone() {
     fails = during(8000, 8500);
 
-    List<FaultImpact> all =
-        impacts(
-            fault("older", 500, crash("n1")),
-            fault("newer", 1000, crash("n2")),
-            fault("ended", 1500, 100, crash("n3")));
-
-    assertThat(all)
+    assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
         .extracting(FaultImpact::recover)
-        .containsExactly(TimeTo.NO_DIP, took(7502), TimeTo.NO_DIP);
+        .containsExactly(TimeTo.NO_DIP, took(6902));
+  }
+
+  @Test
+  void aLateDipOtherwiseBelongsToTheActiveFault() {
+    fails = during(8000, 8500);
+    failsWithFirstFault = fails;
+
+    assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
+        .extracting(FaultImpact::recover)
+        .containsExactly(took(8002), TimeTo.NO_DIP);
   }
 
   @Test
