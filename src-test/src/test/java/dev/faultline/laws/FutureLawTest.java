@@ -19,11 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The future does not change the past. A fault that goes on losing single operations, as when nginx
- * tests a dead server again, is left out: a later fault's period covers some of those losses.
+ * The future does not change the past. A fault that loses operations again late in the longer run,
+ * as when nginx tests a failed server after 10 s, is left out.
  *
- * <p>Only a long run shows a late effect, or whether a queue near 100 % load grows. A recovery may
- * then turn into {@code never}, but the gate must have warned of it in the shorter run.
+ * <p>Only a long run shows whether a queue near 100 % load grows. A recovery may then turn into
+ * {@code never}, but the gate must have warned in the shorter run.
  */
 @Tag("system")
 class FutureLawTest {
@@ -56,13 +56,14 @@ class FutureLawTest {
     CoreScenario longer = scenario.withSeconds(LONGER_SECONDS);
     RunResult longerResult = Scenarios.run(longer.load());
     FaultImpact alone = longerResult.impacts().getFirst();
-    if (early.recover().kind() == TimeTo.Kind.MEASURED && alone.recover().stayedOut()) {
+    boolean losesAgain = losesLate(longerResult) && !losesLate(result);
+    if (early.recover().kind() == TimeTo.Kind.MEASURED
+        && alone.recover().stayedOut()
+        && !losesAgain) {
       Threshold limit = Threshold.parse("< " + (early.recover().nanos() + SECOND) + "ns");
       assertThat(new TimeToRecover(limit).warning(result.ending())).as(longer.yaml()).isPresent();
     }
-    ServiceLevels levels = longerResult.traffic().serviceLevels();
-    if (!hasRecovered(alone)
-        || levels.lost(QUIET, Long.MAX_VALUE) > levels.baseline().lost(QUIET, Long.MAX_VALUE)) {
+    if (!hasRecovered(alone) || losesLate(longerResult)) {
       return;
     }
 
@@ -103,6 +104,11 @@ class FutureLawTest {
     assertThat(recover.kind())
         .as(yaml)
         .isEqualTo(percent > 100 ? TimeTo.Kind.NEVER : TimeTo.Kind.MEASURED);
+  }
+
+  private static boolean losesLate(RunResult result) {
+    ServiceLevels levels = result.traffic().serviceLevels();
+    return levels.lost(QUIET, Long.MAX_VALUE) > levels.baseline().lost(QUIET, Long.MAX_VALUE);
   }
 
   private static boolean hasRecovered(FaultImpact impact) {
