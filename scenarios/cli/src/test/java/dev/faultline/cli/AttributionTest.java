@@ -167,13 +167,16 @@ class AttributionTest extends GatesFixture {
     assertThat(partition.get("detect").asString()).isEqualTo("measured");
   }
 
-  @Test
-  void aHarmlessFaultLeavesAnEarlierOneItsLateDuplicates() {
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", { at: 4900ms, for: 3s, slow: { target: s3, factor: 2x } }"})
+  void aHarmlessFaultLeavesAnEarlierOneItsLateDuplicates(String third) {
     JsonNode faults =
         result(
                 THREE_SERVERS,
                 RETRIES,
-                "faults=[{ at: 2s, for: 1s, delay: { to: s1, by: 3s } }, { at: 4500ms, for: 1s, clock: { target: s2, jump: 1ms } }]")
+                "faults=[{ at: 2s, for: 1s, delay: { to: s1, by: 3s } }, { at: 4s, for: 500ms, clock: { target: s2, jump: 1ms } }"
+                    + third
+                    + "]")
             .get("faults");
 
     assertThat(faults.at("/0/executedTwice").asInt()).isPositive();

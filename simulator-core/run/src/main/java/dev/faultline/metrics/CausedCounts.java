@@ -77,7 +77,10 @@ final class CausedCounts {
         (run, from, to) -> (run == levels ? inRun : run.duplicates()).between(from, to);
     // A paused server executes its requests just after the fault.
     long end = Math.min(next, periodEnds[fault] + EarlierFaults.BRIEF);
-    boolean isSeparated = inRun.between(next, Long.MAX_VALUE) > 0 && earlier.hasOwnRerun(fault + 1);
+    boolean isSeparated =
+        inRun.between(next, Long.MAX_VALUE) > 0
+            && earlier.hasOwnRerun(fault + 1)
+            && (fault == 0 || earlier.hasOwnRerun(fault));
     // Tested together, the background of a long run would hide the duplicates of the period.
     return caused(fault, end, counter)
         + excess(

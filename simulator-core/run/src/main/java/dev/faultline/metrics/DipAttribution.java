@@ -127,7 +127,9 @@ final class DipAttribution {
     return ids;
   }
 
-  /** Returns whether a dip has only slow operations, which the next fault then interrupted. */
+  /**
+   * Returns whether a dip is due to the next fault, which lost operations that were already slow.
+   */
   private boolean isInterruption(Dip dip) {
     Map.Entry<Long, List<Integer>> next = byStart.ceilingEntry(dip.to());
     if (next == null || dip.hasOutage() || levels.lostWhileOpenAt(dip.from(), next.getKey()) == 0) {
@@ -149,7 +151,7 @@ final class DipAttribution {
 
   /** Returns in groups the faults that are active in a dip, or that ended shortly before. */
   private NavigableMap<Integer, List<Integer>> candidates(Dip dip, long previousDip) {
-    Set<Integer> all = new TreeSet<>(active);
+    NavigableSet<Integer> all = new TreeSet<>(active);
     byStart.subMap(now, false, Math.max(now, dip.to()), false).values().forEach(all::addAll);
     byEnd.subMap(now - Disruptions.QUIET, false, now, true).values().forEach(all::addAll);
     long change = timeline.changeUpTo(now);
@@ -160,6 +162,9 @@ final class DipAttribution {
         all.add(fault);
       }
     }
+    if (!all.isEmpty() && isOfLaterFault(dip, all.last())) {
+      byStart.subMap(faults.get(all.last()).from(), true, now, true).values().forEach(all::addAll);
+    }
     return all.stream()
         .collect(Collectors.groupingBy(earlier::group, TreeMap::new, Collectors.toList()));
   }
@@ -169,10 +174,6 @@ final class DipAttribution {
    * part of it that its removal improves. Returns whether any does.
    */
   private boolean assign(Dip whole, NavigableMap<Integer, List<Integer>> candidates) {
-    if (candidates.isEmpty()
-        || isOfLaterFault(whole, candidates.lastEntry().getValue().getLast())) {
-      return false;
-    }
     boolean isOwned = false;
     ServiceLevels with = levels;
     Dip dip = whole;

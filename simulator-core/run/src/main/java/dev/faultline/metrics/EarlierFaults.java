@@ -54,8 +54,10 @@ final class EarlierFaults {
           isSimultaneous(i) || lastToEnd.spent() > fault.from() || isInDip(fault.from());
       // A repetition is as likely a cause as the fault before it.
       boolean differs = lastToEnd.effectKind() != fault.effectKind();
-      if ((overlaps || differs) && hasBadOperations(fault)) {
-        (overlaps ? withRerun : separate).add(i);
+      if (overlaps && hasBadOperations(fault)) {
+        withRerun.add(i);
+      } else if (differs && (hasBadOperations(fault) || hasDuplicates(fault, Long.MAX_VALUE))) {
+        separate.add(i);
       }
       lastToEnd = fault.spent() > lastToEnd.spent() ? fault : lastToEnd;
     }
@@ -87,7 +89,11 @@ final class EarlierFaults {
             .filter(dip -> dip.from() < Math.max(to, fault.spent() + Disruptions.QUIET))
             .isPresent()
         || bad(levels, fault, to) > 0
-        || duplicates.filter(all -> all.between(from, to) > 0).isPresent();
+        || hasDuplicates(fault, to);
+  }
+
+  private boolean hasDuplicates(FaultSpan fault, long until) {
+    return duplicates.filter(all -> all.between(fault.from(), until) > 0).isPresent();
   }
 
   private long nextStart(FaultSpan fault) {
