@@ -107,13 +107,15 @@ class OrderOutcomesTest {
   @Test
   void refusalsByAnEarlierStepNeitherSplitAnOutageNorRaiseAvailability() {
     String bankDown = "faults[0].crash.target=bank";
-    RunResult plain = run(bankDown, "workload.timeout=2s");
-    RunResult refusing = run(bankDown, "workload.timeout=2s", "system.config.steps[0].refuses=50%");
+    String load =
+        "workload={ service: orders, clients: 4, rate: 100/s, open: unlimited, timeout: 2s }";
+    RunResult plain = run(bankDown, load);
+    RunResult refusing = run(bankDown, load, "system.config.steps[0].refuses=50%");
 
     assertOneOutageWhileTheServiceIsDown(refusing);
     // Half of the orders remain, so the share varies by chance.
     assertThat(refusing.traffic().availability().share())
-        .isCloseTo(plain.traffic().availability().share(), within(0.08));
+        .isCloseTo(plain.traffic().availability().share(), within(0.06));
   }
 
   @Test
