@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -36,11 +35,15 @@ record FaultSloIntervalSelector(
   }
 
   private Stream<Span> spans(FaultImpact impact, long until, long next) {
-    return LongStream.of(until, slowUntil(until, next))
-        .distinct()
-        .mapToObj(to ->
-            new Span(
-                Math.max(measuredFrom(), impact.fault().from()), Math.max(measuredFrom(), to)));
+    long from = Math.max(measuredFrom(), impact.fault().from());
+    Span period = new Span(from, Math.max(measuredFrom(), until));
+    Span extended = new Span(from, Math.max(measuredFrom(), slowUntil(until, next)));
+    // A looser limit extends it less, so a pass must not rest on the extension alone.
+    boolean isOmitted =
+        extended.equals(period)
+            || (reader.read(period).isEmpty()
+                && reader.read(extended).filter(it -> it.verdict() == Verdict.PASS).isPresent());
+    return isOmitted ? Stream.of(period) : Stream.of(period, extended);
   }
 
   /** Extends a latency gate's interval while responses stay slow, which alone is no service dip. */
