@@ -81,6 +81,7 @@ public interface Tape {
   default void stopped(long event, long time, NodeId node, long unhandled, long writes) {}
 
   /** Called instead if the node stops after that event and before the next, as when it exits. */
+  @API(status = API.Status.INTERNAL)
   default void stoppedAfter(long event, long time, NodeId node, long unhandled, long writes) {
     stopped(event, time, node, unhandled, writes);
   }
