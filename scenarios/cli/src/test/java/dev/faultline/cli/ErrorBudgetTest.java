@@ -87,6 +87,19 @@ class ErrorBudgetTest {
   }
 
   @Test
+  void faultsThatStartTogetherWarnIfTheirTotalMissesTheLimit() {
+    String both =
+        "--set=faults=[{ at: 2s, for: 2s, crash: { target: s1 } }, { at: 2s, for: 2s, crash: { target: s2 } }]";
+
+    assertThat(run(both, "--set=checks=[{ errorBudget: '< 2%' }]"))
+        .is(Verdicts.WEAK_PASS)
+        .contains("the faults at 2s affected 200 operations");
+    assertThat(run(both, "--set=checks=[{ errorBudget: '< 2.5%' }]"))
+        .startsWith("PASS")
+        .doesNotContain("affected");
+  }
+
+  @Test
   void theRateIsThatAfterTheWarmUpAndTheWindowIsThirtyDaysByDefault() {
     JsonNode result = json(HALF, "run", "--set=slo.window=null", "--set=measure.from=1s");
 

@@ -2,7 +2,6 @@ package dev.faultline.metrics;
 
 import static dev.faultline.metrics.EarlierFaults.BRIEF;
 
-import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.servicelevel.Dip;
@@ -22,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Assigns the dips of a run to its faults, which are given by index, and times their recovery. */
+/** Assigns the dips of a run to its faults, which are given by index. */
 final class DipAttribution {
 
   /** Finds the dips of a run against a rerun, or else against the baseline, in time order. */
@@ -35,8 +34,6 @@ final class DipAttribution {
   private final EarlierFaults earlier;
   private final Dips dips;
   private final FaultTimeline timeline;
-  private final FaultTimeline allFaults;
-  private final long planned;
   private final NavigableMap<Long, List<Integer>> byStart = new TreeMap<>();
   private final NavigableMap<Long, List<Integer>> byEnd = new TreeMap<>();
   private final List<List<Dip>> dipsByFault = new ArrayList<>();
@@ -55,20 +52,12 @@ final class DipAttribution {
   /**
    * Assigns the dips of a run. The search for dips uses the times of faults, so it is repeated
    * without those that prove harmless.
-   *
-   * @param planned the planned end of the fault phase
    */
   static DipAttribution of(
-      List<FaultSpan> faults,
-      ServiceLevels levels,
-      EarlierFaults earlier,
-      Dips dips,
-      long planned) {
-    DipAttribution all = new DipAttribution(faults, levels, earlier, dips, planned, Set.of());
+      List<FaultSpan> faults, ServiceLevels levels, EarlierFaults earlier, Dips dips) {
+    DipAttribution all = new DipAttribution(faults, levels, earlier, dips, Set.of());
     Set<String> harmless = all.findHarmless();
-    return harmless.isEmpty()
-        ? all
-        : new DipAttribution(faults, levels, earlier, dips, planned, harmless);
+    return harmless.isEmpty() ? all : new DipAttribution(faults, levels, earlier, dips, harmless);
   }
 
   private DipAttribution(
@@ -76,7 +65,6 @@ final class DipAttribution {
       ServiceLevels run,
       EarlierFaults earlier,
       Dips dips,
-      long planned,
       Set<String> harmless) {
     this.faults = faults;
     this.harmless = harmless;
@@ -84,8 +72,6 @@ final class DipAttribution {
     this.earlier = earlier;
     this.dips = dips;
     this.timeline = levels.faults();
-    this.allFaults = run.faults();
-    this.planned = planned;
     for (int i = 0; i < faults.size(); i++) {
       if (!harmless.contains(faults.get(i).id())) {
         byStart.computeIfAbsent(faults.get(i).from(), time -> new ArrayList<>()).add(i);
@@ -132,11 +118,10 @@ final class DipAttribution {
    */
   private boolean isInterruption(Dip dip) {
     Map.Entry<Long, List<Integer>> next = byStart.ceilingEntry(dip.to());
-    if (next == null || dip.hasOutage() || levels.lostWhileOpenAt(dip.from(), next.getKey()) == 0) {
-      return false;
-    }
-    int first = next.getValue().getFirst();
-    return earlier.hasOwnRerun(first) && partIn(before(first), dip).isEmpty();
+    return next != null
+        && !dip.hasOutage()
+        && levels.lostWhileOpenAt(dip.from(), next.getKey()) > 0
+        && isAbsentBefore(next.getValue().getFirst(), dip);
   }
 
   /** A fault also hits the operations in progress, so its dip may begin just before it. */
@@ -204,10 +189,12 @@ final class DipAttribution {
   /** Returns whether a dip needs a fault after the newest candidate, which has long ended. */
   private boolean isOfLaterFault(Dip dip, int newest) {
     int next = newest + 1;
-    return next < faults.size()
-        && faults.get(next).from() <= now
-        && earlier.hasOwnRerun(next)
-        && partIn(before(next), dip).isEmpty();
+    return next < faults.size() && faults.get(next).from() <= now && isAbsentBefore(next, dip);
+  }
+
+  /** Returns whether a rerun with exactly the faults before this one lacks a dip. */
+  private boolean isAbsentBefore(int fault, Dip dip) {
+    return earlier.hasOwnRerun(fault) && partIn(before(fault), dip).isEmpty();
   }
 
   private Optional<ServiceLevels> before(int fault) {
@@ -249,69 +236,8 @@ final class DipAttribution {
     return unowned;
   }
 
-  /**
-   * Returns when the first fault starts after one has ended, or else when the fault phase ends. A
-   * fault within its dips that has none of its own does not count.
-   */
-  long nextFault(int index) {
-    FaultSpan fault = faults.get(index);
-    long next = allFaults.startAfter(Math.max(fault.from(), fault.spent() - 1));
-    List<Dip> own = dipsOf(index);
-    while (!own.isEmpty() && own.getLast().to() > next && hasNoDip(next)) {
-      next = allFaults.startAfter(next);
-    }
-    return next;
-  }
-
-  /** Returns when a fault has ended and its last dip is over, at the latest with the next fault. */
-  long end(int fault) {
-    List<Dip> own = dipsOf(fault);
-    long back = own.isEmpty() ? 0 : own.getLast().to();
-    return Math.min(nextFault(fault), Math.max(faults.get(fault).spent(), back));
-  }
-
-  /** Returns the longest time from a cause to the end of its dip, up to the next fault. */
-  TimeTo recovery(int fault) {
-    return recovery(fault, nextFault(fault));
-  }
-
-  /** Like {@link #recovery(int)}, but waits until the given time. */
-  TimeTo recovery(int fault, long next) {
-    List<Dip> own = dipsOf(fault);
-    if (own.isEmpty()) {
-      return TimeTo.NO_DIP;
-    }
-    long longest =
-        IntStream.range(0, own.size())
-            .mapToLong(i -> Math.min(own.get(i).to(), next) - cause(faults.get(fault), own, i))
-            .max()
-            .orElseThrow();
-    if (own.getLast().to() < next) {
-      return TimeTo.took(longest);
-    }
-    return new TimeTo(next == planned ? TimeTo.Kind.NEVER : TimeTo.Kind.CUT_SHORT, longest);
-  }
-
-  /**
-   * Returns when the time to recover from a dip begins: with the fault or, after its end, with the
-   * latest change. A dip without losses amid normal service, such as a failback, stands alone.
-   */
-  private long cause(FaultSpan fault, List<Dip> own, int index) {
-    Dip dip = own.get(index);
-    // The start-up hides the beginning of a dip, and a rollback only begins when its fault ends.
-    if (dip.from() < fault.spent()
-        || dip.from() <= levels.startUpEnd()
-        || fault.effectKind() == EffectKind.ROLLOUT) {
-      return fault.from();
-    }
-    long change = timeline.changeUpTo(dip.from());
-    long normalSince = Math.max(change, index == 0 ? 0 : own.get(index - 1).to());
-    return dip.lost() == 0 && dip.from() - normalSince >= BRIEF ? dip.from() : change;
-  }
-
-  /** Returns whether faults start at a time, and none of them has a dip. */
-  private boolean hasNoDip(long start) {
-    return allFaults.startsAt(start)
-        && byStart.getOrDefault(start, List.of()).stream().allMatch(it -> dipsOf(it).isEmpty());
+  /** Returns the run as it was searched for dips: without the times of harmless faults. */
+  ServiceLevels levels() {
+    return levels;
   }
 }

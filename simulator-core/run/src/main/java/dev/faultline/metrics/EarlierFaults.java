@@ -17,8 +17,9 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
- * The runs that show what a fault, given by its index, adds to earlier ones. Each is simulated when
- * it is first needed. Faults that begin during another fault or a dip get theirs first.
+ * The runs that show what a fault, given by its index, adds to earlier ones. Each is simulated at
+ * most once, and only if it is needed. Faults that begin during another fault or a dip get theirs
+ * first.
  */
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
@@ -84,7 +85,7 @@ final class EarlierFaults {
    */
   private boolean hasBadOperations(FaultSpan fault) {
     long from = fault.from();
-    long to = nextStart(fault);
+    long to = levels.faults().startAfterEndOf(fault);
     return dipEndingAfter(from)
             .filter(dip -> dip.from() < Math.max(to, fault.spent() + Disruptions.QUIET))
             .isPresent()
@@ -96,14 +97,10 @@ final class EarlierFaults {
     return duplicates.filter(all -> all.between(fault.from(), until) > 0).isPresent();
   }
 
-  private long nextStart(FaultSpan fault) {
-    return levels.faults().startAfter(Math.max(fault.from(), fault.spent() - 1));
-  }
-
   /** Returns whether significantly more operations were lost or slow than without a fault. */
   boolean addsBadOperations(int index) {
     FaultSpan fault = faults.get(index);
-    long to = nextStart(fault);
+    long to = levels.faults().startAfterEndOf(fault);
     if (bad(levels, fault, to) == 0) {
       return false;
     }

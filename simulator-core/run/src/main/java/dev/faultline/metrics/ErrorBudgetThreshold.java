@@ -32,14 +32,13 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate {
 
   @Override
   public Optional<String> warning(Ending ending) {
-    long unattributed =
-        FaultImpactAnalysis.of(ending).map(FaultImpactAnalysis::unattributedLosses).orElse(0L);
     ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
-    long worstCase = budget.worst().orElseThrow().operations() + unattributed;
     return GateWarnings.onlyRefusals(ending)
         .or(() ->
-            GateWarnings.unattributedLosses(ending)
-                .filter(why -> !threshold.admits((double) worstCase / budget.operations())));
+            GateWarnings.limitMissedInTotal(
+                ending,
+                impact -> budget.usedBy(impact).map(Usage::operations).orElse(0L),
+                bad -> threshold.admits((double) bad / budget.operations())));
   }
 
   @Override

@@ -31,6 +31,7 @@ public final class FaultImpactAnalysis {
   private final List<Tally.Span> outages;
   private final EarlierFaults earlier;
   private final DipAttribution dips;
+  private final RecoveryTimes recoveries;
   private final long[] periodEnds;
   private final CausedCounts counts;
   private final DetectionTimes detections;
@@ -56,7 +57,8 @@ public final class FaultImpactAnalysis {
     planned = Math.max(measured, ending.readings().period().until());
     outages = levels.outageSpans();
     earlier = new EarlierFaults(faults, levels, symptoms.executedTwice());
-    dips = DipAttribution.of(faults, levels, earlier, ServiceLevels::dips, planned);
+    dips = DipAttribution.of(faults, levels, earlier, ServiceLevels::dips);
+    recoveries = new RecoveryTimes(faults, levels.faults(), dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
     counts = new CausedCounts(faults, periodEnds, levels, earlier, dips);
     detections = new DetectionTimes(faults, dips, ending);
@@ -85,13 +87,16 @@ public final class FaultImpactAnalysis {
   static TimeTo untilServiceIsBack(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
     return impact.recover().kind() == TimeTo.Kind.CUT_SHORT
-        ? all.dips.recovery(all.indexOf(impact), all.measured)
+        ? all.recoveries.of(all.indexOf(impact), all.measured)
         : impact.recover();
   }
 
-  /** Returns whether a fault repeats the figures of an earlier one with the same start. */
-  boolean sharesFigures(FaultImpact impact) {
-    return earlier.group(indexOf(impact)) != indexOf(impact);
+  /** Returns the impacts without those that repeat the figures of a fault with the same start. */
+  List<FaultImpact> distinct() {
+    return IntStream.range(0, faults.size())
+        .filter(fault -> earlier.group(fault) == fault)
+        .mapToObj(perFault::get)
+        .toList();
   }
 
   private int indexOf(FaultImpact impact) {
@@ -118,9 +123,10 @@ public final class FaultImpactAnalysis {
     long until = periodEnds[index];
     long served = levels.succeeded(fault.from(), until);
     boolean isUnknown = !levels.measuresOutages() || (served == 0 && dips.dipsOf(index).isEmpty());
-    TimeTo recovery = isUnknown ? TimeTo.UNTOLD : dips.recovery(index);
+    TimeTo recovery = isUnknown ? TimeTo.UNTOLD : recoveries.of(index);
     // Duplicates and lost writes can show long after the impact period.
-    long next = dips.nextFault(index) == measured ? Long.MAX_VALUE : dips.nextFault(index);
+    long next =
+        recoveries.nextFault(index) == measured ? Long.MAX_VALUE : recoveries.nextFault(index);
     return new FaultImpact(
         fault,
         until,
@@ -135,7 +141,7 @@ public final class FaultImpactAnalysis {
   }
 
   private long impactPeriodEnd(int index) {
-    long next = dips.nextFault(index);
+    long next = recoveries.nextFault(index);
     return Math.min(
         measured,
         levels.measuresOutages()
@@ -148,7 +154,7 @@ public final class FaultImpactAnalysis {
    * cause, so the period then extends to a whole second.
    */
   private long periodEnd(int fault) {
-    long end = dips.end(fault);
+    long end = recoveries.end(fault);
     int earlier = BinarySearch.countWhile(outages, outage -> outage.to() < end);
     boolean endsOutage = earlier < outages.size() && outages.get(earlier).to() == end;
     return endsOutage
@@ -190,16 +196,13 @@ public final class FaultImpactAnalysis {
    * @param includesQueueing whether the wait for a busy client counts
    */
   Map<FaultSpan, TimeTo> recoveryFromSlowdowns(boolean includesQueueing) {
-    DipAttribution all =
+    DipAttribution slowdowns =
         DipAttribution.of(
-            faults,
-            levels,
-            earlier,
-            (run, rerun) -> run.dipsAndSlowdowns(rerun, includesQueueing),
-            planned);
+            faults, levels, earlier, (run, rerun) -> run.dipsAndSlowdowns(rerun, includesQueueing));
+    RecoveryTimes all = new RecoveryTimes(faults, levels.faults(), slowdowns, planned);
     Map<FaultSpan, TimeTo> times = new LinkedHashMap<>();
     for (int i = 0; i < faults.size(); i++) {
-      times.put(faults.get(i), all.recovery(i));
+      times.put(faults.get(i), all.of(i));
     }
     return times;
   }
@@ -216,10 +219,17 @@ public final class FaultImpactAnalysis {
   }
 
   /**
-   * Returns how many more operations than in the baseline were lost after the first fault and
-   * outside all impact periods. It is 0 unless that is significant.
+   * Returns how many operations were lost after the first fault and are charged to none: those in
+   * the dips that belong to no fault, or else all that exceed the baseline's between impact
+   * periods.
    */
   long unattributedLosses() {
+    return Math.max(
+        excessOutsidePeriods(), unexplained().stream().mapToLong(UnexplainedLoss::lost).sum());
+  }
+
+  /** Returns 0 unless the excess is significant. */
+  private long excessOutsidePeriods() {
     long lost = lostOutsidePeriods(levels);
     if (lost < UnexplainedLoss.MIN_LOST) {
       return 0;
@@ -229,8 +239,7 @@ public final class FaultImpactAnalysis {
     boolean isSignificant =
         excess >= UnexplainedLoss.MIN_LOST
             && excess > Significance.Z_SCORE * StrictMath.sqrt((double) (lost + normal));
-    return Math.max(
-        isSignificant ? excess : 0, unexplained().stream().mapToLong(UnexplainedLoss::lost).sum());
+    return isSignificant ? excess : 0;
   }
 
   private long lostOutsidePeriods(ServiceLevels run) {

@@ -161,43 +161,11 @@ public sealed interface ImpactThreshold extends Gate {
     @Override
     public Optional<String> warning(Ending ending) {
       CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-      FaultImpactAnalysis analysis = FaultImpactAnalysis.of(ending).orElseThrow();
-      List<FaultImpact> impacts =
-          FaultImpact.of(ending).stream()
-              .filter(impact -> !analysis.sharesFigures(impact))
-              .toList();
-      long unattributed = analysis.unattributedLosses();
-      return carriedOver(impacts, 0)
-          .or(() -> GateWarnings.onlyRefusals(ending))
+      return GateWarnings.onlyRefusals(ending)
           .or(() ->
-              GateWarnings.unattributedLosses(ending)
-                  .filter(why -> carriedOver(impacts, unattributed).isPresent()))
+              GateWarnings.limitMissedInTotal(
+                  ending, FaultImpact::lost, lost -> threshold.admits((double) lost)))
           .or(() -> omitted.ofWaits(0, omitted.measured()));
-    }
-
-    /**
-     * Returns a warning if consecutive faults together lost more operations than the limit allows,
-     * and they started together or service was not back between them.
-     *
-     * @param more further losses, which may be due to any of the faults
-     */
-    private Optional<String> carriedOver(List<FaultImpact> impacts, long more) {
-      long lost = 0;
-      for (int i = 0; i < impacts.size(); i++) {
-        FaultImpact impact = impacts.get(i);
-        lost += impact.lost();
-        if (threshold.admits(0) && !threshold.admits((double) (lost + more))) {
-          return Optional.of(
-              "service did not recover between faults, which lost "
-                  + lost
-                  + " together up to "
-                  + impact.inWords());
-        }
-        boolean isSimultaneous =
-            i + 1 < impacts.size() && impacts.get(i + 1).fault().from() == impact.fault().from();
-        lost = isSimultaneous || impact.recover().kind() == TimeTo.Kind.CUT_SHORT ? lost : 0;
-      }
-      return Optional.empty();
     }
 
     private Judgement worst(List<FaultImpact> impacts, Ending ending) {

@@ -68,6 +68,11 @@ public final class FaultTimeline {
     return Objects.requireNonNullElse(latestEnds.higherKey(time), until);
   }
 
+  /** Returns the first later start once a fault has ended, or else the end of the fault phase. */
+  public long startAfterEndOf(FaultSpan fault) {
+    return startAfter(Math.max(fault.from(), fault.spent() - 1));
+  }
+
   /** Returns the last start at or before a time, or else 0. */
   public long startUpTo(long time) {
     return Objects.requireNonNullElse(latestEnds.floorKey(time), 0L);

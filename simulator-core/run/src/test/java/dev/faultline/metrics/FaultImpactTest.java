@@ -348,6 +348,36 @@ class FaultImpactTest {
   }
 
   @Test
+  void faultsWithoutARecoveryBetweenThemWarnIfTheirTotalMissesTheLimit() {
+    fails = during(2000, 6000);
+    failsWithFirstFault = during(2000, 5000);
+    runs.faults(List.of(fault("a", 2000, 1000, crash("n1")), fault("b", 5000, 500, crash("n2"))));
+    Ending ending = run(Retention.SUMMARY).ending();
+
+    assertThat(new RequestsLost(Threshold.parse("< 400")).warning(ending))
+        .contains(
+            "service did not recover between the faults from 2s to 5s, which affected 400 operations in total");
+    assertThat(new RequestsLost(Threshold.parse("<= 400")).warning(ending)).isEmpty();
+  }
+
+  @Test
+  void aDipOfNoFaultWithinAnImpactPeriodHasAWarning() {
+    fails = during(7500, 9000).and(time -> time % 30 == 0);
+    failsWithFirstFault = fails;
+
+    assertThat(
+            impacts(
+                fault("ended", 1000, 100, new Effect.Crash(Faults.named("n3"), true)),
+                fault("active", 1500, crash("n1"))))
+        .extracting(FaultImpact::lost)
+        .containsExactly(0L, 0L);
+    assertThat(new RequestsLost(Threshold.parse("< 10")).warning(run(Retention.SUMMARY).ending()))
+        .get()
+        .asString()
+        .startsWith("50 more operations than without faults were lost");
+  }
+
+  @Test
   void overlappingFaultsHaveTheirOwnLossesAndRecovery() {
     failsWithFirstFault = during(2000, 2500);
     fails = failsWithFirstFault.or(during(5000, 6000));

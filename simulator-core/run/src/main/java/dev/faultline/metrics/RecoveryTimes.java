@@ -1,0 +1,99 @@
+package dev.faultline.metrics;
+
+import static dev.faultline.metrics.EarlierFaults.BRIEF;
+
+import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.servicelevel.Dip;
+import dev.faultline.servicelevel.FaultTimeline;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Times the recovery from each fault, given by its index, by the dips that belong to it. */
+final class RecoveryTimes {
+  private final List<FaultSpan> faults;
+  private final FaultTimeline timeline;
+  private final DipAttribution dips;
+  private final long planned;
+
+  /** For each start, whether none of the faults that start then has a dip. */
+  private final Map<Long, Boolean> startsWithoutDip = new HashMap<>();
+
+  /**
+   * Takes the timeline of all faults, also the harmless ones.
+   *
+   * @param planned the planned end of the fault phase
+   */
+  RecoveryTimes(List<FaultSpan> faults, FaultTimeline timeline, DipAttribution dips, long planned) {
+    this.faults = faults;
+    this.timeline = timeline;
+    this.dips = dips;
+    this.planned = planned;
+    for (int i = 0; i < faults.size(); i++) {
+      startsWithoutDip.merge(faults.get(i).from(), dips.dipsOf(i).isEmpty(), Boolean::logicalAnd);
+    }
+  }
+
+  /**
+   * Returns when the first fault starts after one has ended, or else when the fault phase ends. A
+   * fault within its dips that has none of its own does not count.
+   */
+  long nextFault(int index) {
+    long next = timeline.startAfterEndOf(faults.get(index));
+    List<Dip> own = dips.dipsOf(index);
+    while (!own.isEmpty()
+        && own.getLast().to() > next
+        && startsWithoutDip.getOrDefault(next, false)) {
+      next = timeline.startAfter(next);
+    }
+    return next;
+  }
+
+  /** Returns when a fault has ended and its last dip is over, at the latest with the next fault. */
+  long end(int fault) {
+    List<Dip> own = dips.dipsOf(fault);
+    long back = own.isEmpty() ? 0 : own.getLast().to();
+    return Math.min(nextFault(fault), Math.max(faults.get(fault).spent(), back));
+  }
+
+  /** Returns the longest time from a cause to the end of its dip, up to the next fault. */
+  TimeTo of(int fault) {
+    return of(fault, nextFault(fault));
+  }
+
+  /** Like {@link #of(int)}, but waits until the given time. */
+  TimeTo of(int fault, long next) {
+    List<Dip> own = dips.dipsOf(fault);
+    if (own.isEmpty()) {
+      return TimeTo.NO_DIP;
+    }
+    long longest =
+        IntStream.range(0, own.size())
+            .mapToLong(i -> Math.min(own.get(i).to(), next) - cause(faults.get(fault), own, i))
+            .max()
+            .orElseThrow();
+    if (own.getLast().to() < next) {
+      return TimeTo.took(longest);
+    }
+    return new TimeTo(next == planned ? TimeTo.Kind.NEVER : TimeTo.Kind.CUT_SHORT, longest);
+  }
+
+  /**
+   * Returns when the time to recover from a dip begins: with the fault or, after its end, with the
+   * latest change. A dip without losses amid normal service, such as a failback, stands alone.
+   */
+  private long cause(FaultSpan fault, List<Dip> own, int index) {
+    Dip dip = own.get(index);
+    // The start-up hides the beginning of a dip, and a rollback only begins when its fault ends.
+    if (dip.from() < fault.spent()
+        || dip.from() <= dips.levels().startUpEnd()
+        || fault.effectKind() == EffectKind.ROLLOUT) {
+      return fault.from();
+    }
+    long change = dips.levels().faults().changeUpTo(dip.from());
+    long normalSince = Math.max(change, index == 0 ? 0 : own.get(index - 1).to());
+    return dip.lost() == 0 && dip.from() - normalSince >= BRIEF ? dip.from() : change;
+  }
+}
