@@ -7,7 +7,9 @@ import dev.faultline.check.Verdict;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.ImpactReport;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AttributionLawTest {
 
   /**
-   * In the further ones, the time of a harmless fault would make a stall an outage, move the end of
+   * In the listed seeds, the time of a harmless fault would make a stall an outage, move the end of
    * a dip, make a backlog grow, or take a late collapse.
    */
   static Stream<CoreScenario> scenarios() {
@@ -53,6 +55,33 @@ class AttributionLawTest {
     long charged = with.impacts().stream().mapToLong(FaultImpact::lost).sum();
 
     assertThat(charged).as(scenario.yaml() + lossy).isBetween(0L, Math.max(0, caused + noise));
+  }
+
+  /** The second fault begins in the first one's dip, or soon after it. */
+  @ParameterizedTest
+  @MethodSource("scenarios")
+  void theLossesOfTwoFaultsAddUpToThoseOfTheRun(CoreScenario scenario) {
+    RandomGenerator random = new SplittableRandom(~scenario.seed());
+    int first = random.nextInt(3_000, 4_000);
+    CoreScenario both =
+        scenario.withFaults(
+            List.of(
+                CoreScenario.fault(random, scenario.setup(), first),
+                CoreScenario.fault(random, scenario.setup(), first + random.nextInt(300, 5_000))));
+    RunResult run = Scenarios.run(both.load("network.loss=0%"));
+    long caused =
+        lost(run) - lost(Scenarios.run(both.withFaults(List.of()).load("network.loss=0%")));
+
+    long charged =
+        run.impacts().stream().mapToLong(FaultImpact::lost).sum()
+            + ImpactReport.of(run.ending()).unexplained().stream()
+                .mapToLong(UnexplainedLoss::lost)
+                .sum();
+
+    // Outside its dips, a fault is not charged with a difference that may be chance.
+    assertThat(charged)
+        .as(both.yaml())
+        .isGreaterThanOrEqualTo(caused - Math.round(3 * Math.sqrt(2.0 * Math.max(0, caused))));
   }
 
   /**

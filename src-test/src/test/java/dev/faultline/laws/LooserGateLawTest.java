@@ -54,7 +54,7 @@ class LooserGateLawTest {
           Limits.of("{ requestsLost: '<= X' }", COUNTS),
           Limits.of("{ errorBudget: '<= X' }", PARTS));
 
-  /** In the further one, no operation is due during the fault. */
+  /** In the last scenario, no operation is due during the fault. */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(CoreScenario.sample(20), Stream.of(CoreScenario.draw(8_000_256)));
   }

@@ -167,6 +167,24 @@ class AttributionTest extends GatesFixture {
     assertThat(partition.get("detect").asString()).isEqualTo("measured");
   }
 
+  @Test
+  void eachRepetitionKeepsItsLateDuplicatesAmongHarmlessFaults() {
+    JsonNode faults =
+        result(
+                THREE_SERVERS,
+                RETRIES,
+                "duration=24s",
+                "faults=[{ every: 2s, from: 1s, until: 6s, for: 200ms, slow: { target: s2, factor: 1.01x } },"
+                    + " { every: 2s, from: 2s, until: 7s, for: 200ms, clock: { target: s2, drift: 1% } },"
+                    + " { every: 6s, from: 8s, until: 15s, for: 1s, delay: { to: s1, by: 3s, count: 20 } },"
+                    + " { at: 16s, for: 500ms, slow: { target: s2, factor: 1.01x } }]")
+            .get("faults");
+
+    assertThat(faults)
+        .extracting(fault -> fault.get("executedTwice").asInt())
+        .containsExactly(0, 0, 0, 0, 0, 0, 20, 20, 0);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", ", { at: 4900ms, for: 3s, slow: { target: s3, factor: 2x } }"})
   void aHarmlessFaultLeavesAnEarlierOneItsLateDuplicates(String third) {

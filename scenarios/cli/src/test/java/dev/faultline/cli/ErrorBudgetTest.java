@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -86,17 +88,19 @@ class ErrorBudgetTest {
     assertThat(result.at("/faults/0/errorBudget/eventsThatFit").asInt()).isEqualTo(86);
   }
 
-  @Test
-  void faultsThatStartTogetherWarnIfTheirTotalMissesTheLimit() {
+  @ParameterizedTest
+  @ValueSource(strings = {"2s", "2001ms"})
+  void theFaultsOfOneOutageWarnIfTheirTotalExceedsTheLimit(String second) {
     String both =
-        "--set=faults=[{ at: 2s, for: 2s, crash: { target: s1 } }, { at: 2s, for: 2s, crash: { target: s2 } }]";
+        "--set=faults=[{ at: 2s, for: 2s, crash: { target: s1 } }, { at: %s, for: 2s, crash: { target: s2 } }]"
+            .formatted(second);
 
     assertThat(run(both, "--set=checks=[{ errorBudget: '< 2%' }]"))
         .is(Verdicts.WEAK_PASS)
-        .contains("the faults at 2s affected 200 operations");
+        .containsPattern("together +used +2.31% +of +the +budget");
     assertThat(run(both, "--set=checks=[{ errorBudget: '< 2.5%' }]"))
         .startsWith("PASS")
-        .doesNotContain("affected");
+        .doesNotContain("together");
   }
 
   @Test

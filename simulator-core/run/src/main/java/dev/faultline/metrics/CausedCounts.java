@@ -22,6 +22,7 @@ final class CausedCounts {
   private final ServiceLevels levels;
   private final EarlierFaults earlier;
   private final DipAttribution dips;
+  private final RecoveryTimes recoveries;
 
   /** For each start of a fault, since when the operations that are open then count for it. */
   private final Map<Long, Long> openSince = new HashMap<>();
@@ -31,13 +32,40 @@ final class CausedCounts {
       long[] periodEnds,
       ServiceLevels levels,
       EarlierFaults earlier,
-      DipAttribution dips) {
+      DipAttribution dips,
+      RecoveryTimes recoveries) {
     this.faults = faults;
     this.periodEnds = periodEnds;
     this.levels = levels;
     this.earlier = earlier;
     this.dips = dips;
+    this.recoveries = recoveries;
     findOpenSince();
+  }
+
+  /**
+   * Returns until when operations count for a fault. Later faults are net of its dip in the run
+   * without them, so it keeps the rest of that dip if they cut its impact period short.
+   */
+  private long end(int fault) {
+    long end = periodEnds[fault];
+    if (recoveries.of(fault).kind() != TimeTo.Kind.CUT_SHORT
+        || earlier.withoutLater(fault) == levels) {
+      return end;
+    }
+    return dips.dipsOf(fault)
+        .getLast()
+        .partIn(earlier.withoutLater(fault).dips(), 0)
+        .map(dip -> Math.clamp(dip.to(), end, levels.faults().until()))
+        .orElse(end);
+  }
+
+  long served(int fault) {
+    long inPeriod = levels.succeeded(faults.get(fault).from(), periodEnds[fault]);
+    long end = end(fault);
+    return end == periodEnds[fault]
+        ? inPeriod
+        : inPeriod + earlier.withoutLater(fault).succeeded(periodEnds[fault], end);
   }
 
   /** A loss that is open when a fault starts counts from that start. */
@@ -50,7 +78,7 @@ final class CausedCounts {
     // Even a fault without a duration has the operations that it interrupted.
     return caused(
         fault,
-        Math.max(periodEnds[fault], start + 1),
+        Math.max(end(fault), start + 1),
         (run, from, to) ->
             run.lost(from, to)
                 + run.lostWhileOpenAt(from == start ? since : openSince(from), from)
@@ -58,7 +86,7 @@ final class CausedCounts {
   }
 
   long slow(int fault) {
-    return caused(fault, periodEnds[fault], levels::slowIn);
+    return caused(fault, end(fault), levels::slowIn);
   }
 
   /** Counts also the successes that became slow because the fault began while they were open. */
@@ -66,9 +94,7 @@ final class CausedCounts {
     long start = faults.get(fault).from();
     long since = Math.max(openSince(start), start - levels.objective().nanos());
     return caused(
-        fault,
-        periodEnds[fault],
-        (run, from, to) -> levels.slowIn(run, from == start ? since : from, to));
+        fault, end(fault), (run, from, to) -> levels.slowIn(run, from == start ? since : from, to));
   }
 
   /** Counts until the next fault, or to the end if a rerun tells the later duplicates apart. */

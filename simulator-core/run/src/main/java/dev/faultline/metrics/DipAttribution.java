@@ -148,7 +148,7 @@ final class DipAttribution {
       }
     }
     if (!all.isEmpty() && isOfLaterFault(dip, all.last())) {
-      byStart.subMap(faults.get(all.last()).from(), true, now, true).values().forEach(all::addAll);
+      all.clear();
     }
     return all.stream()
         .collect(Collectors.groupingBy(earlier::group, TreeMap::new, Collectors.toList()));
@@ -188,8 +188,10 @@ final class DipAttribution {
 
   /** Returns whether a dip needs a fault after the newest candidate, which has long ended. */
   private boolean isOfLaterFault(Dip dip, int newest) {
-    int next = newest + 1;
-    return next < faults.size() && faults.get(next).from() <= now && isAbsentBefore(next, dip);
+    return earlier
+        .nextWithRerun(newest)
+        .filter(next -> faults.get(next).from() <= now && isAbsentBefore(next, dip))
+        .isPresent();
   }
 
   /** Returns whether a rerun with exactly the faults before this one lacks a dip. */

@@ -55,14 +55,18 @@ final class EarlierFaults {
           isSimultaneous(i) || lastToEnd.spent() > fault.from() || isInDip(fault.from());
       // A repetition is as likely a cause as the fault before it.
       boolean differs = lastToEnd.effectKind() != fault.effectKind();
-      if (overlaps && hasBadOperations(fault)) {
-        withRerun.add(i);
-      } else if (differs && (hasBadOperations(fault) || hasDuplicates(fault, Long.MAX_VALUE))) {
-        separate.add(i);
+      if ((overlaps || differs) && hasBadOperations(fault)) {
+        (overlaps ? withRerun : separate).add(i);
       }
       lastToEnd = fault.spent() > lastToEnd.spent() ? fault : lastToEnd;
     }
     separate.stream().limit(Math.max(0, MAX_RUNS - withRerun.size())).forEach(withRerun::add);
+    // The duplicates that a rerun still has are a late effect of any of the faults in it.
+    for (int i = faults.size() - 1; i > 1 && withRerun.size() < MAX_RUNS; i--) {
+      if (withRerun.contains(i) && hasDuplicates(faults.get(i), Long.MAX_VALUE)) {
+        withRerun.add(i - 1);
+      }
+    }
     lastWithOwnRun = withRerun.stream().limit(MAX_RUNS).reduce(0, Math::max);
     groups = new int[faults.size()];
     for (int i = 1; i < faults.size(); i++) {
@@ -119,10 +123,11 @@ final class EarlierFaults {
 
   /** Returns the first rerun that has a fault and lacks later ones, or else the run itself. */
   ServiceLevels withoutLater(int fault) {
-    return Optional.ofNullable(withRerun.higher(fault))
-        .filter(this::isExact)
-        .flatMap(this::before)
-        .orElse(levels);
+    return nextWithRerun(fault).filter(this::isExact).flatMap(this::before).orElse(levels);
+  }
+
+  Optional<Integer> nextWithRerun(int fault) {
+    return Optional.ofNullable(withRerun.higher(fault));
   }
 
   /** A fault also hits the operations in progress, so its own dip may begin just before it. */
@@ -140,7 +145,7 @@ final class EarlierFaults {
 
   /** Returns whether later faults need reruns, but none has this fault without them. */
   boolean isBeyondLimit(int fault) {
-    return fault >= lastWithOwnRun && withRerun.higher(fault) != null;
+    return fault >= lastWithOwnRun && nextWithRerun(fault).isPresent();
   }
 
   /** Returns whether a rerun has exactly the faults before this one. */

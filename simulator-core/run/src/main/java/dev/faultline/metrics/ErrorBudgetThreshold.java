@@ -35,10 +35,11 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate {
     ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
     return GateWarnings.onlyRefusals(ending)
         .or(() ->
-            GateWarnings.limitMissedInTotal(
+            GateWarnings.limitExceededInTotal(
                 ending,
                 impact -> budget.usedBy(impact).map(Usage::operations).orElse(0L),
-                bad -> threshold.admits((double) bad / budget.operations())));
+                bad -> threshold.admits((double) bad / budget.operations()),
+                bad -> "used " + inPercent((double) bad / budget.operations()) + " of the budget"));
   }
 
   @Override
@@ -71,7 +72,7 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate {
         worst.impact().inWords()
             + " used "
             + (usage.isLowerBound() ? "at least " : "")
-            + NumberFormats.compact(ErrorBudget.percent(usage.share()))
+            + inPercent(usage.share())
             + " of the error budget";
     if (isOpen(usage)) {
       return ThresholdResultBuilder.undecided(
@@ -79,6 +80,10 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate {
     }
     return ThresholdResultBuilder.judgement(
         name(), !misses(usage), faults.size(), words, threshold.toString(), ending);
+  }
+
+  private static String inPercent(double share) {
+    return NumberFormats.compact(ErrorBudget.percent(share));
   }
 
   /** Returns whether more errors could change the verdict. */

@@ -15,7 +15,8 @@ import org.apiguardian.api.API;
  * @param until the end of its impact period: the fault is over and service is back, or the next
  *     fault begins, or the fault phase ends
  * @param overlaps whether another fault was active at the same time
- * @param served the operations of the impact period that succeeded
+ * @param served the operations of the impact period that succeeded. If the next fault cuts it
+ *     short, this and {@code lost} include the rest of the dip in the run without later faults
  * @param lost those that did not, including those that were open when the fault was injected, less
  *     those that the same seed loses without it and later faults
  * @param outages the outages, clipped to the impact period

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /** Measures the impact period of each fault of a run. Times are virtual nanoseconds. */
@@ -60,7 +61,7 @@ public final class FaultImpactAnalysis {
     dips = DipAttribution.of(faults, levels, earlier, ServiceLevels::dips);
     recoveries = new RecoveryTimes(faults, levels.faults(), dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
-    counts = new CausedCounts(faults, periodEnds, levels, earlier, dips);
+    counts = new CausedCounts(faults, periodEnds, levels, earlier, dips, recoveries);
     detections = new DetectionTimes(faults, dips, ending);
     perFault = List.copyOf(measureAll());
   }
@@ -91,12 +92,25 @@ public final class FaultImpactAnalysis {
         : impact.recover();
   }
 
-  /** Returns the impacts without those that repeat the figures of a fault with the same start. */
-  List<FaultImpact> distinct() {
-    return IntStream.range(0, faults.size())
-        .filter(fault -> earlier.group(fault) == fault)
-        .mapToObj(perFault::get)
-        .toList();
+  /**
+   * Groups the faults that started at the same instant, or before service had recovered. Those that
+   * only repeat the figures of another are left out.
+   */
+  List<List<FaultImpact>> incidents() {
+    List<List<FaultImpact>> incidents = new ArrayList<>();
+    long recovered = -1;
+    for (int i = 0; i < faults.size(); i++) {
+      long start = faults.get(i).from();
+      if (start > recovered) {
+        incidents.add(new ArrayList<>());
+      }
+      if (earlier.group(i) == i) {
+        incidents.getLast().add(perFault.get(i));
+      }
+      List<Dip> own = dips.dipsOf(i);
+      recovered = Math.max(recovered, own.isEmpty() ? start : Math.max(start, own.getLast().to()));
+    }
+    return incidents;
   }
 
   private int indexOf(FaultImpact impact) {
@@ -121,7 +135,7 @@ public final class FaultImpactAnalysis {
   private FaultImpact measure(int index, boolean overlaps) {
     FaultSpan fault = faults.get(index);
     long until = periodEnds[index];
-    long served = levels.succeeded(fault.from(), until);
+    long served = counts.served(index);
     boolean isUnknown = !levels.measuresOutages() || (served == 0 && dips.dipsOf(index).isEmpty());
     TimeTo recovery = isUnknown ? TimeTo.UNTOLD : recoveries.of(index);
     // Duplicates and lost writes can show long after the impact period.
@@ -213,28 +227,34 @@ public final class FaultImpactAnalysis {
 
   List<UnexplainedLoss> unexplained() {
     return unowned().stream()
-        .filter(dip -> !dip.hasOutage() && dip.lost() >= UnexplainedLoss.MIN_LOST)
+        .filter(dip -> dip.lost() >= UnexplainedLoss.MIN_LOST)
         .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), dip.lost()))
         .toList();
   }
 
-  /**
-   * Returns how many operations were lost after the first fault and are charged to none: those in
-   * the dips that belong to no fault, or else all that exceed the baseline's between impact
-   * periods.
-   */
+  /** Returns the losses in dips that belong to no fault, or else those between impact periods. */
   long unattributedLosses() {
     return Math.max(
-        excessOutsidePeriods(), unexplained().stream().mapToLong(UnexplainedLoss::lost).sum());
+        excess(lostOutsidePeriods(levels), this::lostOutsidePeriods),
+        unexplained().stream().mapToLong(UnexplainedLoss::lost).sum());
   }
 
-  /** Returns 0 unless the excess is significant. */
-  private long excessOutsidePeriods() {
-    long lost = lostOutsidePeriods(levels);
+  /**
+   * Adds the losses within impact periods that are in no fault's net count, as when one fault only
+   * postpones those of another.
+   */
+  long unchargedLosses() {
+    long charged = incidents().stream().flatMap(List::stream).mapToLong(FaultImpact::lost).sum();
+    ToLongFunction<ServiceLevels> lost = run -> run.lost(faults.getFirst().from(), measured);
+    return Math.max(unattributedLosses(), excess(lost.applyAsLong(levels) - charged, lost));
+  }
+
+  /** Returns by how much losses exceed those of the baseline; 0 unless that is significant. */
+  private long excess(long lost, ToLongFunction<ServiceLevels> lostInBaseline) {
     if (lost < UnexplainedLoss.MIN_LOST) {
       return 0;
     }
-    long normal = lostOutsidePeriods(levels.baseline());
+    long normal = lostInBaseline.applyAsLong(levels.baseline());
     long excess = lost - normal;
     boolean isSignificant =
         excess >= UnexplainedLoss.MIN_LOST

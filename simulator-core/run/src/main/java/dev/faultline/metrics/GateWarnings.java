@@ -3,9 +3,9 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 
@@ -33,71 +33,64 @@ final class GateWarnings {
                 + " operations were refused and none succeeded, so nothing was tested");
   }
 
-  /** Finds losses that are charged to no fault, which a gate on faults does not count. */
+  /** Finds losses that are attributed to no fault, which a gate on faults does not count. */
   static Optional<String> unattributedLosses(Ending ending) {
     return FaultImpactAnalysis.of(ending)
-        .filter(impacts -> impacts.unattributedLosses() > 0)
-        .map(impacts ->
-            impacts.unattributedLosses()
-                + " more operations than without faults were lost but attributed to no fault"
-                + impacts.unexplained().stream()
-                    .findFirst()
-                    .map(
-                        loss -> ", first in " + ThresholdResultBuilder.span(loss.from(), loss.to()))
-                    .orElse("")
-                + ", perhaps a late effect of one");
+        .filter(analysis -> analysis.unattributedLosses() > 0)
+        .map(analysis -> unattributed(analysis.unattributedLosses(), analysis));
   }
 
   /**
-   * Finds that a limit on each fault is missed by faults that form one incident, or with the losses
+   * Finds that a limit on each fault is exceeded by the faults of one incident, or with the losses
    * that are charged to none.
    *
    * @param bad the operations that count against the limit
+   * @param inWords says what so many of them amount to, such as {@code lost 20 operations}
    */
-  static Optional<String> limitMissedInTotal(
-      Ending ending, ToLongFunction<FaultImpact> bad, LongPredicate isWithinLimit) {
-    FaultImpactAnalysis analysis = FaultImpactAnalysis.of(ending).orElseThrow();
+  static Optional<String> limitExceededInTotal(
+      Ending ending,
+      ToLongFunction<FaultImpact> bad,
+      LongPredicate isWithinLimit,
+      LongFunction<String> inWords) {
     if (!isWithinLimit.test(0)) {
       return Optional.empty();
     }
+    FaultImpactAnalysis analysis = FaultImpactAnalysis.of(ending).orElseThrow();
     long worst = 0;
-    for (List<FaultImpact> incident : incidents(analysis.distinct())) {
+    for (List<FaultImpact> incident : analysis.incidents()) {
       long total = incident.stream().mapToLong(bad).sum();
       if (!isWithinLimit.test(total)) {
-        return Optional.of(inWords(incident) + " affected " + total + " operations in total");
+        return Optional.of(
+            "each fault is within the limit, but "
+                + name(incident)
+                + " together "
+                + inWords.apply(total));
       }
       worst = Math.max(worst, total);
     }
-    return isWithinLimit.test(worst + analysis.unattributedLosses())
+    long uncharged = analysis.unchargedLosses();
+    return isWithinLimit.test(worst + uncharged)
         ? Optional.empty()
-        : unattributedLosses(ending);
+        : Optional.of(unattributed(uncharged, analysis));
   }
 
-  /** Groups the faults that started at the same instant, or before service had recovered. */
-  private static List<List<FaultImpact>> incidents(List<FaultImpact> impacts) {
-    List<List<FaultImpact>> incidents = new ArrayList<>();
-    int first = 0;
-    for (int next = 1; next <= impacts.size(); next++) {
-      FaultImpact last = impacts.get(next - 1);
-      if (next == impacts.size()
-          || (impacts.get(next).fault().from() != last.fault().from()
-              && last.recover().kind() != TimeTo.Kind.CUT_SHORT)) {
-        incidents.add(impacts.subList(first, next));
-        first = next;
-      }
-    }
-    return incidents;
-  }
-
-  private static String inWords(List<FaultImpact> incident) {
+  private static String name(List<FaultImpact> incident) {
     long first = incident.getFirst().fault().from();
     long last = incident.getLast().fault().from();
     return first == last
-        ? "the faults at " + ThresholdResultBuilder.time(first)
-        : "service did not recover between the faults from "
-            + ThresholdResultBuilder.time(first)
-            + " to "
-            + ThresholdResultBuilder.time(last)
-            + ", which";
+        ? "those at " + ThresholdResultBuilder.time(first)
+        : "those that began in "
+            + ThresholdResultBuilder.span(first, last)
+            + ", without a recovery between them,";
+  }
+
+  private static String unattributed(long lost, FaultImpactAnalysis analysis) {
+    return lost
+        + " more operations were lost than the faults are charged with"
+        + analysis.unexplained().stream()
+            .findFirst()
+            .map(loss -> ", first in " + ThresholdResultBuilder.span(loss.from(), loss.to()))
+            .orElse("")
+        + ", perhaps a late effect of a fault";
   }
 }

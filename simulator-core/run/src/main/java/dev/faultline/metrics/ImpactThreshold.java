@@ -163,8 +163,11 @@ public sealed interface ImpactThreshold extends Gate {
       CoordinatedOmission omitted = CoordinatedOmission.of(ending);
       return GateWarnings.onlyRefusals(ending)
           .or(() ->
-              GateWarnings.limitMissedInTotal(
-                  ending, FaultImpact::lost, lost -> threshold.admits((double) lost)))
+              GateWarnings.limitExceededInTotal(
+                  ending,
+                  FaultImpact::lost,
+                  lost -> threshold.admits((double) lost),
+                  lost -> "lost " + lost + " operations"))
           .or(() -> omitted.ofWaits(0, omitted.measured()));
     }
 

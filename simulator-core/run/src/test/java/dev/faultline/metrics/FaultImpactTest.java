@@ -348,6 +348,33 @@ class FaultImpactTest {
   }
 
   @Test
+  void aFaultThatIsCutShortKeepsTheLossesThatTheNextIsNetOf() {
+    fails = during(2000, 8000);
+    failsWithFirstFault = during(2000, 6500);
+
+    assertThat(impacts(fault("a", 2000, 1000, crash("n1")), fault("b", 5000, 500, crash("n2"))))
+        .extracting(FaultImpact::lost)
+        .containsExactly(450L, 150L);
+    assertThat(impacts().getFirst().share().orElseThrow()).isLessThan(0.01);
+  }
+
+  @Test
+  void lossesThatAFaultOnlyPostponesHaveAWarning() {
+    failsWithFirstFault = during(4000, 4500);
+    fails = during(6000, 6500);
+
+    assertThat(impacts(fault("a", 2000, 2000, crash("n1")), fault("b", 3000, 3000, crash("n2"))))
+        .extracting(FaultImpact::lost)
+        .containsExactly(0L, 0L);
+    Ending ending = run(Retention.SUMMARY).ending();
+    assertThat(new RequestsLost(Threshold.parse("< 50")).warning(ending))
+        .get()
+        .asString()
+        .startsWith("50 more operations were lost");
+    assertThat(new RequestsLost(Threshold.parse("<= 50")).warning(ending)).isEmpty();
+  }
+
+  @Test
   void faultsWithoutARecoveryBetweenThemWarnIfTheirTotalMissesTheLimit() {
     fails = during(2000, 6000);
     failsWithFirstFault = during(2000, 5000);
@@ -355,8 +382,9 @@ class FaultImpactTest {
     Ending ending = run(Retention.SUMMARY).ending();
 
     assertThat(new RequestsLost(Threshold.parse("< 400")).warning(ending))
-        .contains(
-            "service did not recover between the faults from 2s to 5s, which affected 400 operations in total");
+        .get()
+        .asString()
+        .contains("2s..5s", "together lost 400 operations");
     assertThat(new RequestsLost(Threshold.parse("<= 400")).warning(ending)).isEmpty();
   }
 
@@ -374,7 +402,7 @@ class FaultImpactTest {
     assertThat(new RequestsLost(Threshold.parse("< 10")).warning(run(Retention.SUMMARY).ending()))
         .get()
         .asString()
-        .startsWith("50 more operations than without faults were lost");
+        .startsWith("50 more operations were lost");
   }
 
   @Test
@@ -397,6 +425,24 @@ class FaultImpactTest {
     assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
         .extracting(FaultImpact::recover)
         .containsExactly(TimeTo.NO_DIP, took(6902));
+  }
+
+  @Test
+  void aLateOutageThatNoActiveFaultExplainsIsReportedWithoutOne() {
+    failsWithFirstFault = during(500, 700);
+    fails = failsWithFirstFault.or(during(8000, 8500));
+
+    assertThat(
+            impacts(
+                fault("active", 500, crash("n1")),
+                fault("ended", 1500, 100, crash("n3")),
+                fault("repeated", 2500, 100, crash("n3"))))
+        .extracting(FaultImpact::recover)
+        .containsExactly(took(202), TimeTo.NO_DIP, TimeTo.NO_DIP);
+    assertThat(ImpactReport.of(run(Retention.SUMMARY).ending()).unexplained())
+        .extracting(UnexplainedLoss::lost)
+        .containsExactly(50L);
+    assertThat(verdict(TimeToRecover::new, "< 400ms")).isEqualTo(Verdict.VIOLATION);
   }
 
   @Test
