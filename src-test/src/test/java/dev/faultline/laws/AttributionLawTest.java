@@ -2,6 +2,7 @@ package dev.faultline.laws;
 
 import static dev.faultline.laws.CoreSystem.pick;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.EffectKind;
@@ -79,9 +80,8 @@ class AttributionLawTest {
                 .sum();
 
     // Outside its dips, a fault is not charged with a difference that may be chance.
-    assertThat(charged)
-        .as(both.yaml())
-        .isGreaterThanOrEqualTo(caused - Math.round(3 * Math.sqrt(2.0 * Math.max(0, caused))));
+    long noise = Math.round(3 * Math.sqrt(2.0 * Math.max(0, caused)));
+    assertThat(charged).as(both.yaml()).isCloseTo(Math.max(0, caused), within(noise));
   }
 
   /**

@@ -167,6 +167,26 @@ class AttributionTest extends GatesFixture {
     assertThat(partition.get("detect").asString()).isEqualTo("measured");
   }
 
+  /** In these seeds, the run without the crash happens to have no error in its last second. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 6})
+  void aCrashAmidRandomErrorsHasTheOutageAndRecoversWhenItEnds(int seed) {
+    JsonNode faults =
+        result(
+                THREE_SERVERS,
+                "seed=" + seed,
+                "duration=30s",
+                "system={ protocol: balancer, nodes: { servers: 4, balancers: 1 }, config: { policy: round-robin, workers: 16 } }",
+                "workload={ clients: 2, rate: 60/s, arrivals: constant, work: 10ms, timeout: 300ms }",
+                "faults=[{ at: 2s, errors: { target: s1, share: 20% } }, { at: 6s, for: 1s, crash: { target: b1 } }]")
+            .get("faults");
+
+    assertThat(faults.at("/0").get("outages")).isEmpty();
+    assertThat(faults.at("/1").get("outages")).hasSize(1);
+    assertThat(faults.at("/1/recover").asString()).isEqualTo("measured");
+    assertThat(faults.at("/1/recoverMillis").asDouble()).isBetween(1000.0, 1100.0);
+  }
+
   @Test
   void eachRepetitionKeepsItsLateDuplicatesAmongHarmlessFaults() {
     JsonNode faults =

@@ -147,7 +147,7 @@ final class DipAttribution {
         all.add(fault);
       }
     }
-    if (!all.isEmpty() && isOfLaterFault(dip, all.last())) {
+    if (!all.isEmpty() && hadRecoveredFrom(all.last())) {
       all.clear();
     }
     return all.stream()
@@ -186,11 +186,16 @@ final class DipAttribution {
     return isOwned;
   }
 
-  /** Returns whether a dip needs a fault after the newest candidate, which has long ended. */
-  private boolean isOfLaterFault(Dip dip, int newest) {
+  /**
+   * Returns whether service had recovered from the newest candidate for good, as the run without a
+   * later fault shows, which has long ended.
+   */
+  private boolean hadRecoveredFrom(int newest) {
     return earlier
         .nextWithRerun(newest)
-        .filter(next -> faults.get(next).from() <= now && isAbsentBefore(next, dip))
+        .filter(next -> faults.get(next).from() <= now)
+        .filter(
+            next -> isAbsentBefore(next, new Dip(faults.get(next).from(), Dip.NO_END, false, 0)))
         .isPresent();
   }
 

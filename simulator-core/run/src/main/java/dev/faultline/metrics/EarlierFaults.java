@@ -52,21 +52,15 @@ final class EarlierFaults {
     for (int i = 1; i < faults.size(); i++) {
       FaultSpan fault = faults.get(i);
       boolean overlaps =
-          isSimultaneous(i) || lastToEnd.spent() > fault.from() || isInDip(fault.from());
+          isSimultaneous(i) || lastToEnd.settled() > fault.from() || isInDip(fault.from());
       // A repetition is as likely a cause as the fault before it.
       boolean differs = lastToEnd.effectKind() != fault.effectKind();
       if ((overlaps || differs) && hasBadOperations(fault)) {
         (overlaps ? withRerun : separate).add(i);
       }
-      lastToEnd = fault.spent() > lastToEnd.spent() ? fault : lastToEnd;
+      lastToEnd = fault.settled() > lastToEnd.settled() ? fault : lastToEnd;
     }
     separate.stream().limit(Math.max(0, MAX_RUNS - withRerun.size())).forEach(withRerun::add);
-    // The duplicates that a rerun still has are a late effect of any of the faults in it.
-    for (int i = faults.size() - 1; i > 1 && withRerun.size() < MAX_RUNS; i--) {
-      if (withRerun.contains(i) && hasDuplicates(faults.get(i), Long.MAX_VALUE)) {
-        withRerun.add(i - 1);
-      }
-    }
     lastWithOwnRun = withRerun.stream().limit(MAX_RUNS).reduce(0, Math::max);
     groups = new int[faults.size()];
     for (int i = 1; i < faults.size(); i++) {
@@ -94,11 +88,7 @@ final class EarlierFaults {
             .filter(dip -> dip.from() < Math.max(to, fault.spent() + Disruptions.QUIET))
             .isPresent()
         || bad(levels, fault, to) > 0
-        || hasDuplicates(fault, to);
-  }
-
-  private boolean hasDuplicates(FaultSpan fault, long until) {
-    return duplicates.filter(all -> all.between(fault.from(), until) > 0).isPresent();
+        || duplicates.filter(all -> all.between(from, to) > 0).isPresent();
   }
 
   /** Returns whether significantly more operations were lost or slow than without a fault. */

@@ -35,6 +35,7 @@ public final class FaultImpactAnalysis {
   private final RecoveryTimes recoveries;
   private final long[] periodEnds;
   private final CausedCounts counts;
+  private final CausedOutages causedOutages;
   private final DetectionTimes detections;
   private final List<FaultImpact> perFault;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
@@ -62,6 +63,7 @@ public final class FaultImpactAnalysis {
     recoveries = new RecoveryTimes(faults, levels.faults(), dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
     counts = new CausedCounts(faults, periodEnds, levels, earlier, dips, recoveries);
+    causedOutages = new CausedOutages(faults.size(), levels, earlier, dips);
     detections = new DetectionTimes(faults, dips, ending);
     perFault = List.copyOf(measureAll());
   }
@@ -93,22 +95,28 @@ public final class FaultImpactAnalysis {
   }
 
   /**
-   * Groups the faults that started at the same instant, or before service had recovered. Those that
-   * only repeat the figures of another are left out.
+   * Groups the faults that started at the same instant or share a dip. Those that only repeat the
+   * figures of another are left out.
    */
   List<List<FaultImpact>> incidents() {
     List<List<FaultImpact>> incidents = new ArrayList<>();
-    long recovered = -1;
+    List<Dip> ofIncident = new ArrayList<>();
     for (int i = 0; i < faults.size(); i++) {
       long start = faults.get(i).from();
-      if (start > recovered) {
+      List<Dip> own = dips.dipsOf(i);
+      long from = own.isEmpty() ? start : own.getFirst().from();
+      long to = own.isEmpty() ? start : own.getFirst().to();
+      boolean continues =
+          (i > 0 && start == faults.get(i - 1).from())
+              || ofIncident.stream().anyMatch(dip -> dip.from() <= to && from <= dip.to());
+      if (!continues) {
         incidents.add(new ArrayList<>());
+        ofIncident.clear();
       }
       if (earlier.group(i) == i) {
         incidents.getLast().add(perFault.get(i));
       }
-      List<Dip> own = dips.dipsOf(i);
-      recovered = Math.max(recovered, own.isEmpty() ? start : Math.max(start, own.getLast().to()));
+      ofIncident.addAll(own);
     }
     return incidents;
   }
@@ -139,19 +147,23 @@ public final class FaultImpactAnalysis {
     boolean isUnknown = !levels.measuresOutages() || (served == 0 && dips.dipsOf(index).isEmpty());
     TimeTo recovery = isUnknown ? TimeTo.UNTOLD : recoveries.of(index);
     // Duplicates and lost writes can show long after the impact period.
-    long next =
-        recoveries.nextFault(index) == measured ? Long.MAX_VALUE : recoveries.nextFault(index);
+    long next = openEnded(recoveries.nextFault(index));
+    long afterDelivery = Math.max(next, openEnded(levels.faults().startAfter(fault.settled() - 1)));
     return new FaultImpact(
         fault,
         until,
         overlaps,
         served,
         counts.lost(index),
-        outagesIn(dips.dipsOf(index), fault.from(), until),
+        causedOutages.of(index, fault.from(), until),
         detections.of(fault, until, recovery),
         recovery,
-        symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
+        symptoms.executedTwice().map(all -> counts.executedTwice(index, afterDelivery, all)),
         symptoms.writesLost().map(all -> all.between(fault.from(), next)));
+  }
+
+  private long openEnded(long end) {
+    return end == measured ? Long.MAX_VALUE : end;
   }
 
   private long impactPeriodEnd(int index) {
@@ -187,21 +199,6 @@ public final class FaultImpactAnalysis {
       until = Math.min(next, (until / SECOND + 1) * SECOND);
     }
     return until;
-  }
-
-  private List<Availability.Outage> outagesIn(List<Dip> own, long from, long to) {
-    List<Availability.Outage> found = new ArrayList<>();
-    for (Dip dip : own) {
-      long start = Math.max(from, dip.from());
-      long end = Math.min(to, dip.to());
-      int i = BinarySearch.countWhile(outages, outage -> outage.to() <= start);
-      for (; start < end && i < outages.size() && outages.get(i).from() < end; i++) {
-        Tally.Span outage = outages.get(i);
-        found.add(
-            new Availability.Outage(Math.max(start, outage.from()), Math.min(end, outage.to())));
-      }
-    }
-    return found;
   }
 
   /**

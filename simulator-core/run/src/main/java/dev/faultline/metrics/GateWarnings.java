@@ -86,11 +86,11 @@ final class GateWarnings {
 
   private static String unattributed(long lost, FaultImpactAnalysis analysis) {
     return lost
-        + " more operations were lost than the faults are charged with"
+        + " lost operations are attributed to no fault"
         + analysis.unexplained().stream()
             .findFirst()
             .map(loss -> ", first in " + ThresholdResultBuilder.span(loss.from(), loss.to()))
             .orElse("")
-        + ", perhaps a late effect of a fault";
+        + "; perhaps a late effect";
   }
 }

@@ -20,6 +20,9 @@ final class BaselineRate {
 
   private final double overall;
 
+  /** Whether this is a rerun in which a fault lasts to the end. */
+  private final boolean endsInFault;
+
   private BaselineRate(OperationTable table, IntToDoubleFunction badShare) {
     this.table = table;
     this.badBefore = new double[table.size() + 1];
@@ -29,13 +32,15 @@ final class BaselineRate {
       allBefore[row + 1] = allBefore[row] + table.weight(row);
     }
     this.overall = rate(0, table.size());
+    this.endsInFault = false;
   }
 
-  private BaselineRate(BaselineRate rerun, double overall) {
+  private BaselineRate(BaselineRate rerun, double overall, boolean endsInFault) {
     this.table = rerun.table;
     this.badBefore = rerun.badBefore;
     this.allBefore = rerun.allBefore;
     this.overall = overall;
+    this.endsInFault = endsInFault;
   }
 
   static BaselineRate of(OperationTable table, IntPredicate isBad) {
@@ -77,15 +82,20 @@ final class BaselineRate {
   }
 
   /** The losses that a rerun's faults cause at other times are no background errors. */
-  BaselineRate withBackgroundOf(BaselineRate faultFree) {
-    return new BaselineRate(this, faultFree.overall);
+  BaselineRate ofRerun(BaselineRate faultFree, FaultTimeline faults) {
+    return new BaselineRate(this, faultFree.overall, faults.healedAt() == faults.until());
   }
 
   /** Returns the rate in and around a period. The load may have changed on one side of it. */
   double around(long from, long to) {
     int first = table.rowAt(from);
     int end = table.rowAt(to + 1);
-    double around = Math.min(rate(first - MARGIN, end), rate(first, end + MARGIN));
+    double after = rate(first, end + MARGIN);
+    if (endsInFault && first + MARGIN > table.size()) {
+      // The fault may still cause errors, which the few last operations can lack by chance.
+      after = Math.max(after, 1.0 / (table.size() - first + 1));
+    }
+    double around = Math.min(rate(first - MARGIN, end), after);
     return end - first < MARGIN / 10 ? around : Math.max(around, rate(first, end));
   }
 

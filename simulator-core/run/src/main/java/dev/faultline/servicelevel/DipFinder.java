@@ -197,7 +197,7 @@ final class DipFinder {
     BaselineRate rate = rate(baseline.get().table(), rule);
     return baseline.get() == levels.baseline()
         ? rate
-        : rate.withBackgroundOf(rate(levels.baseline().table(), rule));
+        : rate.ofRerun(rate(levels.baseline().table(), rule), baseline.get().faults());
   }
 
   private static BaselineRate rate(OperationTable run, Rule rule) {

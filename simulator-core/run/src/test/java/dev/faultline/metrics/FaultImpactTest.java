@@ -349,13 +349,15 @@ class FaultImpactTest {
 
   @Test
   void aFaultThatIsCutShortKeepsTheLossesThatTheNextIsNetOf() {
-    fails = during(2000, 8000);
-    failsWithFirstFault = during(2000, 6500);
+    LongPredicate half = time -> time % 40 < 20;
+    fails = during(2000, 8000).and(half);
+    failsWithFirstFault = during(2000, 6400).and(half);
 
-    assertThat(impacts(fault("a", 2000, 1000, crash("n1")), fault("b", 5000, 500, crash("n2"))))
-        .extracting(FaultImpact::lost)
-        .containsExactly(450L, 150L);
-    assertThat(impacts().getFirst().share().orElseThrow()).isLessThan(0.01);
+    List<FaultImpact> both =
+        impacts(fault("a", 2000, 1000, crash("n1")), fault("b", 5000, 500, crash("n2")));
+
+    assertThat(both).extracting(FaultImpact::lost).containsExactly(220L, 80L);
+    assertThat(both.getFirst().share().orElseThrow()).isBetween(0.49, 0.51);
   }
 
   @Test
@@ -370,7 +372,7 @@ class FaultImpactTest {
     assertThat(new RequestsLost(Threshold.parse("< 50")).warning(ending))
         .get()
         .asString()
-        .startsWith("50 more operations were lost");
+        .startsWith("50 lost operations are attributed to no fault");
     assertThat(new RequestsLost(Threshold.parse("<= 50")).warning(ending)).isEmpty();
   }
 
@@ -389,6 +391,17 @@ class FaultImpactTest {
   }
 
   @Test
+  void aLateDipOfALongFaultJoinsNoFaultsFromWhichServiceRecovered() {
+    failsWithFirstFault = during(8000, 8300);
+    fails = failsWithFirstFault.or(during(4000, 4300));
+    runs.faults(List.of(fault("a", 2000, 6000, crash("n1")), fault("b", 4000, 500, crash("n2"))));
+    Ending ending = run(Retention.SUMMARY).ending();
+
+    assertThat(FaultImpact.of(ending)).extracting(FaultImpact::lost).containsExactly(30L, 30L);
+    assertThat(new RequestsLost(Threshold.parse("< 40")).warning(ending)).isEmpty();
+  }
+
+  @Test
   void aDipOfNoFaultWithinAnImpactPeriodHasAWarning() {
     fails = during(7500, 9000).and(time -> time % 30 == 0);
     failsWithFirstFault = fails;
@@ -402,7 +415,7 @@ class FaultImpactTest {
     assertThat(new RequestsLost(Threshold.parse("< 10")).warning(run(Retention.SUMMARY).ending()))
         .get()
         .asString()
-        .startsWith("50 more operations were lost");
+        .startsWith("50 lost operations are attributed to no fault");
   }
 
   @Test
