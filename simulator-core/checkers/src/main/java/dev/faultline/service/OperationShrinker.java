@@ -2,6 +2,7 @@ package dev.faultline.service;
 
 import dev.faultline.service.Service.Kind;
 import dev.faultline.values.RecordShape;
+import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +30,10 @@ final class OperationShrinker {
 
   private static Optional<Record> ofKind(Kind kind, Map<String, Object> values) {
     RecordShape shape = RecordShape.of(kind.type());
-    Object[] own = new Object[shape.size()];
+    @Nullable Object[] own = new Object[shape.size()];
     for (int i = 0; i < own.length; i++) {
       Object value = values.get(shape.key(i));
-      if (value == null) {
+      if (!boxedType(shape, i).isInstance(value)) {
         return Optional.empty();
       }
       own[i] = value;
@@ -42,6 +43,13 @@ final class OperationShrinker {
     } catch (IllegalArgumentException | ClassCastException refused) {
       return Optional.empty();
     }
+  }
+
+  /** Two kinds can have fields with the same name but different types. */
+  private static Class<?> boxedType(RecordShape shape, int component) {
+    return shape.isIntegral(component)
+        ? Long.class
+        : MethodType.methodType(shape.type(component)).wrap().returnType();
   }
 
   private static List<Record> withSmallerValues(Record operation) {

@@ -136,13 +136,31 @@ class ServiceRegistryTest {
     assertThat(new Accounts().simpler(new Sum(List.of("a")))).isEmpty();
   }
 
+  record Shelves(String name, String about, List<Kind> kinds, Optional<Model<?, ?, ?>> model)
+      implements Service {}
+
+  @Test
+  void anOperationShrinksOnlyToKindsWhoseFieldsHaveItsTypes() {
+    record Take(int count, boolean all, Optional<Long> version) {}
+    record TakeIf(long version) {}
+    record TakeAny(int count, boolean all) {}
+    Take take = new Take(1, true, Optional.of(3L));
+    Share third = Share.parse("30%");
+    List<Kind> kinds =
+        List.of(
+            Kind.writing("take", Take.class, third, any -> take),
+            Kind.writing("takeIf", TakeIf.class, third, any -> new TakeIf(3)),
+            Kind.writing("takeAny", TakeAny.class, third, any -> new TakeAny(1, true)));
+
+    assertThat(new Shelves("shelves", "", kinds, Optional.empty()).simpler(take))
+        .containsExactly(new TakeAny(1, true));
+  }
+
   @Test
   void anOperationShrinksToAKindWithInlinedAndRespelledFields() {
     record Place(@Spelled("in") String shelf) {}
     record Look(@Inline Place place) {}
     record Stock(@Spelled("in") String shelf, String item) {}
-    record Shelves(String name, String about, List<Kind> kinds, Optional<Model<?, ?, ?>> model)
-        implements Service {}
     Share half = Share.parse("50%");
     Kind look = Kind.reading("look", Look.class, half, any -> new Look(new Place("top")));
     Kind stock = new Kind("stock", Stock.class, false, half, any -> new Stock("top", "tea"));
