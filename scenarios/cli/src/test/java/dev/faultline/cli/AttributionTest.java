@@ -167,10 +167,18 @@ class AttributionTest extends GatesFixture {
     assertThat(partition.get("detect").asString()).isEqualTo("measured");
   }
 
-  /** In these seeds, the run without the crash happens to have no error in its last second. */
+  /** In these seeds, the run without the crash happens to have few errors before they end. */
   @ParameterizedTest
-  @ValueSource(ints = {1, 3, 6})
-  void aCrashAmidRandomErrorsHasTheOutageAndRecoversWhenItEnds(int seed) {
+  @CsvSource({
+    "1, 28s, 20%",
+    "3, 28s, 20%",
+    "6, 28s, 20%",
+    "1, 8s, 50%",
+    "2, 8s, 50%",
+    "3, 8s, 50%"
+  })
+  void aCrashAmidRandomErrorsHasTheOutageAndRecoversWhenItEnds(
+      int seed, String lasting, String share) {
     JsonNode faults =
         result(
                 THREE_SERVERS,
@@ -178,13 +186,48 @@ class AttributionTest extends GatesFixture {
                 "duration=30s",
                 "system={ protocol: balancer, nodes: { servers: 4, balancers: 1 }, config: { policy: round-robin, workers: 16 } }",
                 "workload={ clients: 2, rate: 60/s, arrivals: constant, work: 10ms, timeout: 300ms }",
-                "faults=[{ at: 2s, errors: { target: s1, share: 20% } }, { at: 6s, for: 1s, crash: { target: b1 } }]")
+                "faults=[{ at: 2s, for: %s, errors: { target: s1, share: %s } }, { at: 6s, for: 1s, crash: { target: b1 } }]"
+                    .formatted(lasting, share))
             .get("faults");
 
     assertThat(faults.at("/0").get("outages")).isEmpty();
     assertThat(faults.at("/1").get("outages")).hasSize(1);
     assertThat(faults.at("/1/recover").asString()).isEqualTo("measured");
     assertThat(faults.at("/1/recoverMillis").asDouble()).isBetween(1000.0, 1100.0);
+  }
+
+  @Test
+  void aHarmlessFaultDoesNotSplitAnIncident() {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "duration=20s",
+            "system={ protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { policy: round-robin, workers: 1 } }",
+            "workload={ clients: 2, rate: 60/s, arrivals: constant, work: 25ms, timeout: 1s }",
+            "faults=[{ at: 2s, for: 10s, slow: { target: s1, factor: 1.8x } }, { at: 2050ms, for: 200ms, clock: { target: s2, drift: 1% } }, { at: 8s, for: 4s, crash: { target: s2 } }]",
+            "checks=[{ requestsLost: '< 400' }]");
+
+    assertThat(Verdicts.of(result)).isEqualTo("weak");
+    assertThat(result.toString())
+        .contains("together lost " + result.at("/ledger/timedOut").asInt());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"clock: { target: s2, drift: 1% }", "slow: { target: s2, factor: 1.01x }"})
+  void twoHarmlessFaultsLeaveASlowLinkItsLateDuplicates(String last) {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            RETRIES,
+            "duration=14s",
+            "faults=[{ at: 2s, for: 1s, network: { to: s1, latency: 6s } }, { at: 4s, for: 200ms, slow: { target: s2, factor: 1.01x } }, { at: 6s, for: 200ms, "
+                + last
+                + " }]");
+
+    assertThat(result.get("faults"))
+        .extracting(fault -> fault.get("executedTwice").asInt() > 0)
+        .containsExactly(true, false, false);
   }
 
   @Test

@@ -104,8 +104,7 @@ public record FaultSpan(
 
   /**
    * Returns until when the fault can lose operations. A rollout or drain ends before the pods that
-   * it removes have exited and left all routes, and a delay may end before its messages arrive. For
-   * other faults, this is {@link #spent}.
+   * it removes have exited and left all routes. For other faults, this is {@link #spent}.
    */
   @API(status = API.Status.INTERNAL)
   public long settled() {

@@ -19,7 +19,7 @@ final class MessageFaultRule implements MessageRule, Effects.Undo {
   private int remaining;
   private boolean matched;
   private boolean matchedOutsideTcp;
-  private long lastDelivery;
+  private long spent = Long.MAX_VALUE;
 
   MessageFaultRule(Engine engine, Network network, LinkFilter links, Effect.MessageFault fault) {
     this.engine = engine;
@@ -39,10 +39,10 @@ final class MessageFaultRule implements MessageRule, Effects.Undo {
     matched = true;
     matchedOutsideTcp |= !network.usesTcp(message);
     remaining--;
-    Interference last = interference.orElseThrow();
-    lastDelivery = engine.now() + 1 + Math.max(last.delayNanos(), last.copyAfterNanos());
     if (remaining == 0) {
       network.removeRule(this);
+      Interference last = interference.orElseThrow();
+      spent = engine.now() + 1 + Math.max(last.delayNanos(), last.copyAfterNanos());
     }
     return interference;
   }
@@ -63,11 +63,6 @@ final class MessageFaultRule implements MessageRule, Effects.Undo {
 
   @Override
   public long spent() {
-    return remaining == 0 ? lastDelivery : Long.MAX_VALUE;
-  }
-
-  @Override
-  public long settled() {
-    return lastDelivery;
+    return spent;
   }
 }

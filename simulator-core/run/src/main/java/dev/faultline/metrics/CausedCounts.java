@@ -104,9 +104,7 @@ final class CausedCounts {
     // A paused server executes its requests just after the fault.
     long end = Math.min(next, periodEnds[fault] + EarlierFaults.BRIEF);
     boolean isSeparated =
-        inRun.between(next, Long.MAX_VALUE) > 0
-            && earlier.hasOwnRerun(fault + 1)
-            && (fault == 0 || earlier.hasOwnRerun(fault));
+        inRun.between(next, Long.MAX_VALUE) > 0 && earlier.ownsLateDuplicates(fault);
     // Tested together, the background of a long run would hide the duplicates of the period.
     return caused(fault, end, counter)
         + excess(

@@ -147,7 +147,7 @@ final class DipAttribution {
         all.add(fault);
       }
     }
-    if (!all.isEmpty() && hadRecoveredFrom(all.last())) {
+    if (!all.isEmpty() && isOfLaterFault(dip, all.last())) {
       all.clear();
     }
     return all.stream()
@@ -187,15 +187,16 @@ final class DipAttribution {
   }
 
   /**
-   * Returns whether service had recovered from the newest candidate for good, as the run without a
-   * later fault shows, which has long ended.
+   * Returns whether a dip needs a fault after the newest candidate, which has long ended. If dips
+   * recur without that fault too, it may only have moved one.
    */
-  private boolean hadRecoveredFrom(int newest) {
+  private boolean isOfLaterFault(Dip dip, int newest) {
     return earlier
         .nextWithRerun(newest)
-        .filter(next -> faults.get(next).from() <= now)
-        .filter(
-            next -> isAbsentBefore(next, new Dip(faults.get(next).from(), Dip.NO_END, false, 0)))
+        .filter(next -> faults.get(next).from() <= now && isAbsentBefore(next, dip))
+        .filter(next ->
+            dips.of(before(next).orElseThrow(), Optional.empty()).stream()
+                .allMatch(other -> other.from() < faults.get(next).from()))
         .isPresent();
   }
 

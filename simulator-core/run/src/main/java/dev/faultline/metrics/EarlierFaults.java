@@ -49,16 +49,20 @@ final class EarlierFaults {
     this.duplicates = duplicates;
     List<Integer> separate = new ArrayList<>();
     FaultSpan lastToEnd = faults.getFirst();
+    FaultSpan lastWithEffect = lastToEnd;
     for (int i = 1; i < faults.size(); i++) {
       FaultSpan fault = faults.get(i);
       boolean overlaps =
-          isSimultaneous(i) || lastToEnd.settled() > fault.from() || isInDip(fault.from());
+          isSimultaneous(i) || lastToEnd.spent() > fault.from() || isInDip(fault.from());
       // A repetition is as likely a cause as the fault before it.
-      boolean differs = lastToEnd.effectKind() != fault.effectKind();
+      boolean differs =
+          lastToEnd.effectKind() != fault.effectKind()
+              || lastWithEffect.effectKind() != fault.effectKind();
       if ((overlaps || differs) && hasBadOperations(fault)) {
         (overlaps ? withRerun : separate).add(i);
+        lastWithEffect = fault;
       }
-      lastToEnd = fault.settled() > lastToEnd.settled() ? fault : lastToEnd;
+      lastToEnd = fault.spent() > lastToEnd.spent() ? fault : lastToEnd;
     }
     separate.stream().limit(Math.max(0, MAX_RUNS - withRerun.size())).forEach(withRerun::add);
     lastWithOwnRun = withRerun.stream().limit(MAX_RUNS).reduce(0, Math::max);
@@ -114,6 +118,26 @@ final class EarlierFaults {
   /** Returns the first rerun that has a fault and lacks later ones, or else the run itself. */
   ServiceLevels withoutLater(int fault) {
     return nextWithRerun(fault).filter(this::isExact).flatMap(this::before).orElse(levels);
+  }
+
+  /**
+   * Returns whether the late duplicates in {@link #withoutLater} are due to a fault. Those between
+   * it and the next rerun then have no bad operations.
+   */
+  boolean ownsLateDuplicates(int index) {
+    FaultSpan fault = faults.get(index);
+    Optional<Integer> next = nextWithRerun(index).filter(this::hasOwnRerun);
+    if (next.isEmpty()
+        || !(index == 0 || hasBadOperations(fault))
+        || faults.subList(index + 1, next.get()).stream().anyMatch(this::hasBadOperations)) {
+      return false;
+    }
+    // Without a rerun of its own it is compared with the baseline, which lacks earlier faults.
+    return withRerun.contains(index)
+        || Optional.ofNullable(withRerun.lower(index))
+            .flatMap(this::before)
+            .filter(run -> run.duplicates().between(fault.from(), Long.MAX_VALUE) > 0)
+            .isEmpty();
   }
 
   Optional<Integer> nextWithRerun(int fault) {

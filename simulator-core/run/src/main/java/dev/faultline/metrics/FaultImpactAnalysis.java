@@ -94,31 +94,15 @@ public final class FaultImpactAnalysis {
         : impact.recover();
   }
 
-  /**
-   * Groups the faults that started at the same instant or share a dip. Those that only repeat the
-   * figures of another are left out.
-   */
+  /** Returns the impacts in groups, without those that only repeat the figures of another. */
   List<List<FaultImpact>> incidents() {
-    List<List<FaultImpact>> incidents = new ArrayList<>();
-    List<Dip> ofIncident = new ArrayList<>();
-    for (int i = 0; i < faults.size(); i++) {
-      long start = faults.get(i).from();
-      List<Dip> own = dips.dipsOf(i);
-      long from = own.isEmpty() ? start : own.getFirst().from();
-      long to = own.isEmpty() ? start : own.getFirst().to();
-      boolean continues =
-          (i > 0 && start == faults.get(i - 1).from())
-              || ofIncident.stream().anyMatch(dip -> dip.from() <= to && from <= dip.to());
-      if (!continues) {
-        incidents.add(new ArrayList<>());
-        ofIncident.clear();
-      }
-      if (earlier.group(i) == i) {
-        incidents.getLast().add(perFault.get(i));
-      }
-      ofIncident.addAll(own);
-    }
-    return incidents;
+    return Incidents.of(faults, dips).stream()
+        .map(incident ->
+            incident.stream()
+                .filter(fault -> earlier.group(fault) == fault)
+                .map(perFault::get)
+                .toList())
+        .toList();
   }
 
   private int indexOf(FaultImpact impact) {
@@ -147,8 +131,8 @@ public final class FaultImpactAnalysis {
     boolean isUnknown = !levels.measuresOutages() || (served == 0 && dips.dipsOf(index).isEmpty());
     TimeTo recovery = isUnknown ? TimeTo.UNTOLD : recoveries.of(index);
     // Duplicates and lost writes can show long after the impact period.
-    long next = openEnded(recoveries.nextFault(index));
-    long afterDelivery = Math.max(next, openEnded(levels.faults().startAfter(fault.settled() - 1)));
+    long next =
+        recoveries.nextFault(index) == measured ? Long.MAX_VALUE : recoveries.nextFault(index);
     return new FaultImpact(
         fault,
         until,
@@ -158,12 +142,8 @@ public final class FaultImpactAnalysis {
         causedOutages.of(index, fault.from(), until),
         detections.of(fault, until, recovery),
         recovery,
-        symptoms.executedTwice().map(all -> counts.executedTwice(index, afterDelivery, all)),
+        symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
         symptoms.writesLost().map(all -> all.between(fault.from(), next)));
-  }
-
-  private long openEnded(long end) {
-    return end == measured ? Long.MAX_VALUE : end;
   }
 
   private long impactPeriodEnd(int index) {

@@ -1,5 +1,6 @@
 package dev.faultline.servicelevel;
 
+import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -20,8 +21,8 @@ final class BaselineRate {
 
   private final double overall;
 
-  /** Whether this is a rerun in which a fault lasts to the end. */
-  private final boolean endsInFault;
+  /** None, unless this is the rate of a rerun. */
+  private final FaultTimeline faults;
 
   private BaselineRate(OperationTable table, IntToDoubleFunction badShare) {
     this.table = table;
@@ -32,15 +33,15 @@ final class BaselineRate {
       allBefore[row + 1] = allBefore[row] + table.weight(row);
     }
     this.overall = rate(0, table.size());
-    this.endsInFault = false;
+    this.faults = new FaultTimeline(List.of(), 0);
   }
 
-  private BaselineRate(BaselineRate rerun, double overall, boolean endsInFault) {
+  private BaselineRate(BaselineRate rerun, double overall, FaultTimeline faults) {
     this.table = rerun.table;
     this.badBefore = rerun.badBefore;
     this.allBefore = rerun.allBefore;
     this.overall = overall;
-    this.endsInFault = endsInFault;
+    this.faults = faults;
   }
 
   static BaselineRate of(OperationTable table, IntPredicate isBad) {
@@ -83,20 +84,25 @@ final class BaselineRate {
 
   /** The losses that a rerun's faults cause at other times are no background errors. */
   BaselineRate ofRerun(BaselineRate faultFree, FaultTimeline faults) {
-    return new BaselineRate(this, faultFree.overall, faults.healedAt() == faults.until());
+    return new BaselineRate(this, faultFree.overall, faults);
   }
 
   /** Returns the rate in and around a period. The load may have changed on one side of it. */
   double around(long from, long to) {
     int first = table.rowAt(from);
     int end = table.rowAt(to + 1);
-    double after = rate(first, end + MARGIN);
-    if (endsInFault && first + MARGIN > table.size()) {
-      // The fault may still cause errors, which the few last operations can lack by chance.
-      after = Math.max(after, 1.0 / (table.size() - first + 1));
-    }
-    double around = Math.min(rate(first - MARGIN, end), after);
+    double around =
+        faults.isAnyActiveAt(from)
+            ? Math.min(
+                rateInFault(Math.max(first - MARGIN, table.rowAt(faults.changeUpTo(from))), end),
+                rateInFault(first, Math.min(end + MARGIN, table.rowAt(faults.changeAfter(to)))))
+            : Math.min(rate(first - MARGIN, end), rate(first, end + MARGIN));
     return end - first < MARGIN / 10 ? around : Math.max(around, rate(first, end));
+  }
+
+  /** A few operations can lack the errors of a fault by chance, so one is assumed. */
+  private double rateInFault(int first, int end) {
+    return Math.max(rate(first, end), end - first < MARGIN ? 1.0 / (end - first + 1) : 0);
   }
 
   private double rate(int first, int end) {

@@ -459,6 +459,16 @@ class FaultImpactTest {
   }
 
   @Test
+  void aLateDipStaysWithAnActiveFaultWhoseDipsRecurInTheRerun() {
+    fails = during(500, 700).or(during(8000, 8500));
+    failsWithFirstFault = during(500, 700).or(during(9000, 9500));
+
+    assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
+        .extracting(FaultImpact::recover)
+        .containsExactly(took(8002), TimeTo.NO_DIP);
+  }
+
+  @Test
   void aLateDipOtherwiseBelongsToTheActiveFault() {
     fails = during(8000, 8500);
     failsWithFirstFault = fails;
