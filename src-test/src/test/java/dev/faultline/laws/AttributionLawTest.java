@@ -29,14 +29,14 @@ class AttributionLawTest {
 
   /**
    * In the listed seeds, the time of a harmless fault would make a stall an outage, move the end of
-   * a dip, make a backlog grow, or take a late collapse.
+   * a dip, make a backlog grow, take a late collapse, or hide a brief dip.
    */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
             CoreScenario.sample(20),
             LongStream.of(
                     3_000_142, 3_000_262, 5_000_089, 5_000_399, 5_000_764, 5_001_114, 5_001_450,
-                    7_001_494)
+                    7_001_494, 9_000_074)
                 .mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }

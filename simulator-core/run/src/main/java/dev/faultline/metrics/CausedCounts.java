@@ -56,7 +56,7 @@ final class CausedCounts {
     return dips.dipsOf(fault)
         .getLast()
         .partIn(earlier.withoutLater(fault).dips(), 0)
-        .map(dip -> Math.clamp(dip.to(), end, levels.faults().until()))
+        .map(dip -> Math.max(end, Math.min(dip.to(), levels.faults().until())))
         .orElse(end);
   }
 

@@ -91,13 +91,21 @@ final class BaselineRate {
   double around(long from, long to) {
     int first = table.rowAt(from);
     int end = table.rowAt(to + 1);
+    int since = table.rowAt(faults.changeUpTo(from));
+    int until = table.rowAt(faults.changeAfter(to));
     double around =
-        faults.isAnyActiveAt(from)
+        faults.isAnyActiveAt(from) && exceedsBackground(since, until)
             ? Math.min(
-                rateInFault(Math.max(first - MARGIN, table.rowAt(faults.changeUpTo(from))), end),
-                rateInFault(first, Math.min(end + MARGIN, table.rowAt(faults.changeAfter(to)))))
+                rateInFault(Math.max(first - MARGIN, since), end),
+                rateInFault(first, Math.min(end + MARGIN, until)))
             : Math.min(rate(first - MARGIN, end), rate(first, end + MARGIN));
     return end - first < MARGIN / 10 ? around : Math.max(around, rate(first, end));
+  }
+
+  private boolean exceedsBackground(int first, int end) {
+    return Significance.exceeds(
+        Math.round(badBefore[end] - badBefore[first]),
+        (long) Math.ceil(overall * (allBefore[end] - allBefore[first])));
   }
 
   /** A few operations can lack the errors of a fault by chance, so one is assumed. */
