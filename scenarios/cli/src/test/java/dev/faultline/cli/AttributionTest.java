@@ -197,6 +197,38 @@ class AttributionTest extends GatesFixture {
   }
 
   @Test
+  void aFaultHasOnlyItsOwnPartOfAnOutageThatALaterOneProlongs() {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "duration=12s",
+            "faults=[{ at: 2s, for: 2s, crash: { target: servers } }, { at: 3s, for: 6s, crash: { target: b1 } }, { at: 7s, for: 1s, clock: { target: s2, drift: 1% } }]",
+            "checks=[{ requestsLost: '< 550' }]");
+
+    assertThat(result.at("/faults/0/outages/0/toMillis").asDouble()).isBetween(4000.0, 4200.0);
+    assertThat(result.at("/faults/1/outages/0/toMillis").asDouble()).isBetween(9000.0, 9200.0);
+    assertThat(result.toString()).contains("those that began in 2s..3s");
+  }
+
+  /** Alone, the first fault overloads the other server for as long as nginx excludes its own. */
+  @Test
+  void aBacklogThatTheNextFaultHidesIsNoPlainPass() {
+    JsonNode result =
+        result(
+            THREE_SERVERS,
+            "seed=11001609",
+            "duration=14s",
+            "system={ protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { policy: round-robin, workers: 4, health: { passive: true } } }",
+            "network={ latency: 1ms }",
+            "workload={ clients: 4, rate: 128/s, open: unlimited, timeout: 3s, work: 40ms }",
+            "faults=[{ at: 3403ms, for: 856ms, stop: { target: s1 } }, { at: 7103ms, for: 3656ms, slow: { target: s2, factor: 20x } }]",
+            "checks=[{ timeToRecover: '< 7s' }]");
+
+    assertThat(Verdicts.of(result)).isEqualTo("weak");
+    assertThat(result.toString()).contains("lost operations are attributed to no fault");
+  }
+
+  @Test
   void aHarmlessFaultDoesNotSplitAnIncident() {
     JsonNode result =
         result(

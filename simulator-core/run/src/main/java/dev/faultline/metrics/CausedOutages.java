@@ -11,7 +11,6 @@ import java.util.Map;
 
 /** Finds the outages of each fault, by its index, in the dips that belong to it. */
 final class CausedOutages {
-  private final ServiceLevels levels;
   private final EarlierFaults earlier;
   private final DipAttribution dips;
   private final List<Tally.Span> outages;
@@ -20,7 +19,6 @@ final class CausedOutages {
   private final Map<Tally.Span, Integer> lastFaults = new HashMap<>();
 
   CausedOutages(int faults, ServiceLevels levels, EarlierFaults earlier, DipAttribution dips) {
-    this.levels = levels;
     this.earlier = earlier;
     this.dips = dips;
     this.outages = levels.outageSpans();
@@ -40,23 +38,30 @@ final class CausedOutages {
       long start = Math.max(from, dip.from());
       long end = Math.min(to, dip.to());
       for (Tally.Span outage : overlapping(outages, start, end)) {
-        if (!isOfLaterFault(outage, fault)) {
-          found.add(
-              new Availability.Outage(Math.max(start, outage.from()), Math.min(end, outage.to())));
+        Tally.Span own = withoutLaterFaults(outage, fault);
+        if (Math.max(start, own.from()) < Math.min(end, own.to())) {
+          found.add(new Availability.Outage(Math.max(start, own.from()), Math.min(end, own.to())));
         }
       }
     }
     return found;
   }
 
-  /** A long dip, such as a rate of errors, can contain an outage that only a later fault causes. */
-  private boolean isOfLaterFault(Tally.Span outage, int fault) {
+  /**
+   * Returns an outage without the part that a later fault adds. That can be all of it, as within a
+   * long dip of errors.
+   */
+  private Tally.Span withoutLaterFaults(Tally.Span outage, int fault) {
     if (lastFaults.getOrDefault(outage, fault) <= fault) {
-      return false;
+      return outage;
     }
-    ServiceLevels rerun = earlier.withoutLater(fault);
-    return rerun != levels
-        && overlapping(rerun.outageSpans(), outage.from(), outage.to()).isEmpty();
+    List<Tally.Span> inRerun =
+        overlapping(earlier.withoutLater(fault).outageSpans(), outage.from(), outage.to());
+    return inRerun.isEmpty()
+        ? new Tally.Span(outage.from(), outage.from())
+        : new Tally.Span(
+            Math.max(outage.from(), inRerun.getFirst().from()),
+            Math.min(outage.to(), inRerun.getLast().to()));
   }
 
   private static List<Tally.Span> overlapping(List<Tally.Span> consecutive, long from, long to) {

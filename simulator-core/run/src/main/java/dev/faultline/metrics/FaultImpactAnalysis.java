@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Measures the impact period of each fault of a run. Times are virtual nanoseconds. */
 public final class FaultImpactAnalysis {
@@ -209,21 +210,19 @@ public final class FaultImpactAnalysis {
         .toList();
   }
 
-  /** Returns the losses in dips that belong to no fault, or else those between impact periods. */
-  long unattributedLosses() {
-    return Math.max(
-        excess(lostOutsidePeriods(levels), this::lostOutsidePeriods),
-        unexplained().stream().mapToLong(UnexplainedLoss::lost).sum());
-  }
-
   /**
-   * Adds the losses within impact periods that are in no fault's net count, as when one fault only
-   * postpones those of another.
+   * Returns the losses that are in no fault's count. Beside those of dips without a fault and those
+   * between impact periods, a fault can postpone the losses of an earlier one, or hide their cause.
    */
-  long unchargedLosses() {
+  long unattributedLosses() {
     long charged = incidents().stream().flatMap(List::stream).mapToLong(FaultImpact::lost).sum();
     ToLongFunction<ServiceLevels> lost = run -> run.lost(faults.getFirst().from(), measured);
-    return Math.max(unattributedLosses(), excess(lost.applyAsLong(levels) - charged, lost));
+    return LongStream.of(
+            unexplained().stream().mapToLong(UnexplainedLoss::lost).sum(),
+            excess(lostOutsidePeriods(levels), this::lostOutsidePeriods),
+            excess(lost.applyAsLong(levels) - charged, lost))
+        .max()
+        .orElseThrow();
   }
 
   /** Returns by how much losses exceed those of the baseline; 0 unless that is significant. */

@@ -37,7 +37,15 @@ final class GateWarnings {
   static Optional<String> unattributedLosses(Ending ending) {
     return FaultImpactAnalysis.of(ending)
         .filter(analysis -> analysis.unattributedLosses() > 0)
-        .map(analysis -> unattributed(analysis.unattributedLosses(), analysis));
+        .map(analysis ->
+            analysis.unattributedLosses()
+                + " lost operations are attributed to no fault"
+                + analysis.unexplained().stream()
+                    .findFirst()
+                    .map(
+                        loss -> ", first in " + ThresholdResultBuilder.span(loss.from(), loss.to()))
+                    .orElse("")
+                + "; perhaps a late effect");
   }
 
   /**
@@ -62,16 +70,15 @@ final class GateWarnings {
       if (!isWithinLimit.test(total)) {
         return Optional.of(
             "each fault is within the limit, but "
-                + name(incident)
+                + name(incident.stream().filter(impact -> bad.applyAsLong(impact) > 0).toList())
                 + " together "
                 + inWords.apply(total));
       }
       worst = Math.max(worst, total);
     }
-    long uncharged = analysis.unchargedLosses();
-    return isWithinLimit.test(worst + uncharged)
+    return isWithinLimit.test(worst + analysis.unattributedLosses())
         ? Optional.empty()
-        : Optional.of(unattributed(uncharged, analysis));
+        : unattributedLosses(ending);
   }
 
   private static String name(List<FaultImpact> incident) {
@@ -82,15 +89,5 @@ final class GateWarnings {
         : "those that began in "
             + ThresholdResultBuilder.span(first, last)
             + ", without a recovery between them,";
-  }
-
-  private static String unattributed(long lost, FaultImpactAnalysis analysis) {
-    return lost
-        + " lost operations are attributed to no fault"
-        + analysis.unexplained().stream()
-            .findFirst()
-            .map(loss -> ", first in " + ThresholdResultBuilder.span(loss.from(), loss.to()))
-            .orElse("")
-        + "; perhaps a late effect";
   }
 }

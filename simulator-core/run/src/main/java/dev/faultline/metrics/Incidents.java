@@ -5,7 +5,9 @@ import dev.faultline.servicelevel.Dip;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Groups the faults, by their indexes, that started at the same instant or share a dip. */
+/**
+ * Groups the faults, by their indexes, that started at the same instant or before service was back.
+ */
 final class Incidents {
   private Incidents() {}
 
@@ -20,11 +22,12 @@ final class Incidents {
       List<Dip> own = dips.dipsOf(i);
       long from = own.isEmpty() ? start : own.getFirst().from();
       long to = own.isEmpty() ? start : own.getFirst().to();
-      if (openDips.stream().anyMatch(dip -> dip.from() <= to && from <= dip.to())) {
-        incident = open;
-      } else if (i == 0 || start > faults.get(i - 1).from()) {
-        incident = incidents.size();
-        incidents.add(new ArrayList<>());
+      if (i == 0 || start > faults.get(i - 1).from()) {
+        boolean sharesDip = openDips.stream().anyMatch(dip -> dip.from() <= to && from <= dip.to());
+        incident = sharesDip ? open : incidents.size();
+        if (!sharesDip) {
+          incidents.add(new ArrayList<>());
+        }
       }
       incidents.get(incident).add(i);
       if (!own.isEmpty() && incident != open) {
