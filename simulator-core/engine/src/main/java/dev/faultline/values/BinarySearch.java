@@ -33,4 +33,11 @@ public final class BinarySearch {
   public static <T> List<T> since(long from, List<T> list, ToLongFunction<T> time) {
     return list.subList(countWhile(list, each -> time.applyAsLong(each) < from), list.size());
   }
+
+  /** Returns the periods that end after one time and begin before another, of consecutive ones. */
+  public static <T> List<T> overlapping(
+      long from, long to, List<T> periods, ToLongFunction<T> start, ToLongFunction<T> end) {
+    List<T> later = since(from + 1, periods, end);
+    return later.subList(0, countWhile(later, each -> start.applyAsLong(each) < to));
+  }
 }

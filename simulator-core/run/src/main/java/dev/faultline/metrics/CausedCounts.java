@@ -14,15 +14,16 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /** Counts the bad operations of each fault, by its index, net of the run without it. */
 final class CausedCounts {
   private final List<FaultSpan> faults;
   private final long[] periodEnds;
+  private final long[] ends;
   private final ServiceLevels levels;
   private final EarlierFaults earlier;
   private final DipAttribution dips;
-  private final RecoveryTimes recoveries;
 
   /** For each start of a fault, since when the operations that are open then count for it. */
   private final Map<Long, Long> openSince = new HashMap<>();
@@ -39,7 +40,8 @@ final class CausedCounts {
     this.levels = levels;
     this.earlier = earlier;
     this.dips = dips;
-    this.recoveries = recoveries;
+    this.ends =
+        IntStream.range(0, faults.size()).mapToLong(i -> end(i, recoveries.of(i))).toArray();
     findOpenSince();
   }
 
@@ -47,10 +49,9 @@ final class CausedCounts {
    * Returns until when operations count for a fault. Later faults are net of its dip in the run
    * without them, so it keeps the rest of that dip if they cut its impact period short.
    */
-  private long end(int fault) {
+  private long end(int fault, TimeTo recovery) {
     long end = periodEnds[fault];
-    if (recoveries.of(fault).kind() != TimeTo.Kind.CUT_SHORT
-        || earlier.withoutLater(fault) == levels) {
+    if (recovery.kind() != TimeTo.Kind.CUT_SHORT || earlier.withoutLater(fault) == levels) {
       return end;
     }
     return dips.dipsOf(fault)
@@ -62,7 +63,7 @@ final class CausedCounts {
 
   long served(int fault) {
     long inPeriod = levels.succeeded(faults.get(fault).from(), periodEnds[fault]);
-    long end = end(fault);
+    long end = ends[fault];
     return end == periodEnds[fault]
         ? inPeriod
         : inPeriod + earlier.withoutLater(fault).succeeded(periodEnds[fault], end);
@@ -78,7 +79,7 @@ final class CausedCounts {
     // Even a fault without a duration has the operations that it interrupted.
     return caused(
         fault,
-        Math.max(end(fault), start + 1),
+        Math.max(ends[fault], start + 1),
         (run, from, to) ->
             run.lost(from, to)
                 + run.lostWhileOpenAt(from == start ? since : openSince(from), from)
@@ -86,7 +87,7 @@ final class CausedCounts {
   }
 
   long slow(int fault) {
-    return caused(fault, end(fault), levels::slowIn);
+    return caused(fault, ends[fault], levels::slowIn);
   }
 
   /** Counts also the successes that became slow because the fault began while they were open. */
@@ -94,7 +95,9 @@ final class CausedCounts {
     long start = faults.get(fault).from();
     long since = Math.max(openSince(start), start - levels.objective().nanos());
     return caused(
-        fault, end(fault), (run, from, to) -> levels.slowIn(run, from == start ? since : from, to));
+        fault,
+        ends[fault],
+        (run, from, to) -> levels.slowIn(run, from == start ? since : from, to));
   }
 
   /** Counts until the next fault, or to the end if a rerun tells the later duplicates apart. */
@@ -148,8 +151,22 @@ final class CausedCounts {
     long from = faults.get(fault).from();
     List<Dip> own = dips.dipsOf(fault);
     long back = own.isEmpty() ? from : Math.clamp(own.getLast().to(), from, until);
-    return excess(fault, from, back, counter, (count, usual) -> count > usual)
+    long split = Math.clamp(sharedUntil(fault), from, back);
+    return excess(fault, from, split, counter, (count, usual) -> count > usual)
+        + excess(fault, split, back, counter, (count, usual) -> count > usual)
         + excess(fault, back, until, counter, CausedCounts::isSignificant);
+  }
+
+  /**
+   * Returns the end of the impact period that cut a fault short. What that period adds is the later
+   * fault's, so it must not make up for losses that the run lacks afterwards.
+   */
+  private long sharedUntil(int fault) {
+    return earlier
+        .nextWithRerun(fault)
+        .filter(next -> ends[fault] > periodEnds[fault])
+        .map(next -> periodEnds[next])
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Compares the runs with and without a fault, both without later faults. */
@@ -174,7 +191,7 @@ final class CausedCounts {
 
   /** Both counts vary by chance. */
   private static boolean isSignificant(long count, long usual) {
-    return (double) (count - usual) > Significance.Z_SCORE * StrictMath.sqrt(2.0 * (double) usual);
+    return Significance.exceedsNoise(count - usual, 2 * usual);
   }
 
   private static long operations(ServiceLevels run, long from, long to) {

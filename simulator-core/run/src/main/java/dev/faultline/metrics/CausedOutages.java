@@ -65,8 +65,8 @@ final class CausedOutages {
   }
 
   private static List<Tally.Span> overlapping(List<Tally.Span> consecutive, long from, long to) {
-    return BinarySearch.since(from + 1, consecutive, Tally.Span::to).stream()
-        .takeWhile(span -> from < to && span.from() < to)
-        .toList();
+    return from < to
+        ? BinarySearch.overlapping(from, to, consecutive, Tally.Span::from, Tally.Span::to)
+        : List.of();
   }
 }

@@ -7,7 +7,6 @@ import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
-import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /** Measures the impact period of each fault of a run. Times are virtual nanoseconds. */
 public final class FaultImpactAnalysis {
@@ -39,6 +36,7 @@ public final class FaultImpactAnalysis {
   private final CausedOutages causedOutages;
   private final DetectionTimes detections;
   private final List<FaultImpact> perFault;
+  private final UnattributedLosses unattributed;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
 
   /** Returns the analysis of a run, which is computed once; empty if no fault had an effect. */
@@ -67,6 +65,7 @@ public final class FaultImpactAnalysis {
     causedOutages = new CausedOutages(faults.size(), levels, earlier, dips);
     detections = new DetectionTimes(faults, dips, ending);
     perFault = List.copyOf(measureAll());
+    unattributed = new UnattributedLosses(levels, perFault, dips.unowned(), measured);
   }
 
   /** Returns the impact of each fault, in order; none without an analysis. */
@@ -98,12 +97,12 @@ public final class FaultImpactAnalysis {
   /** Returns the impacts in groups, without those that only repeat the figures of another. */
   List<List<FaultImpact>> incidents() {
     return Incidents.of(faults, dips).stream()
-        .map(incident ->
-            incident.stream()
-                .filter(fault -> earlier.group(fault) == fault)
-                .map(perFault::get)
-                .toList())
+        .map(incident -> incident.stream().filter(this::isFirstOfGroup).map(perFault::get).toList())
         .toList();
+  }
+
+  private boolean isFirstOfGroup(int fault) {
+    return earlier.group(fault) == fault;
   }
 
   private int indexOf(FaultImpact impact) {
@@ -204,48 +203,14 @@ public final class FaultImpactAnalysis {
   }
 
   List<UnexplainedLoss> unexplained() {
-    return unowned().stream()
-        .filter(dip -> dip.lost() >= UnexplainedLoss.MIN_LOST)
-        .map(dip -> new UnexplainedLoss(dip.from(), Math.min(dip.to(), measured), dip.lost()))
-        .toList();
+    return unattributed.inDips();
   }
 
-  /**
-   * Returns the losses that are in no fault's count. Beside those of dips without a fault and those
-   * between impact periods, a fault can postpone the losses of an earlier one, or hide their cause.
-   */
   long unattributedLosses() {
-    long charged = incidents().stream().flatMap(List::stream).mapToLong(FaultImpact::lost).sum();
-    ToLongFunction<ServiceLevels> lost = run -> run.lost(faults.getFirst().from(), measured);
-    return LongStream.of(
-            unexplained().stream().mapToLong(UnexplainedLoss::lost).sum(),
-            excess(lostOutsidePeriods(levels), this::lostOutsidePeriods),
-            excess(lost.applyAsLong(levels) - charged, lost))
-        .max()
-        .orElseThrow();
-  }
-
-  /** Returns by how much losses exceed those of the baseline; 0 unless that is significant. */
-  private long excess(long lost, ToLongFunction<ServiceLevels> lostInBaseline) {
-    if (lost < UnexplainedLoss.MIN_LOST) {
-      return 0;
-    }
-    long normal = lostInBaseline.applyAsLong(levels.baseline());
-    long excess = lost - normal;
-    boolean isSignificant =
-        excess >= UnexplainedLoss.MIN_LOST
-            && excess > Significance.Z_SCORE * StrictMath.sqrt((double) (lost + normal));
-    return isSignificant ? excess : 0;
-  }
-
-  private long lostOutsidePeriods(ServiceLevels run) {
-    long lost = 0;
-    long covered = faults.getFirst().from();
-    for (FaultImpact impact : perFault) {
-      long from = impact.fault().from();
-      lost += covered < from ? run.lost(covered, from) - run.lostWhileOpenAt(covered, from) : 0;
-      covered = Math.max(covered, impact.until());
-    }
-    return lost + run.lost(covered, measured);
+    return unattributed.count(
+        IntStream.range(0, faults.size())
+            .filter(this::isFirstOfGroup)
+            .mapToLong(fault -> perFault.get(fault).lost())
+            .sum());
   }
 }

@@ -36,16 +36,20 @@ final class GateWarnings {
   /** Finds losses that are attributed to no fault, which a gate on faults does not count. */
   static Optional<String> unattributedLosses(Ending ending) {
     return FaultImpactAnalysis.of(ending)
-        .filter(analysis -> analysis.unattributedLosses() > 0)
-        .map(analysis ->
-            analysis.unattributedLosses()
-                + " lost operations are attributed to no fault"
-                + analysis.unexplained().stream()
-                    .findFirst()
-                    .map(
-                        loss -> ", first in " + ThresholdResultBuilder.span(loss.from(), loss.to()))
-                    .orElse("")
-                + "; perhaps a late effect");
+        .flatMap(analysis -> unattributed(analysis.unattributedLosses(), analysis));
+  }
+
+  private static Optional<String> unattributed(long lost, FaultImpactAnalysis analysis) {
+    if (lost == 0) {
+      return Optional.empty();
+    }
+    String first =
+        analysis.unexplained().stream()
+            .findFirst()
+            .map(loss -> ", first in " + ThresholdResultBuilder.span(loss.from(), loss.to()))
+            .orElse("");
+    return Optional.of(
+        lost + " lost operations are attributed to no fault" + first + "; perhaps a late effect");
   }
 
   /**
@@ -76,9 +80,8 @@ final class GateWarnings {
       }
       worst = Math.max(worst, total);
     }
-    return isWithinLimit.test(worst + analysis.unattributedLosses())
-        ? Optional.empty()
-        : unattributedLosses(ending);
+    long rest = analysis.unattributedLosses();
+    return isWithinLimit.test(worst + rest) ? Optional.empty() : unattributed(rest, analysis);
   }
 
   private static String name(List<FaultImpact> incident) {

@@ -91,14 +91,17 @@ final class BaselineRate {
   double around(long from, long to) {
     int first = table.rowAt(from);
     int end = table.rowAt(to + 1);
-    int since = table.rowAt(faults.changeUpTo(from));
-    int until = table.rowAt(faults.changeAfter(to));
-    double around =
-        faults.isAnyActiveAt(from) && exceedsBackground(since, until)
-            ? Math.min(
+    double around = Math.min(rate(first - MARGIN, end), rate(first, end + MARGIN));
+    if (faults.isAnyActiveAt(from)) {
+      int since = table.rowAt(faults.changeUpTo(from));
+      int until = table.rowAt(faults.changeAfter(to));
+      if (exceedsBackground(since, until)) {
+        around =
+            Math.min(
                 rateInFault(Math.max(first - MARGIN, since), end),
-                rateInFault(first, Math.min(end + MARGIN, until)))
-            : Math.min(rate(first - MARGIN, end), rate(first, end + MARGIN));
+                rateInFault(first, Math.min(end + MARGIN, until)));
+      }
+    }
     return end - first < MARGIN / 10 ? around : Math.max(around, rate(first, end));
   }
 

@@ -14,13 +14,21 @@ public final class Significance {
   public static final int CONCLUSIVE = 7;
 
   /** A difference of this many standard errors is significant at about the level. */
-  public static final int Z_SCORE = 3;
+  static final int Z_SCORE = 3;
 
   private Significance() {}
 
   /** Returns whether a count of a run is significantly above the same count of its baseline. */
   public static boolean exceeds(long count, long baseline) {
-    return (double) (count - baseline) > Z_SCORE * StrictMath.sqrt((double) baseline);
+    return exceedsNoise(count - baseline, baseline);
+  }
+
+  /**
+   * Returns whether a difference of counts is significant. The variance of a count of independent
+   * events is its mean, and that of a difference is the sum of both.
+   */
+  public static boolean exceedsNoise(long difference, long variance) {
+    return (double) difference > Z_SCORE * StrictMath.sqrt((double) variance);
   }
 
   /** Returns how much better their own rate explains bad and good operations than another rate. */

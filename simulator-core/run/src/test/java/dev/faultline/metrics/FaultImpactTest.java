@@ -7,147 +7,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.LostWrites;
-import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.fault.Effect;
-import dev.faultline.fault.FaultAction;
-import dev.faultline.fixtures.Faults;
-import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.history.FaultTimes;
-import dev.faultline.history.Outcome;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.RequestsLost;
-import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
-import dev.faultline.service.ServiceRegistry;
 import dev.faultline.servicelevel.PhaseFigures;
-import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.simulation.Simulation;
-import dev.faultline.trace.Candidacy;
-import dev.faultline.trace.Detection;
-import dev.faultline.trace.Effectuation;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
 import dev.faultline.work.Period;
-import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PrimitiveIterator;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.LongPredicate;
-import java.util.function.LongUnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Ten seconds with an operation due every 10 ms, whose fate goes by that moment; times in
- * milliseconds.
- */
-class FaultImpactTest {
-  private static final NodeId N1 = NodeId.of("n1");
-
-  record Suspected(NodeId suspect) implements Detection {}
-
-  record Stood() implements Candidacy {}
-
-  record Executed(long requestKey) implements Effectuation {}
-
-  private final Runs runs =
-      new Runs().workload(Runs.kv(1, Optional.of(new Rate(100))).withOpen(Capacity.UNLIMITED));
-  private final SortedMap<Integer, Fact> factsOfN3 = new TreeMap<>();
-  private LongPredicate fails = time -> false;
-  private LongPredicate failsWithoutFaults = time -> false;
-  private LongPredicate failsWithFirstFault = time -> false;
-  private LongUnaryOperator takes = time -> 2;
-  private LongUnaryOperator takesWithoutFaults = time -> 2;
-  private Duration warmUp = Duration.ZERO;
-
-  FaultImpactTest() {
-    runs.operations(
-        IntStream.range(0, 1000)
-            .mapToObj(i ->
-                new PlannedOperation(
-                    Duration.ofMillis(10L * i),
-                    NodeId.of("c1"),
-                    ServiceRegistry.named("kv").draw(i % 2 == 0 ? "get" : "put", "k1", "v", "")))
-            .toList());
-  }
-
-  private RunResult run(Retention retention, Validation... checks) {
-    PrimitiveIterator.OfLong times = LongStream.iterate(0, time -> time + 10).iterator();
-    Stage stage =
-        new Stage()
-            .serving((context, operation, done) -> {
-              // The run is followed by that without faults, and that with only the first.
-              long count = times.nextLong();
-              long time = count % 10_000;
-              boolean isBaseline = count >= 10_000;
-              Outcome<Object> outcome =
-                  (count >= 20_000 ? failsWithFirstFault : isBaseline ? failsWithoutFaults : fails)
-                          .test(time)
-                      ? new Outcome.Failed<>("no")
-                      : new Outcome.Ok<>("yes");
-              context
-                  .timer("answer", () -> done.accept(outcome))
-                  .restart(millis((isBaseline ? takesWithoutFaults : takes).applyAsLong(time)));
-            });
-    stage.opening((node, context) -> {
-      if (node.name().equals("n3")) {
-        factsOfN3.forEach((time, fact) ->
-            context.timer("report", () -> context.report(fact)).restart(millis(time)));
-      }
-    });
-    return new Simulation(
-            stage,
-            runs.settings().with(retention).withWarmUp(warmUp),
-            Options.DEFAULT.checking(Optional.empty(), List.of(checks)))
-        .run();
-  }
-
-  private List<FaultImpact> impacts(FaultAction... faults) {
-    runs.faults(List.of(faults));
-    List<FaultImpact> kept = run(Retention.FULL).impacts();
-    assertThat(run(Retention.SUMMARY).impacts()).as("counted").isEqualTo(kept);
-    return kept;
-  }
-
-  private FaultImpact crashFrom2To6() {
-    return impacts(fault("a", 2000, 4000, crash("n1"))).getFirst();
-  }
-
-  private Verdict verdict(Function<Threshold, Validation> check, String limit) {
-    return run(Retention.SUMMARY, check.apply(Threshold.parse(limit))).verdict();
-  }
-
-  private static LongPredicate during(long from, long to) {
-    return time -> from <= time && time < to;
-  }
-
-  private static TimeTo took(long time) {
-    return TimeTo.took(millis(time));
-  }
-
-  private static TimeTo afterLossAt(long time) {
-    return TimeTo.took(millis(time) + 1);
-  }
-
+/** The figures of a single fault. */
+class FaultImpactTest extends ScriptedFatesFixture {
   @Test
   void aFailoverEndsTheDipBeforeTheFault() {
     fails = during(2000, 3000);
@@ -332,208 +219,6 @@ class FaultImpactTest {
         .returns(new TimeTo(TimeTo.Kind.NEVER, millis(8000)), FaultImpact::recover);
     assertThat(verdict(TimeToRecover::new, "< 5s")).isEqualTo(Verdict.VIOLATION);
     assertThat(verdict(TimeToRecover::new, "< 9s")).isEqualTo(Verdict.UNDECIDED);
-  }
-
-  @Test
-  void theNextFaultCutsAnAftermathShort() {
-    fails = during(2000, 6000);
-    failsWithFirstFault = during(2000, 5000);
-    List<FaultImpact> both =
-        impacts(fault("a", 2000, 1000, crash("n1")), fault("b", 5000, 500, crash("n2")));
-    assertThat(both).extracting(FaultImpact::lost).containsExactly(300L, 100L);
-    assertThat(both)
-        .extracting(FaultImpact::recover)
-        .containsExactly(new TimeTo(TimeTo.Kind.CUT_SHORT, millis(3000)), took(1002));
-    assertThat(both).noneMatch(FaultImpact::overlaps);
-  }
-
-  @Test
-  void aFaultThatIsCutShortKeepsTheLossesThatTheNextIsNetOf() {
-    LongPredicate half = time -> time % 40 < 20;
-    fails = during(2000, 8000).and(half);
-    failsWithFirstFault = during(2000, 6400).and(half);
-
-    List<FaultImpact> both =
-        impacts(fault("a", 2000, 1000, crash("n1")), fault("b", 5000, 500, crash("n2")));
-
-    assertThat(both).extracting(FaultImpact::lost).containsExactly(220L, 80L);
-    assertThat(both.getFirst().share().orElseThrow()).isBetween(0.49, 0.51);
-  }
-
-  @Test
-  void lossesThatAFaultOnlyPostponesHaveAWarning() {
-    failsWithFirstFault = during(4000, 4500);
-    fails = during(6000, 6500);
-
-    assertThat(impacts(fault("a", 2000, 2000, crash("n1")), fault("b", 3000, 3000, crash("n2"))))
-        .extracting(FaultImpact::lost)
-        .containsExactly(0L, 0L);
-    Ending ending = run(Retention.SUMMARY).ending();
-    assertThat(new RequestsLost(Threshold.parse("< 50")).warning(ending))
-        .get()
-        .asString()
-        .startsWith("50 lost operations are attributed to no fault");
-    assertThat(new RequestsLost(Threshold.parse("<= 50")).warning(ending)).isEmpty();
-  }
-
-  @Test
-  void faultsWithoutARecoveryBetweenThemWarnIfTheirTotalMissesTheLimit() {
-    fails = during(2000, 6000);
-    failsWithFirstFault = during(2000, 5000);
-    runs.faults(List.of(fault("a", 2000, 1000, crash("n1")), fault("b", 5000, 500, crash("n2"))));
-    Ending ending = run(Retention.SUMMARY).ending();
-
-    assertThat(new RequestsLost(Threshold.parse("< 400")).warning(ending))
-        .get()
-        .asString()
-        .contains("2s..5s", "together lost 400 operations");
-    assertThat(new RequestsLost(Threshold.parse("<= 400")).warning(ending)).isEmpty();
-  }
-
-  @Test
-  void aLateDipOfALongFaultJoinsNoFaultsFromWhichServiceRecovered() {
-    failsWithFirstFault = during(8000, 8300);
-    fails = failsWithFirstFault.or(during(4000, 4300));
-    runs.faults(List.of(fault("a", 2000, 6000, crash("n1")), fault("b", 4000, 500, crash("n2"))));
-    Ending ending = run(Retention.SUMMARY).ending();
-
-    assertThat(FaultImpact.of(ending)).extracting(FaultImpact::lost).containsExactly(30L, 30L);
-    assertThat(new RequestsLost(Threshold.parse("< 40")).warning(ending)).isEmpty();
-  }
-
-  @Test
-  void aDipOfNoFaultWithinAnImpactPeriodHasAWarning() {
-    fails = during(7500, 9000).and(time -> time % 30 == 0);
-    failsWithFirstFault = fails;
-
-    assertThat(
-            impacts(
-                fault("ended", 1000, 100, new Effect.Crash(Faults.named("n3"), true)),
-                fault("active", 1500, crash("n1"))))
-        .extracting(FaultImpact::lost)
-        .containsExactly(0L, 0L);
-    assertThat(new RequestsLost(Threshold.parse("< 10")).warning(run(Retention.SUMMARY).ending()))
-        .get()
-        .asString()
-        .startsWith("50 lost operations are attributed to no fault");
-  }
-
-  @Test
-  void overlappingFaultsHaveTheirOwnLossesAndRecovery() {
-    failsWithFirstFault = during(2000, 2500);
-    fails = failsWithFirstFault.or(during(5000, 6000));
-    List<FaultImpact> both =
-        impacts(fault("a", 2000, crash("n1")), fault("b", 5000, 2000, crash("n2")));
-    assertThat(both)
-        .allMatch(FaultImpact::overlaps)
-        .extracting(FaultImpact::lost)
-        .containsExactly(50L, 100L);
-    assertThat(both).extracting(FaultImpact::recover).containsExactly(took(502), took(1002));
-  }
-
-  @Test
-  void aLateDipBelongsToAnEndedFaultIfTheRunWithoutItHasNone() {
-    fails = during(8000, 8500);
-
-    assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
-        .extracting(FaultImpact::recover)
-        .containsExactly(TimeTo.NO_DIP, took(6902));
-  }
-
-  @Test
-  void aLateOutageThatNoActiveFaultExplainsIsReportedWithoutOne() {
-    failsWithFirstFault = during(500, 700);
-    fails = failsWithFirstFault.or(during(8000, 8500));
-
-    assertThat(
-            impacts(
-                fault("active", 500, crash("n1")),
-                fault("ended", 1500, 100, crash("n3")),
-                fault("repeated", 2500, 100, crash("n3"))))
-        .extracting(FaultImpact::recover)
-        .containsExactly(took(202), TimeTo.NO_DIP, TimeTo.NO_DIP);
-    assertThat(ImpactReport.of(run(Retention.SUMMARY).ending()).unexplained())
-        .extracting(UnexplainedLoss::lost)
-        .containsExactly(50L);
-    assertThat(verdict(TimeToRecover::new, "< 400ms")).isEqualTo(Verdict.VIOLATION);
-  }
-
-  @Test
-  void aLateDipStaysWithAnActiveFaultWhoseDipsRecurInTheRerun() {
-    fails = during(500, 700).or(during(8000, 8500));
-    failsWithFirstFault = during(500, 700).or(during(9000, 9500));
-
-    assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
-        .extracting(FaultImpact::recover)
-        .containsExactly(took(8002), TimeTo.NO_DIP);
-  }
-
-  @Test
-  void aLateDipOtherwiseBelongsToTheActiveFault() {
-    fails = during(8000, 8500);
-    failsWithFirstFault = fails;
-
-    assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
-        .extracting(FaultImpact::recover)
-        .containsExactly(took(8002), TimeTo.NO_DIP);
-  }
-
-  @Test
-  void onlyASuspicionOfWhomTheFaultHitDetectsIt() {
-    assertThat(crashFrom2To6().detect()).isEqualTo(TimeTo.UNTOLD);
-    assertThat(verdict(TimeToDetect::new, "< 1s")).isEqualTo(Verdict.UNDECIDED);
-
-    factsOfN3.putAll(
-        Map.of(
-            1000,
-            new Suspected(N1),
-            2100,
-            new Suspected(NodeId.of("n2")),
-            9000,
-            new Suspected(N1)));
-    assertThat(impacts().getFirst().detect().kind()).isEqualTo(TimeTo.Kind.UNNOTICED);
-    assertThat(verdict(TimeToDetect::new, "< 1s")).as("harmless").isEqualTo(Verdict.PASS);
-    fails = during(2000, 3000);
-    assertThat(verdict(TimeToDetect::new, "< 1s")).isEqualTo(Verdict.VIOLATION);
-
-    factsOfN3.putAll(Map.of(2345, new Suspected(N1), 2500, new Suspected(N1)));
-    assertThat(impacts().getFirst().detect()).isEqualTo(took(345));
-  }
-
-  @Test
-  void aCrashOfSeveralNodesIsDetectedWithTheLastOfThem() {
-    factsOfN3.putAll(
-        Map.of(
-            2100, new Suspected(N1),
-            3500, new Suspected(NodeId.of("n2")),
-            4000, new Suspected(N1)));
-
-    assertThat(impacts(fault("a", 2000, 4000, crash("n1", "n2"))).getFirst().detect())
-        .isEqualTo(took(1500));
-    assertThat(verdict(TimeToDetect::new, "< 1s")).isEqualTo(Verdict.VIOLATION);
-    Effect wipe = new Effect.Crash(Faults.named("n1", "n2"), true);
-    assertThat(impacts(fault("a", 2000, 4000, wipe)).getFirst().detect()).isEqualTo(took(1500));
-  }
-
-  @Test
-  void aFaultThatPassesWithinTheLimitNeedNotBeNoticed() {
-    fails = during(2000, 2050).or(during(6000, 6500));
-    factsOfN3.put(6300, new Suspected(N1));
-    impacts(
-        fault("brief", 1003, 2, crash("n2")),
-        fault("a", 2000, 3000, crash("n2")),
-        fault("b", 6000, 1000, crash("n1")));
-    assertThat(verdict(TimeToDetect::new, "< 400ms")).isEqualTo(Verdict.PASS);
-    assertThat(verdict(TimeToDetect::new, "< 300ms")).isEqualTo(Verdict.VIOLATION);
-  }
-
-  @Test
-  void aHarmlessFaultIsNotDetectedByWhatALaterOneBringsAbout() {
-    factsOfN3.put(6300, new Suspected(N1));
-    impacts(
-        fault("a", 1000, new Effect.ClockJump(Faults.named("n1"), Duration.ofMillis(1))),
-        fault("b", 6000, 1000, crash("n1")));
-    assertThat(verdict(TimeToDetect::new, "< 400ms")).isEqualTo(Verdict.PASS);
   }
 
   @Test
