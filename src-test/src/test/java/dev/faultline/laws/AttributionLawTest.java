@@ -2,7 +2,6 @@ package dev.faultline.laws;
 
 import static dev.faultline.laws.CoreSystem.pick;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.EffectKind;
@@ -16,6 +15,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -69,9 +69,28 @@ class AttributionLawTest {
             List.of(
                 CoreScenario.fault(random, scenario.setup(), first),
                 CoreScenario.fault(random, scenario.setup(), first + random.nextInt(300, 5_000))));
+
+    assertThatLossesAddUp(both, run -> 0);
+  }
+
+  /**
+   * A fault that less than doubles a backlog is not charged with what it leaves open at the end.
+   */
+  @ParameterizedTest
+  @MethodSource("dev.faultline.laws.CoreScenario#overloads")
+  void theLossesOfAnOverloadAndALaterFaultAddUpToo(CoreScenario scenario) {
+    RandomGenerator random = new SplittableRandom(~scenario.seed());
+    String later = CoreScenario.fault(random, scenario.setup(), random.nextInt(4_000, 11_000));
+
+    assertThatLossesAddUp(
+        scenario.withFaults(List.of(scenario.faults().getFirst(), later)).withSeconds(24),
+        run -> run.traffic().classes().of(OperationClass.OPEN_AT_END));
+  }
+
+  private static void assertThatLossesAddUp(CoreScenario both, ToLongFunction<RunResult> mayLack) {
     RunResult run = Scenarios.run(both.load("network.loss=0%"));
-    long caused =
-        lost(run) - lost(Scenarios.run(both.withFaults(List.of()).load("network.loss=0%")));
+    long background = lost(Scenarios.run(both.withFaults(List.of()).load("network.loss=0%")));
+    long caused = Math.max(0, lost(run) - background);
 
     long charged =
         run.impacts().stream().mapToLong(FaultImpact::lost).sum()
@@ -80,8 +99,10 @@ class AttributionLawTest {
                 .sum();
 
     // Outside its dips, a fault is not charged with a difference that may be chance.
-    long noise = Math.round(3 * Math.sqrt(2.0 * Math.max(0, caused)));
-    assertThat(charged).as(both.yaml()).isCloseTo(Math.max(0, caused), within(noise));
+    long noise = Math.round(3 * Math.sqrt(2.0 * caused));
+    assertThat(charged)
+        .as(both.yaml())
+        .isBetween(caused - mayLack.applyAsLong(run) - noise, caused + noise);
   }
 
   /**

@@ -45,6 +45,25 @@ record CoreScenario(
     return new CoreScenario(seed, setup, network, 14, List.copyOf(faults));
   }
 
+  /** nginx excludes a server for 10 s after a brief fault, which overloads the other one. */
+  static Stream<CoreScenario> overloads() {
+    return sample(12).map(any -> overload(any.seed));
+  }
+
+  private static CoreScenario overload(long seed) {
+    RandomGenerator random = new SplittableRandom(seed);
+    CoreSystem.Setup setup =
+        new CoreSystem.Setup(
+            "balancer",
+            "{ protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 4, health: { passive: true } } }",
+            "{ clients: 4, rate: %s/s, work: 40ms, timeout: %ss }"
+                .formatted(random.nextInt(115, 150), random.nextInt(2, 8)),
+            List.of("s1", "s2"));
+    String fault =
+        "{ at: 3s, for: %sms, stop: { target: s1 } }".formatted(random.nextInt(200, 900));
+    return new CoreScenario(seed, setup, "{ latency: 1ms }", 14, List.of(fault));
+  }
+
   /** Draws a fault that starts at a given time. One in five lasts to the end of the run. */
   static String fault(RandomGenerator random, CoreSystem.Setup setup, int atMillis) {
     String target = setup.targets().get(random.nextInt(setup.targets().size()));

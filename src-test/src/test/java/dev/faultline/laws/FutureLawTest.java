@@ -1,5 +1,6 @@
 package dev.faultline.laws;
 
+import static java.util.Comparator.comparingLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.FaultSpan;
@@ -7,6 +8,7 @@ import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -104,6 +106,31 @@ class FutureLawTest {
     assertThat(recover.kind())
         .as(yaml)
         .isEqualTo(percent > 100 ? TimeTo.Kind.NEVER : TimeTo.Kind.MEASURED);
+  }
+
+  @ParameterizedTest
+  @MethodSource({"scenarios", "dev.faultline.laws.CoreScenario#overloads"})
+  void aLaterFaultDoesNotEndADipBeforeItBegins(CoreScenario scenario) {
+    RunResult alone = Scenarios.run(scenario.load());
+    List<Dip> dips = alone.traffic().serviceLevels().dips();
+    if (dips.isEmpty() || alone.impacts().getFirst().recover().equals(TimeTo.NO_DIP)) {
+      return;
+    }
+    Dip dip = dips.stream().max(comparingLong(each -> each.to() - each.from())).orElseThrow();
+    long end = Math.min(dip.to(), QUIET);
+    if (end - dip.from() <= SECOND
+        || alone.impacts().getFirst().recover().nanos() < end - dip.from()) {
+      return;
+    }
+    SplittableRandom random = new SplittableRandom(~scenario.seed());
+    long start = random.nextLong(dip.from() + SECOND, end);
+    String later = CoreScenario.fault(random, scenario.setup(), (int) (start / 1_000_000));
+    CoreScenario both = scenario.withFaults(List.of(scenario.faults().getFirst(), later));
+
+    TimeTo recover = Scenarios.run(both.load()).impacts().getFirst().recover();
+
+    // A dip ends with its last loss, which can be a moment before a later fault that fixes it.
+    assertThat(recover.nanos()).as(both.yaml()).isGreaterThan(start - dip.from() - SECOND);
   }
 
   private static boolean losesLate(RunResult result) {

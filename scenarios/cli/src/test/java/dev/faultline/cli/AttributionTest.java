@@ -12,9 +12,6 @@ import tools.jackson.databind.JsonNode;
 /** What is charged to each fault of a run. */
 @Tag("system")
 class AttributionTest extends GatesFixture {
-  private static final String RETRIES =
-      "system.config={ policy: round-robin, workers: 16, balancers: { attemptTimeout: 200ms, retries: { on: [timeout] } } }";
-
   @Test
   void aLaterFaultLeavesTheFiguresOfOneThatIsStillActive() {
     String health = "system.config.health={ check: true }";
@@ -140,26 +137,12 @@ class AttributionTest extends GatesFixture {
     assertThat(Verdicts.of(result)).as("5 s and 1 s at 90/s").isEqualTo("weak");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"0%", "3%"})
-  void laterFaultsLeaveTheDuplicatesOfAPause(String loss) {
-    String network = "network={ tcp: false, loss: " + loss + " }";
-    String pause = "{ at: 2s, for: 1s, pause: { target: s1 } }";
-    String later =
-        "{ at: 7s, for: 3s, pause: { target: s2 } }, { at: 8s, for: 1s, slow: { target: s3, factor: 2x } }";
-    JsonNode alone = result(THREE_SERVERS, RETRIES, network, "faults=[" + pause + "]");
-    JsonNode all = result(THREE_SERVERS, RETRIES, network, "faults=[" + pause + ", " + later + "]");
-
-    assertThat(alone.at("/faults/0/executedTwice").asInt()).as("1 s at 30/s").isBetween(15, 40);
-    assertThat(all.at("/faults/0/executedTwice")).isEqualTo(alone.at("/faults/0/executedTwice"));
-  }
-
   @Test
   void anErrorRateDoesNotHideTheDetectionOfAPartition() {
     JsonNode partition =
         result(
                 THREE_SERVERS,
-                RETRIES,
+                RETRY_ON_TIMEOUT,
                 "system.config.health={ check: true }",
                 "faults=[{ at: 1s, for: 12s, errors: { target: servers, share: 5% } }, { at: 4s, for: 8s, partition: { isolate: s1 } }]")
             .at("/faults/1");
@@ -169,16 +152,8 @@ class AttributionTest extends GatesFixture {
 
   /** In these seeds, the run without the crash happens to have few errors before they end. */
   @ParameterizedTest
-  @CsvSource({
-    "1, 28s, 20%",
-    "3, 28s, 20%",
-    "6, 28s, 20%",
-    "1, 8s, 50%",
-    "2, 8s, 50%",
-    "3, 8s, 50%"
-  })
-  void aCrashAmidRandomErrorsHasTheOutageAndRecoversWhenItEnds(
-      int seed, String lasting, String share) {
+  @ValueSource(ints = {1, 3, 6})
+  void aCrashAmidRandomErrorsHasTheOutageAndRecoversWhenItEnds(int seed) {
     JsonNode faults =
         result(
                 THREE_SERVERS,
@@ -186,14 +161,30 @@ class AttributionTest extends GatesFixture {
                 "duration=30s",
                 "system={ protocol: balancer, nodes: { servers: 4, balancers: 1 }, config: { policy: round-robin, workers: 16 } }",
                 "workload={ clients: 2, rate: 60/s, arrivals: constant, work: 10ms, timeout: 300ms }",
-                "faults=[{ at: 2s, for: %s, errors: { target: s1, share: %s } }, { at: 6s, for: 1s, crash: { target: b1 } }]"
-                    .formatted(lasting, share))
+                "faults=[{ at: 2s, for: 28s, errors: { target: s1, share: 20% } }, { at: 6s, for: 1s, crash: { target: b1 } }]")
             .get("faults");
 
     assertThat(faults.at("/0").get("outages")).isEmpty();
     assertThat(faults.at("/1").get("outages")).hasSize(1);
     assertThat(faults.at("/1/recover").asString()).isEqualTo("measured");
     assertThat(faults.at("/1/recoverMillis").asDouble()).isBetween(1000.0, 1100.0);
+  }
+
+  /** In these seeds, the run without the crash happens to have few errors just after it. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 11, 58})
+  void aCrashAmidABriefBurstOfErrorsRecoversWhenItEnds(int seed) {
+    JsonNode crash =
+        result(
+                THREE_SERVERS,
+                "seed=" + seed,
+                "duration=26s",
+                "system.config.workers=16",
+                "workload={ clients: 2, rate: 60/s, arrivals: constant, work: 10ms, timeout: 2s }",
+                "faults=[{ at: 14s, for: 8s, errors: { target: s1, share: 50% } }, { at: 17s, for: 2s, crash: { target: b1 } }]")
+            .at("/faults/1");
+
+    assertThat(crash.get("recoverMillis").asDouble()).isBetween(2000.0, 2500.0);
   }
 
   @Test
@@ -210,92 +201,6 @@ class AttributionTest extends GatesFixture {
     assertThat(result.toString()).contains("those that began in 2s..3s");
   }
 
-  /** Alone, the first fault overloads the other server for as long as nginx excludes its own. */
-  @Test
-  void aBacklogThatTheNextFaultHidesIsNoPlainPass() {
-    JsonNode result =
-        result(
-            THREE_SERVERS,
-            "seed=11001609",
-            "duration=14s",
-            "system={ protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { policy: round-robin, workers: 4, health: { passive: true } } }",
-            "network={ latency: 1ms }",
-            "workload={ clients: 4, rate: 128/s, open: unlimited, timeout: 3s, work: 40ms }",
-            "faults=[{ at: 3403ms, for: 856ms, stop: { target: s1 } }, { at: 7103ms, for: 3656ms, slow: { target: s2, factor: 20x } }]",
-            "checks=[{ timeToRecover: '< 7s' }]");
-
-    assertThat(Verdicts.of(result)).isEqualTo("weak");
-    assertThat(result.toString()).contains("lost operations are attributed to no fault");
-  }
-
-  @Test
-  void aHarmlessFaultDoesNotSplitAnIncident() {
-    JsonNode result =
-        result(
-            THREE_SERVERS,
-            "duration=20s",
-            "system={ protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { policy: round-robin, workers: 1 } }",
-            "workload={ clients: 2, rate: 60/s, arrivals: constant, work: 25ms, timeout: 1s }",
-            "faults=[{ at: 2s, for: 10s, slow: { target: s1, factor: 1.8x } }, { at: 2050ms, for: 200ms, clock: { target: s2, drift: 1% } }, { at: 8s, for: 4s, crash: { target: s2 } }]",
-            "checks=[{ requestsLost: '< 400' }]");
-
-    assertThat(Verdicts.of(result)).isEqualTo("weak");
-    assertThat(result.toString())
-        .contains("together lost " + result.at("/ledger/timedOut").asInt());
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"clock: { target: s2, drift: 1% }", "slow: { target: s2, factor: 1.01x }"})
-  void twoHarmlessFaultsLeaveASlowLinkItsLateDuplicates(String last) {
-    JsonNode result =
-        result(
-            THREE_SERVERS,
-            RETRIES,
-            "duration=14s",
-            "faults=[{ at: 2s, for: 1s, network: { to: s1, latency: 6s } }, { at: 4s, for: 200ms, slow: { target: s2, factor: 1.01x } }, { at: 6s, for: 200ms, "
-                + last
-                + " }]");
-
-    assertThat(result.get("faults"))
-        .extracting(fault -> fault.get("executedTwice").asInt() > 0)
-        .containsExactly(true, false, false);
-  }
-
-  @Test
-  void eachRepetitionKeepsItsLateDuplicatesAmongHarmlessFaults() {
-    JsonNode faults =
-        result(
-                THREE_SERVERS,
-                RETRIES,
-                "duration=24s",
-                "faults=[{ every: 2s, from: 1s, until: 6s, for: 200ms, slow: { target: s2, factor: 1.01x } },"
-                    + " { every: 2s, from: 2s, until: 7s, for: 200ms, clock: { target: s2, drift: 1% } },"
-                    + " { every: 6s, from: 8s, until: 15s, for: 1s, delay: { to: s1, by: 3s, count: 20 } },"
-                    + " { at: 16s, for: 500ms, slow: { target: s2, factor: 1.01x } }]")
-            .get("faults");
-
-    assertThat(faults)
-        .extracting(fault -> fault.get("executedTwice").asInt())
-        .containsExactly(0, 0, 0, 0, 0, 0, 20, 20, 0);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"", ", { at: 4900ms, for: 3s, slow: { target: s3, factor: 2x } }"})
-  void aHarmlessFaultLeavesAnEarlierOneItsLateDuplicates(String third) {
-    JsonNode faults =
-        result(
-                THREE_SERVERS,
-                RETRIES,
-                "faults=[{ at: 2s, for: 1s, delay: { to: s1, by: 3s } }, { at: 4s, for: 500ms, clock: { target: s2, jump: 1ms } }"
-                    + third
-                    + "]")
-            .get("faults");
-
-    assertThat(faults.at("/0/executedTwice").asInt()).isPositive();
-    assertThat(faults.at("/1/executedTwice").asInt()).isZero();
-  }
-
   @Test
   void aTotalOutageWithinAPartialOneBelongsToItsOwnFault() {
     JsonNode crash =
@@ -307,17 +212,6 @@ class AttributionTest extends GatesFixture {
             .at("/faults/1");
 
     assertThat(crash.get("recoverMillis").asDouble()).isBetween(2000.0, 3000.0);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"'', weak", "'for: 2s,', pass"})
-  void aFaultThatOutlastsTheRunWithoutADipCausesAWarning(String lasting, String verdict) {
-    assertThat(
-            verdict(
-                THREE_SERVERS,
-                "faults=[{ at: 15s, " + lasting + " slow: { target: s1, factor: 1.1x } }]",
-                "checks=[{ timeToRecover: '< 30s' }]"))
-        .isEqualTo(verdict);
   }
 
   /** The first crash has ended when the second begins, but its election has not. */
@@ -405,19 +299,6 @@ class AttributionTest extends GatesFixture {
     assertThat(faults.get(0).get("untilMillis")).isEqualTo(faults.get(1).get("fromMillis"));
   }
 
-  @Test
-  void aHarmlessFaultIsNotChargedWithLaterDuplicates() {
-    JsonNode faults =
-        result(
-                THREE_SERVERS,
-                "system.config={ workers: 16, balancers: { attemptTimeout: 30ms, retries: { on: [timeout] } } }",
-                "faults=[{ at: 2s, for: 7s, clock: { target: s2, jump: 1ms } }, { at: 4s, for: 2s, slow: { target: s1, factor: 5x } }]")
-            .get("faults");
-
-    assertThat(faults.get(0).get("executedTwice").asInt()).isZero();
-    assertThat(faults.get(1).get("executedTwice").asInt()).isPositive();
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"crash: { target: leader }", "partition: { isolate: leader }"})
   void aHarmlessFaultIsNotDetectedThroughAnEarlierOne(String effect) {
@@ -430,23 +311,6 @@ class AttributionTest extends GatesFixture {
             .get("faults");
 
     assertThat(faults.findValuesAsString("detect")).containsExactly("measured", "unnoticed");
-  }
-
-  /** The participant is down for 4 s, but a success on the other one ends the outage before. */
-  @ParameterizedTest
-  @CsvSource({"5/s, 3.5s, weak", "50/s, 3.5s, violation", "5/s, 4.5s, pass"})
-  void aRecoveryThatFewOperationsShowCausesAWarning(String rate, String limit, String verdict) {
-    String participantDown =
-        """
-        seed: 8
-        duration: 15s
-        system: { protocol: two-phase-commit, nodes: 3 }
-        workload: { service: txn, clients: 4, open: unlimited, rate: %s, timeout: 3s, keys: { count: 1000 } }
-        faults: [{ at: 5s, for: 4s, crash: { target: n2 } }]
-        checks: [{ timeToRecover: '< %s' }]
-        """;
-
-    assertThat(verdict(participantDown.formatted(rate, limit))).isEqualTo(verdict);
   }
 
   @Test

@@ -55,6 +55,10 @@ abstract class GatesFixture {
       workload: { clients: 2, rate: 90/s, work: 10ms, timeout: 500ms }
       """;
 
+  /** A setting for {@link #THREE_SERVERS} under which a slow request is executed twice. */
+  static final String RETRY_ON_TIMEOUT =
+      "system.config={ policy: round-robin, workers: 16, balancers: { attemptTimeout: 200ms, retries: { on: [timeout] } } }";
+
   /** The first election outlasts the timeout of the first operations. */
   static final String SLOW_ELECTION =
       """

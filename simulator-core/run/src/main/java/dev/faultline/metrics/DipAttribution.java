@@ -80,16 +80,21 @@ final class DipAttribution {
       dipsByFault.add(new ArrayList<>());
     }
     long lastEnd = 0;
-    for (Dip dip : dips.of(levels, Optional.empty())) {
+    List<Integer> lastOwners = List.of();
+    List<Dip> all = new ArrayList<>(dips.of(levels, Optional.empty()));
+    all.addAll(InterruptedBacklogs.find(faults, run, earlier));
+    for (Dip dip : Dip.merged(all)) {
       if (isInterruption(dip)) {
         continue;
       }
       advanceTo(start(dip));
-      if (assign(dip, candidates(dip, lastEnd))) {
+      List<Integer> owners = assign(dip, candidates(dip, lastEnd, lastOwners));
+      if (owners.isEmpty()) {
+        unowned.add(dip);
+      } else {
         resume(dip);
         lastEnd = dip.to();
-      } else {
-        unowned.add(dip);
+        lastOwners = owners;
       }
     }
   }
@@ -134,8 +139,12 @@ final class DipAttribution {
     return precedesItsFault ? next : dip.from();
   }
 
-  /** Returns in groups the faults that are active in a dip, or that ended shortly before. */
-  private NavigableMap<Integer, List<Integer>> candidates(Dip dip, long previousDip) {
+  /**
+   * Returns in groups the faults that are active in a dip or ended shortly before, and the older
+   * ones that had a dip shortly before.
+   */
+  private NavigableMap<Integer, List<Integer>> candidates(
+      Dip dip, long previousDip, List<Integer> previousOwners) {
     NavigableSet<Integer> all = new TreeSet<>(active);
     byStart.subMap(now, false, Math.max(now, dip.to()), false).values().forEach(all::addAll);
     byEnd.subMap(now - Disruptions.QUIET, false, now, true).values().forEach(all::addAll);
@@ -150,16 +159,19 @@ final class DipAttribution {
     if (!all.isEmpty() && isOfLaterFault(dip, all.last())) {
       all.clear();
     }
+    if (!all.isEmpty() && now - previousDip < Disruptions.QUIET) {
+      previousOwners.stream().filter(fault -> fault < all.last()).forEach(all::add);
+    }
     return all.stream()
         .collect(Collectors.groupingBy(earlier::group, TreeMap::new, Collectors.toList()));
   }
 
   /**
    * Removes the candidates from the run, the newest first, until the dip is gone. Each gets the
-   * part of it that its removal improves. Returns whether any does.
+   * part of it that its removal improves. Returns those that do.
    */
-  private boolean assign(Dip whole, NavigableMap<Integer, List<Integer>> candidates) {
-    boolean isOwned = false;
+  private List<Integer> assign(Dip whole, NavigableMap<Integer, List<Integer>> candidates) {
+    List<Integer> owners = new ArrayList<>();
     ServiceLevels with = levels;
     Dip dip = whole;
     for (Map.Entry<Integer, List<Integer>> each : candidates.descendingMap().entrySet()) {
@@ -168,10 +180,11 @@ final class DipAttribution {
       Optional<ServiceLevels> without = before(first);
       Optional<Dip> added =
           without.isEmpty() ? Optional.of(dip) : dip.partIn(dips.of(with, without), start);
-      for (int fault : each.getValue()) {
-        added.ifPresent(dipsByFault.get(fault)::add);
+      if (added.isPresent()) {
+        each.getValue().forEach(fault -> dipsOf(fault).add(added.get()));
+        owners.addAll(each.getValue());
       }
-      isOwned |= added.isPresent();
+      boolean isOwned = !owners.isEmpty();
       Optional<Dip> rest = partIn(without, dip);
       // A fault that began within the dip is its only cause if an exact rerun shows that.
       if (rest.isEmpty()
@@ -183,7 +196,7 @@ final class DipAttribution {
       dip = isOwned && (start <= now || wasOver) ? rest.orElseThrow() : dip;
       with = earlier.isExact(first) ? without.orElse(with) : with;
     }
-    return isOwned;
+    return owners;
   }
 
   /**

@@ -48,6 +48,7 @@ final class EarlierFaults {
     this.levels = levels;
     this.duplicates = duplicates;
     List<Integer> separate = new ArrayList<>();
+    List<Integer> afterBacklog = new ArrayList<>();
     FaultSpan lastToEnd = faults.getFirst();
     FaultSpan lastWithEffect = lastToEnd;
     for (int i = 1; i < faults.size(); i++) {
@@ -61,9 +62,13 @@ final class EarlierFaults {
       if ((overlaps || differs) && hasBadOperations(fault)) {
         (overlaps ? withRerun : separate).add(i);
         lastWithEffect = fault;
+      } else if (levels.hasBacklogAt(fault.from())) {
+        // Only a rerun shows whether it would have kept growing.
+        afterBacklog.add(i);
       }
       lastToEnd = fault.spent() > lastToEnd.spent() ? fault : lastToEnd;
     }
+    separate.addAll(afterBacklog);
     separate.stream().limit(Math.max(0, MAX_RUNS - withRerun.size())).forEach(withRerun::add);
     lastWithOwnRun = withRerun.stream().limit(MAX_RUNS).reduce(0, Math::max);
     groups = new int[faults.size()];

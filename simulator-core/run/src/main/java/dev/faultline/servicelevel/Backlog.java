@@ -5,7 +5,9 @@ import static dev.faultline.servicelevel.Significance.Z_SCORE;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The number of open operations that already miss the latency objective, over time. Those that end
@@ -27,8 +29,12 @@ final class Backlog {
 
   private final long[] exits;
 
-  /** A period in which the backlog kept growing until a peak, and was then worked off. */
-  record Growth(Dip dip, long peak) {}
+  /**
+   * A period in which the backlog kept growing until a peak, and was then worked off.
+   *
+   * @param halfDrained when it last had half the size of its peak
+   */
+  record Growth(Dip dip, long peak, long halfDrained) {}
 
   Backlog(OperationTable table, LatencyObjective latency, FaultTimeline faults) {
     int[] late =
@@ -76,8 +82,9 @@ final class Backlog {
    * Returns the periods above a usual size in which the backlog kept growing, in time order.
    *
    * @param outages the periods without service, in which any backlog grows
+   * @param losses the other periods in which operations were lost
    */
-  List<Growth> growths(int usual, List<Dip> outages) {
+  List<Growth> growths(int usual, List<Dip> outages, List<Dip> losses) {
     List<Growth> growths = new ArrayList<>();
     int count = BinarySearch.countWhile(entries.length, i -> entries[i] < until);
     for (int first = 0; first < count; first++) {
@@ -87,15 +94,37 @@ final class Backlog {
           last++;
         }
         long drained = exitAfter(last, usual);
-        long peak = last - first < MIN_SIZE ? 0 : peak(first, last);
-        if (grows(entries[first], peak, drained < until, outages)) {
-          long end = drained < until ? drained : Dip.NO_END;
-          growths.add(new Growth(new Dip(entries[first] - objective, end, false, 0), peak));
+        growth(first, last, drained, outages).ifPresent(growths::add);
+        // A second rise, as after a failover, can stay below the peak that ended in losses.
+        List<Dip> within = Dip.overlapping(entries[first], entries[last], losses);
+        if (!within.isEmpty()) {
+          growth(entered(within.getLast().to()), last, drained, outages).ifPresent(growths::add);
         }
         first = last;
       }
     }
     return growths;
+  }
+
+  /** Tests the part of an excursion between two entries. */
+  private Optional<Growth> growth(int first, int last, long drained, List<Dip> outages) {
+    if (last - first < MIN_SIZE) {
+      return Optional.empty();
+    }
+    long peak = peak(first, last);
+    if (!grows(entries[first], peak, drained < until, outages)) {
+      return Optional.empty();
+    }
+    Dip dip = new Dip(entries[first] - objective, drained < until ? drained : Dip.NO_END, false, 0);
+    return Optional.of(new Growth(dip, peak, halfDrained(peak, Math.min(drained, until))));
+  }
+
+  private long halfDrained(long peak, long end) {
+    return LongStream.range(0, SAMPLES)
+        .map(i -> end - (end - peak) / SAMPLES * i)
+        .filter(time -> 2 * sizeAt(time) >= sizeAt(peak))
+        .findFirst()
+        .orElse(peak);
   }
 
   /** Returns when the backlog is down to a size if no operation enters it after this one. */

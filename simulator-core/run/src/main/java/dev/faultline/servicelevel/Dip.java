@@ -21,14 +21,22 @@ public record Dip(long from, long to, boolean hasOutage, long lost) {
    * @param others in time order
    */
   public Optional<Dip> partIn(List<Dip> others, long after) {
-    return BinarySearch.since(Math.max(after, from) + 1, others, Dip::to).stream()
-        .takeWhile(other -> other.from < to)
+    return overlapping(Math.max(after, from), to, others).stream()
         .map(other -> new Dip(Math.max(from, other.from), Math.min(to, other.to), hasOutage, lost))
         .reduce((first, last) -> new Dip(first.from, last.to, hasOutage, lost));
   }
 
+  /** Returns the dip that began before a time and lasts beyond it, of dips in time order. */
+  public static Optional<Dip> at(long time, List<Dip> dips) {
+    return overlapping(time, time, dips).stream().findFirst();
+  }
+
+  static List<Dip> overlapping(long from, long to, List<Dip> dips) {
+    return BinarySearch.overlapping(from, to, dips, Dip::from, Dip::to);
+  }
+
   /** Merges the dips that overlap or touch, and returns all in time order. */
-  static List<Dip> merged(List<Dip> dips) {
+  public static List<Dip> merged(List<Dip> dips) {
     List<Dip> merged = new ArrayList<>();
     for (Dip dip : dips.stream().sorted(Comparator.comparingLong(Dip::from)).toList()) {
       if (merged.isEmpty() || merged.getLast().to < dip.from) {

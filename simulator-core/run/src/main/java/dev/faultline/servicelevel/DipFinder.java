@@ -41,6 +41,7 @@ final class DipFinder {
   private final ServiceLevels levels;
   private final Supplier<ServiceLevels> baseline;
   private final List<Dip> shared = new ArrayList<>();
+  private final List<Dip> backlogs = new ArrayList<>();
   private final List<Dip> dips;
   private final Map<Boolean, List<Dip>> withSlowdowns = new HashMap<>();
 
@@ -49,14 +50,21 @@ final class DipFinder {
     this.baseline = baseline;
     List<Dip> own = new ArrayList<>();
     addOutages(own);
-    addBacklogs(own);
-    own.addAll(elevated(new Rule(this::isBad, MIN_EXCESS, 1)));
+    List<Dip> losses = elevated(new Rule(this::isBad, MIN_EXCESS, 1));
+    findBacklogs(own, losses);
+    own.addAll(backlogs);
+    own.addAll(losses);
     this.dips = Dip.merged(own);
   }
 
   /** Returns the periods in which service was worse than in the baseline. */
   List<Dip> dips() {
     return dips;
+  }
+
+  /** Returns the parts of the dips in which a backlog grew and was worked off. */
+  List<Dip> backlogs() {
+    return Dip.merged(backlogs);
   }
 
   /** Returns the other periods, without the warm-up and the start-up. */
@@ -142,23 +150,30 @@ final class DipFinder {
     return run.count(from, to, row -> (double) run.latency(row) >= atLeast);
   }
 
-  private void addBacklogs(List<Dip> own) {
+  private void findBacklogs(List<Dip> ownOutages, List<Dip> losses) {
     Backlog backlog = new Backlog(levels.table(), levels.objective(), levels.faults());
     if (backlog.isEmpty()) {
       return;
     }
     Backlog usual = new Backlog(baseline.get().table(), levels.objective(), levels.faults());
-    List<Dip> outages = Dip.merged(Stream.concat(own.stream(), shared.stream()).toList());
-    for (Backlog.Growth growth : backlog.growths(usual.usualSize(), outages)) {
-      (backlog.sizeAt(growth.peak()) > 2 * usual.sizeAt(growth.peak()) ? own : shared)
-          .add(growth.dip());
+    List<Dip> outages = Dip.merged(Stream.concat(ownOutages.stream(), shared.stream()).toList());
+    for (Backlog.Growth growth : backlog.growths(usual.usualSize(), outages, Dip.merged(losses))) {
+      (isLarger(backlog, usual, growth) ? backlogs : shared).add(growth.dip());
     }
   }
 
+  /** A backlog of much the same peak can last far longer, unless the baseline's ends as losses. */
+  private boolean isLarger(Backlog backlog, Backlog usual, Backlog.Growth growth) {
+    long late = growth.halfDrained();
+    return backlog.sizeAt(growth.peak()) > 2 * usual.sizeAt(growth.peak())
+        || backlog.sizeAt(late)
+            > 2 * (usual.sizeAt(late) + baseline.get().lostWhileOpenAt(0, late));
+  }
+
   private static long overlap(SubjectOutage outage, List<SubjectOutage> consecutive) {
-    int first = BinarySearch.countWhile(consecutive, other -> other.to() <= outage.from());
-    return consecutive.subList(first, consecutive.size()).stream()
-        .takeWhile(other -> other.from() < outage.to())
+    return BinarySearch.overlapping(
+            outage.from(), outage.to(), consecutive, SubjectOutage::from, SubjectOutage::to)
+        .stream()
         .mapToLong(outage::overlap)
         .sum();
   }

@@ -222,6 +222,30 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         .anyMatch(row -> all.ended(row) > time && objective.isMissedBy(all.latency(row)));
   }
 
+  /** Returns whether an operation that succeeded later was already slow at a time. */
+  public boolean hasBacklogAt(long time) {
+    OperationTable all = table();
+    return measuresOutages()
+        && IntStream.range(all.firstOpenAt(time), all.rowAt(time))
+            .filter(row -> !all.isLost(row) && all.ended(row) > time)
+            .anyMatch(row -> objective.isMissedBy(time - all.scheduled(row)));
+  }
+
+  /**
+   * Returns when service is normal again after a time: with the first good operation, or at the end
+   * of a dip or slowdown that includes it. That is {@link Dip#NO_END} if none was good.
+   */
+  public long normalFrom(long time) {
+    OperationTable all = table();
+    return IntStream.range(all.rowAt(time), all.size())
+        .filter(row -> !all.isLost(row) && !isSlow(row))
+        .mapToLong(all::scheduled)
+        .map(good ->
+            Dip.at(good, dipsAndSlowdowns(Optional.empty(), true)).map(Dip::to).orElse(good))
+        .findFirst()
+        .orElse(Dip.NO_END);
+  }
+
   /** Returns when the first of the operations scheduled from a time on succeeded, if one did. */
   public Optional<Long> firstSuccessFrom(long time) {
     OperationTable all = table();
@@ -303,6 +327,11 @@ public final class ServiceLevels implements Supplier<Disruptions> {
    */
   public List<Dip> dips() {
     return measuresOutages() ? dips.get().dips() : List.of();
+  }
+
+  /** Returns the parts of the {@link #dips()} in which a backlog grew and was worked off. */
+  public List<Dip> growingBacklogs() {
+    return measuresOutages() ? dips.get().backlogs() : List.of();
   }
 
   /** Returns the dips that the run has without its faults too, as after a spike of load. */
