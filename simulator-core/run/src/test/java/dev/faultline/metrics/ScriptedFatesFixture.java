@@ -24,6 +24,7 @@ import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.PlannedOperation;
+import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +58,7 @@ abstract class ScriptedFatesFixture {
   LongPredicate failsWithFirstFault = time -> false;
   LongUnaryOperator takes = time -> 2;
   LongUnaryOperator takesWithoutFaults = time -> 2;
+  LongUnaryOperator takesWithFirstFault = time -> takesWithoutFaults.applyAsLong(time);
   Duration warmUp = Duration.ZERO;
 
   ScriptedFatesFixture() {
@@ -68,6 +70,13 @@ abstract class ScriptedFatesFixture {
                     NodeId.of("c1"),
                     ServiceRegistry.named("kv").draw(i % 2 == 0 ? "get" : "put", "k1", "v", "")))
             .toList());
+  }
+
+  void timeOutAfter(Duration timeout) {
+    WorkloadSettings kv = Runs.kv(1, Optional.of(new Rate(100)));
+    runs.workload(
+        new WorkloadSettings(kv.service(), kv.clients(), kv.rate(), kv.keys(), kv.mix(), timeout)
+            .withOpen(Capacity.UNLIMITED));
   }
 
   RunResult run(Retention retention, Validation... checks) {
@@ -84,9 +93,11 @@ abstract class ScriptedFatesFixture {
                           .test(time)
                       ? new Outcome.Failed<>("no")
                       : new Outcome.Ok<>("yes");
+              LongUnaryOperator latency =
+                  count >= 20_000 ? takesWithFirstFault : isBaseline ? takesWithoutFaults : takes;
               context
                   .timer("answer", () -> done.accept(outcome))
-                  .restart(millis((isBaseline ? takesWithoutFaults : takes).applyAsLong(time)));
+                  .restart(millis(latency.applyAsLong(time)));
             });
     stage.opening((node, context) -> {
       if (node.name().equals("n3")) {

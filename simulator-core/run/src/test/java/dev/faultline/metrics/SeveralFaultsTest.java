@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
 import dev.faultline.fixtures.Faults;
 import dev.faultline.metrics.ImpactThreshold.RequestsLost;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.simulation.Retention;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,54 @@ class SeveralFaultsTest extends ScriptedFatesFixture {
 
     assertThat(both).extracting(FaultImpact::lost).containsExactly(220L, 80L);
     assertThat(both.getFirst().share().orElseThrow()).isBetween(0.49, 0.51);
+  }
+
+  @Test
+  void aBacklogThatTheNextFaultEndsLastsOnlyUntilServiceIsNormal() {
+    timeOutAfter(Duration.ofSeconds(5));
+    takesWithFirstFault = time -> Math.max(2, (time - 2000) / 2);
+    takes = time -> time < 2800 ? takesWithFirstFault.applyAsLong(time) : 2;
+
+    assertThat(impacts(fault("a", 2000, 300, crash("n1")), fault("b", 2700, 300, crash("n2"))))
+        .extracting(FaultImpact::recover)
+        .containsExactly(took(800), TimeTo.NO_DIP);
+  }
+
+  @Test
+  void aFaultThatRecoveredLongAgoGetsNoPartOfALaterDip() {
+    failsWithFirstFault = during(500, 700).or(during(7000, 7500));
+    fails = during(500, 700).or(during(7000, 8500));
+
+    assertThat(
+            impacts(
+                fault("a", 500, 100, crash("n1")),
+                fault("b", 7000, 1000, new Effect.Crash(Faults.named("n2"), true))))
+        .extracting(FaultImpact::recover)
+        .containsExactly(took(202), took(1502));
+  }
+
+  /** The last two faults are beyond the limit of reruns, so they show the same losses. */
+  @Test
+  void lossesThatFaultsShareDoNotHideThoseOfNoFault() {
+    failsWithFirstFault = during(4000, 4500);
+    fails = during(6000, 6800);
+    List<FaultAction> faults = new ArrayList<>(List.of(fault("a", 2000, 2000, crash("n1"))));
+    for (int i = 0; i < 4; i++) {
+      faults.add(
+          fault("jump" + i, 3000, new Effect.ClockJump(Faults.named("n3"), Duration.ofMillis(1))));
+    }
+    faults.add(fault("b", 3000, 3000, crash("n2")));
+    faults.add(fault("c", 3000, 3000, crash("n3")));
+    runs.faults(faults);
+    Ending ending = run(Retention.SUMMARY).ending();
+
+    assertThat(FaultImpact.of(ending))
+        .extracting(FaultImpact::lost)
+        .containsExactly(0L, 0L, 0L, 0L, 0L, 30L, 30L);
+    assertThat(new RequestsLost(Threshold.parse("< 80")).warning(ending))
+        .get()
+        .asString()
+        .startsWith("50 lost operations are attributed to no fault");
   }
 
   @Test

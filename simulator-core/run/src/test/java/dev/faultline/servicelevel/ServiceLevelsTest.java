@@ -15,6 +15,7 @@ import dev.faultline.service.KvResult;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -114,6 +115,35 @@ class ServiceLevelsTest {
         .isBetween(44 * SECOND, 45 * SECOND);
   }
 
+  @Test
+  void serviceIsNotNormalWhileItsSuccessesAreSlow() {
+    succeed(EAST_A, 0, 20);
+    fail(EAST_A, 20, 22, 50 * MILLI, "down");
+    succeedAfter(22, 25, time -> SECOND);
+    succeed(EAST_A, 25, 60);
+
+    assertThat(openLoop().normalFrom(20 * SECOND)).isEqualTo(25 * SECOND);
+  }
+
+  /** The backlog has 800 operations at 24 s, 100 at 35 s, and 500 at the end. */
+  @Test
+  void aSecondRiseOfABacklogBeginsAfterItsLastLosses() {
+    succeedAfter(0, 16, time -> 50 * MILLI);
+    succeedAfter(16, 25, time -> 8 * SECOND);
+    succeedAfter(25, 60, time -> SECOND + Math.max(0, time - 35 * SECOND) / 5);
+    List<Dip> losses =
+        List.of(
+            new Dip(18 * SECOND, 19 * SECOND, false, 10),
+            new Dip(33 * SECOND, 35 * SECOND, false, 10));
+    ServiceLevels levels = openLoop();
+    Backlog backlog = new Backlog(levels.table(), levels.objective(), levels.faults());
+
+    Dip rise = backlog.growths(0, List.of(), losses).getLast().dip();
+
+    assertThat(rise.from()).isCloseTo(35 * SECOND, within(100 * MILLI));
+    assertThat(rise.to()).isEqualTo(Dip.NO_END);
+  }
+
   private static Locality locality(NodeId client) {
     return new Locality(client.equals(WEST_A) ? "west" : "east", client.name(), "");
   }
@@ -121,6 +151,12 @@ class ServiceLevelsTest {
   private void succeed(NodeId client, int fromSecond, int toSecond) {
     for (long time = fromSecond * SECOND; time < toSecond * SECOND; time += 50 * MILLI) {
       add(client, new Outcome.Ok<>(new KvResult.Written()), time, 50 * MILLI);
+    }
+  }
+
+  private void succeedAfter(int fromSecond, int toSecond, LongUnaryOperator latency) {
+    for (long time = fromSecond * SECOND; time < toSecond * SECOND; time += 10 * MILLI) {
+      add(EAST_A, new Outcome.Ok<>(new KvResult.Written()), time, latency.applyAsLong(time));
     }
   }
 
