@@ -51,6 +51,11 @@ record HeavyLoadFailureShrinker(FailureToPreserve failure, ShrinkCandidateRunner
         });
   }
 
+  /** Keeps the system, its load and the duration. */
+  ScenarioWithResult removeFaults(ScenarioWithResult failing) {
+    return reduce(failing, WorkloadShrinkPasses.faultRemoval());
+  }
+
   private Optional<ScenarioWithResult> listed(ScenarioWithResult counted) {
     if (counted.operations() > MAX_RECORDED) {
       return Optional.empty();

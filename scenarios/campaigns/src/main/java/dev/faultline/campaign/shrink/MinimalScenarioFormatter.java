@@ -72,7 +72,9 @@ public final class MinimalScenarioFormatter {
     goOn.ifPresent(shrink -> unwrapped("Shrink further: " + shrink));
     text.append(new ScenarioWriter(protocols).printBriefly(minimal.scenario()));
     text.append('\n');
-    if (minimal.keepsLoad()) {
+    if (ServiceLevelGates.include(minimal.violation().check(), minimal.scenario())) {
+      comment("The gate judges this system under this load, so only faults were removed.", 0);
+    } else if (minimal.keepsLoad()) {
       comment(
           ShrinkRestrictionsPlugin.of(minimal.scenario(), protocols)
                   .filter(ShrinkRestrictionsPlugin::keepsLoad)

@@ -119,7 +119,7 @@ public final class Shrinker {
               FailureToPreserve.of(found.check(), scenario.prepare(protocols));
           ShrinkCandidateRunner runner = runner(known, scenario, sample.result(), progress);
           Optional<ScenarioWithResult> failing =
-              underLoad
+              underLoad || ServiceLevelGates.include(found.check(), scenario)
                   ? LongStream.rangeClosed(1, REPRODUCTION_SEEDS)
                       .mapToObj(sample.scenario()::withSeed)
                       .flatMap(other -> runner.attempt(other).stream())
@@ -221,6 +221,13 @@ public final class Shrinker {
       long trial) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
     ScenarioCleanupPass finishing = new ScenarioCleanupPass(failing.scenario(), writer);
+    if (ServiceLevelGates.include(failure.check(), failing.scenario())) {
+      ScenarioWithResult fewerFaults =
+          runner.apply(
+              (sample, same) -> new HeavyLoadFailureShrinker(failure, same).removeFaults(sample),
+              failing);
+      return withGeneratedLoad(failing, fewerFaults, finishing, runner);
+    }
     Optional<ScenarioWithResult> first =
         HeavyLoadFailureShrinker.appliesTo(failing.scenario(), protocols)
             ? Optional.of(
@@ -230,10 +237,7 @@ public final class Shrinker {
             : ExplicitScenarioBuilder.start(failing, failure, runner);
     if (first.isPresent()
         && HeavyLoadFailureShrinker.appliesTo(first.get().scenario(), protocols)) {
-      return withGeneratedLoad(
-          failing,
-          new ScenarioWithResult(finishing.named(first.get().scenario()), first.get().result()),
-          runner);
+      return withGeneratedLoad(failing, first.get(), finishing, runner);
     }
     ScenarioWithResult smallest =
         first
@@ -327,13 +331,17 @@ public final class Shrinker {
    * too many steps to list.
    */
   private Minimal withGeneratedLoad(
-      ScenarioWithResult failing, ScenarioWithResult smallest, ShrinkCandidateRunner runner) {
+      ScenarioWithResult failing,
+      ScenarioWithResult smallest,
+      ScenarioCleanupPass finishing,
+      ShrinkCandidateRunner runner) {
     Found found =
         new Found(
             smallest.violation().check(),
             version,
             List.of(FailureWitnessBuilder.last(smallest.violation())));
-    Scenario marked = smallest.scenario().edited(draft -> draft.found = Optional.of(found));
+    Scenario marked =
+        finishing.named(smallest.scenario()).edited(draft -> draft.found = Optional.of(found));
     return new Minimal(
         Size.of(failing, protocols),
         Size.of(smallest, protocols),

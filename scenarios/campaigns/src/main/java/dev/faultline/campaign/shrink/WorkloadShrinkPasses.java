@@ -30,8 +30,7 @@ final class WorkloadShrinkPasses {
         new FirstFailingCandidatePass(WorkloadShrinkPasses::shorter),
         new FirstFailingCandidatePass(WorkloadShrinkPasses::fewerServers),
         new FirstFailingCandidatePass(WorkloadShrinkPasses::simplerLoad),
-        new ChunkRemovalPass<>(
-            Scenario::faults, WorkloadShrinkPasses::withFaults, Integer.MAX_VALUE),
+        faultRemoval(),
         new FirstFailingCandidatePass(
             scenario -> ServerCountShrinker.fewerInOtherTiers(scenario, protocols)),
         new FirstFailingCandidatePass(scenario ->
@@ -41,11 +40,15 @@ final class WorkloadShrinkPasses {
   /** Returns a pass that reduces only the faults and the duration, removing faults first. */
   static ShrinkPass faultPasses(ScenarioCostFunction cost) {
     return FixedPointPass.of(
-        new ChunkRemovalPass<>(
-            Scenario::faults, WorkloadShrinkPasses::withFaults, Integer.MAX_VALUE),
+        faultRemoval(),
         new FirstFailingCandidatePass(WorkloadShrinkPasses::shorter),
         new GreedyShrinkPass(FaultWeakener::neighbours, cost),
         new GreedyShrinkPass(TimestampRoundingPass::shorterFaults, cost));
+  }
+
+  static ShrinkPass faultRemoval() {
+    return new ChunkRemovalPass<>(
+        Scenario::faults, WorkloadShrinkPasses::withFaults, Integer.MAX_VALUE);
   }
 
   private static Scenario withFaults(Scenario scenario, List<Fault> faults) {

@@ -3,6 +3,7 @@ package dev.faultline.campaign.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.workload.Arrivals;
@@ -79,14 +80,14 @@ class HeavyLoadFailureShrinkerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"100ms", "100s"})
-  void aMissedThresholdBecomesOneRequestThroughOneBalancer(String duration) {
+  void aFailureThatNeedsNoLoadBecomesOneRequestThroughOneBalancer(String duration) {
     Minimal minimal =
         shrink(
             """
             duration: %s
-            system: { protocol: balancer, nodes: { servers: 4, balancers: 3 } }
-            workload: { clients: 4, rate: 250/s, work: 10ms }
-            checks: [{ latency: { p99: "< 9ms" } }]
+            system: { protocol: balancer, nodes: { servers: 4, balancers: 3 }, flaw: B07 }
+            workload: { clients: 4, rate: 250/s, work: 10ms, timeout: 9ms }
+            checks: [balancer]
             """
                 .formatted(duration),
             1000);
@@ -94,5 +95,48 @@ class HeavyLoadFailureShrinkerTest {
     assertThat(minimal.scenario().operations()).hasSize(1);
     assertThat(minimal.after().otherTiers()).containsEntry("balancers", 1);
     assertThat(replayed(minimal)).contains("asks: request 10ms");
+  }
+
+  /** One of four servers is down for 6 s. The fix is to retry its requests on another. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "availability: { atLeast: 90% }",
+        "availability: { atLeast: 90%, window: 4s }",
+        "latency: { p90: '< 500ms' }",
+        "outcomes: { timedOut: '< 5%' }",
+        "requestsLost: '< 30'",
+        "timeToRecover: '< 4s'",
+        "errorBudget: '< 0.03%'"
+      })
+  void aMissedServiceLevelKeepsItsSystemAndLoadAndPassesOnceFixed(String gate) {
+    Scenario failing =
+        Failing.text(
+            """
+            duration: 10s
+            system: { protocol: balancer, nodes: { servers: 4, balancers: 1 }, config: { policy: round-robin, workers: 8 } }
+            workload: { clients: 2, rate: 40/s, arrivals: constant, work: 10ms, timeout: 1s }
+            slo: { availability: 99.9%% }
+            faults:
+              - { at: 1s, for: 1s, clock: { target: s2, jump: 1ms } }
+              - { at: 2s, for: 6s, crash: { target: s1 } }
+            checks: [{ %s }]
+            """
+                .formatted(gate));
+
+    Minimal minimal = shrink(failing, 1000);
+
+    assertThat(minimal.after().faults()).isEqualTo(1);
+    assertThat(minimal.scenario())
+        .returns(failing.system(), Scenario::system)
+        .returns(failing.workload(), Scenario::workload)
+        .returns(failing.duration(), Scenario::duration);
+    String fixed =
+        replayed(minimal)
+            .replace(
+                "workers: 8",
+                "workers: 8, balancers: { attemptTimeout: 50ms, retries: { on: [timeout] } }");
+    assertThat(new SeedRunner(Failing.PROTOCOLS).run(Failing.text(fixed)).result().verdict())
+        .isEqualTo(Verdict.PASS);
   }
 }
