@@ -39,6 +39,18 @@ class FaultGateWarningsTest extends GatesFixture {
         .isEqualTo(verdict);
   }
 
+  /** Either crash loses about 90 requests: 3 s at 30/s. */
+  @ParameterizedTest
+  @CsvSource({"at: 17s, weak", "'at: 10s, for: 3s', pass"})
+  void lossesThatGoOnAtTheEndOfTheRunCauseAWarning(String when, String verdict) {
+    assertThat(
+            verdict(
+                THREE_SERVERS,
+                "faults=[{ " + when + ", crash: { target: s1 } }]",
+                "checks=[{ requestsLost: '< 200' }]"))
+        .isEqualTo(verdict);
+  }
+
   /** The participant is down for 4 s, but a success on the other one ends the outage before. */
   @ParameterizedTest
   @CsvSource({"5/s, 3.5s, weak", "50/s, 3.5s, violation", "5/s, 4.5s, pass"})

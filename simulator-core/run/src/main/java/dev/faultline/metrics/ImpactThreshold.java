@@ -168,7 +168,19 @@ public sealed interface ImpactThreshold extends Gate {
                   FaultImpact::lost,
                   lost -> threshold.admits((double) lost),
                   lost -> "lost " + lost + " operations"))
-          .or(() -> omitted.ofWaits(0, omitted.measured()));
+          .or(() -> omitted.ofWaits(0, omitted.measured()))
+          .or(() -> stillLosing(ending));
+    }
+
+    private Optional<String> stillLosing(Ending ending) {
+      return FaultImpact.of(ending).stream()
+          .filter(impact -> threshold.admits(0) && impact.lost() > 0)
+          .filter(impact -> impact.recover().kind() == TimeTo.Kind.NEVER)
+          .findFirst()
+          .map(impact ->
+              "the run ended before service was back after "
+                  + impact.inWords()
+                  + "; a longer run may lose more operations");
     }
 
     private Judgement worst(List<FaultImpact> impacts, Ending ending) {
