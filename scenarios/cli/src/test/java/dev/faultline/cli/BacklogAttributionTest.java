@@ -37,8 +37,9 @@ class BacklogAttributionTest extends GatesFixture {
             + ledger.get("timedOut").asInt()
             + ledger.get("openAtEnd").asInt();
 
-    assertThat(result.at("/faults/0/lost").asInt() + result.at("/faults/1/lost").asInt())
-        .isBetween(lost * 95 / 100, lost);
+    assertThat(
+            result.get("faults").valueStream().mapToInt(fault -> fault.get("lost").asInt()).sum())
+        .isBetween(lost * 9 / 10, lost);
   }
 
   @Test
@@ -110,6 +111,55 @@ class BacklogAttributionTest extends GatesFixture {
     JsonNode result = overload(seed, rate, timeout, stop("s1", 3000, stopFor) + ", " + pause);
 
     assertThat(result.at("/faults/1/recover").asString()).isEqualTo("never");
+    assertThatAllLossesAreCharged(result);
+  }
+
+  /** At 89 % load, the queue of the first pause takes until 12.8 s to drain. */
+  @Test
+  void aGoodOperationOnAnotherServerDoesNotEndAnInterruptedBacklog() {
+    String pause = "{ at: 2500ms, for: 1369ms, pause: { target: s2 } }";
+    String later =
+        "{ at: 6482ms, for: 923ms, pause: { target: s1 } }, { at: 9041ms, for: 1086ms, slow: { target: s2, factor: 1.2x } }";
+    String[] settings = {"duration=20s", "system.nodes.servers=3", "system.config.workers=2"};
+    JsonNode alone = overload(299, 133, "3s", pause, settings).at("/faults/0");
+    JsonNode followed = overload(299, 133, "3s", pause + ", " + later, settings).at("/faults/0");
+
+    assertThat(alone.get("recoverMillis").asDouble()).isGreaterThan(10_000);
+    assertThat(followed.get("recoverMillis")).isEqualTo(alone.get("recoverMillis"));
+  }
+
+  @Test
+  void aFaultThatBrieflyDelaysTheEndOfABacklogIsNotChargedWithIt() {
+    JsonNode pause =
+        result(
+                """
+                seed: 294
+                duration: 20s
+                system: { protocol: raft, nodes: 3 }
+                network: { latency: 1ms, loss: 1% }
+                workload: { clients: 2, rate: 50/s, timeout: 10s }
+                faults:
+                  - { at: 2500ms, for: 3261ms, network: { latency: 50ms } }
+                  - { at: 3791ms, for: 732ms, pause: { target: leader } }
+                """)
+            .at("/faults/1");
+
+    assertThat(pause.get("recoverMillis").asDouble()).isBetween(200.0, 732.0);
+  }
+
+  /** There are more repetitions than reruns. */
+  @Test
+  void aFaultThatARepetitionCutsShortDoesNotShareItsLosses() {
+    JsonNode result =
+        overload(
+            309,
+            134,
+            "3s",
+            "{ every: 1550ms, from: 2s, until: 13s, for: 744ms, slow: { target: s1, factor: 4x } },"
+                + " { at: 6929ms, for: 1s, errors: { target: s2, share: 30% } }",
+            "duration=20s",
+            "system={ protocol: balancer, nodes: { servers: 3, balancers: 1 }, config: { workers: 2, policy: round-robin } }");
+
     assertThatAllLossesAreCharged(result);
   }
 

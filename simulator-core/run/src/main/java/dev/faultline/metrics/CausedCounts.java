@@ -40,8 +40,7 @@ final class CausedCounts {
     this.levels = levels;
     this.earlier = earlier;
     this.dips = dips;
-    this.ends =
-        IntStream.range(0, faults.size()).mapToLong(i -> end(i, recoveries.of(i))).toArray();
+    this.ends = IntStream.range(0, faults.size()).mapToLong(i -> end(i, recoveries)).toArray();
     findOpenSince();
   }
 
@@ -49,9 +48,13 @@ final class CausedCounts {
    * Returns until when operations count for a fault. Later faults are net of its dip in the run
    * without them, so it keeps the rest of that dip if they cut its impact period short.
    */
-  private long end(int fault, TimeTo recovery) {
+  private long end(int fault, RecoveryTimes recoveries) {
     long end = periodEnds[fault];
-    if (recovery.kind() != TimeTo.Kind.CUT_SHORT || earlier.withoutLater(fault) == levels) {
+    if (recoveries.of(fault).kind() != TimeTo.Kind.CUT_SHORT
+        || earlier.withoutLater(fault) == levels
+        // A next fault without a rerun is not net of this one, and has those losses itself.
+        || faults.get(earlier.nextWithRerun(fault).orElseThrow()).from()
+            > recoveries.nextFault(fault)) {
       return end;
     }
     return dips.dipsOf(fault)
@@ -158,8 +161,8 @@ final class CausedCounts {
   }
 
   /**
-   * Returns the end of the impact period that cut a fault short. What that period adds is the later
-   * fault's, so it must not make up for losses that the run lacks afterwards.
+   * Returns, for a fault that is cut short, until when the next one with a rerun is net of it. What
+   * that one adds must not make up for losses that the run lacks afterwards.
    */
   private long sharedUntil(int fault) {
     return earlier

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /**
  * The number of open operations that already miss the latency objective, over time. Those that end
@@ -29,12 +28,8 @@ final class Backlog {
 
   private final long[] exits;
 
-  /**
-   * A period in which the backlog kept growing until a peak, and was then worked off.
-   *
-   * @param halfDrained when it last had half the size of its peak
-   */
-  record Growth(Dip dip, long peak, long halfDrained) {}
+  /** A period in which the backlog kept growing until a peak, and was then worked off. */
+  record Growth(Dip dip, long peak) {}
 
   Backlog(OperationTable table, LatencyObjective latency, FaultTimeline faults) {
     int[] late =
@@ -89,10 +84,7 @@ final class Backlog {
     int count = BinarySearch.countWhile(entries.length, i -> entries[i] < until);
     for (int first = 0; first < count; first++) {
       if (first >= usual && exitAfter(first, usual) > entries[first]) {
-        int last = first;
-        while (last + 1 < count && entries[last + 1] < exitAfter(last, usual)) {
-          last++;
-        }
+        int last = lastOfExcursion(first, count, usual);
         long drained = exitAfter(last, usual);
         growth(first, last, drained, outages).ifPresent(growths::add);
         // A second rise, as after a failover, can stay below the peak that ended in losses.
@@ -116,15 +108,23 @@ final class Backlog {
       return Optional.empty();
     }
     Dip dip = new Dip(entries[first] - objective, drained < until ? drained : Dip.NO_END, false, 0);
-    return Optional.of(new Growth(dip, peak, halfDrained(peak, Math.min(drained, until))));
+    return Optional.of(new Growth(dip, peak));
   }
 
-  private long halfDrained(long peak, long end) {
-    return LongStream.range(0, SAMPLES)
-        .map(i -> end - (end - peak) / SAMPLES * i)
-        .filter(time -> 2 * sizeAt(time) >= sizeAt(peak))
-        .findFirst()
-        .orElse(peak);
+  /** Returns when the backlog first has at most a size, from a time on. */
+  long drainedFrom(long time, int size) {
+    return sizeAt(time) <= size
+        ? time
+        : exitAfter(lastOfExcursion(entered(time) - 1, entries.length, size), size);
+  }
+
+  /** Returns the last entry, below a count, before the backlog is down to a size again. */
+  private int lastOfExcursion(int entry, int count, int size) {
+    int last = entry;
+    while (last + 1 < count && entries[last + 1] < exitAfter(last, size)) {
+      last++;
+    }
+    return last;
   }
 
   /** Returns when the backlog is down to a size if no operation enters it after this one. */

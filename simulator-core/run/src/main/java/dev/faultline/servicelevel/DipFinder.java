@@ -41,18 +41,20 @@ final class DipFinder {
   private final ServiceLevels levels;
   private final Supplier<ServiceLevels> baseline;
   private final List<Dip> shared = new ArrayList<>();
-  private final List<Dip> backlogs = new ArrayList<>();
+  private final BacklogComparison backlog;
+  private final List<Dip> growing = new ArrayList<>();
   private final List<Dip> dips;
   private final Map<Boolean, List<Dip>> withSlowdowns = new HashMap<>();
 
   DipFinder(ServiceLevels levels, Supplier<ServiceLevels> baseline) {
     this.levels = levels;
     this.baseline = baseline;
+    this.backlog = new BacklogComparison(levels, baseline);
     List<Dip> own = new ArrayList<>();
     addOutages(own);
     List<Dip> losses = elevated(new Rule(this::isBad, MIN_EXCESS, 1));
-    findBacklogs(own, losses);
-    own.addAll(backlogs);
+    findGrowingBacklogs(own, losses);
+    own.addAll(growing);
     own.addAll(losses);
     this.dips = Dip.merged(own);
   }
@@ -63,8 +65,12 @@ final class DipFinder {
   }
 
   /** Returns the parts of the dips in which a backlog grew and was worked off. */
-  List<Dip> backlogs() {
-    return Dip.merged(backlogs);
+  List<Dip> growingBacklogs() {
+    return Dip.merged(growing);
+  }
+
+  BacklogComparison backlog() {
+    return backlog;
   }
 
   /** Returns the other periods, without the warm-up and the start-up. */
@@ -150,24 +156,11 @@ final class DipFinder {
     return run.count(from, to, row -> (double) run.latency(row) >= atLeast);
   }
 
-  private void findBacklogs(List<Dip> ownOutages, List<Dip> losses) {
-    Backlog backlog = new Backlog(levels.table(), levels.objective(), levels.faults());
-    if (backlog.isEmpty()) {
-      return;
-    }
-    Backlog usual = new Backlog(baseline.get().table(), levels.objective(), levels.faults());
+  private void findGrowingBacklogs(List<Dip> ownOutages, List<Dip> losses) {
     List<Dip> outages = Dip.merged(Stream.concat(ownOutages.stream(), shared.stream()).toList());
-    for (Backlog.Growth growth : backlog.growths(usual.usualSize(), outages, Dip.merged(losses))) {
-      (isLarger(backlog, usual, growth) ? backlogs : shared).add(growth.dip());
+    for (Backlog.Growth growth : backlog.growths(outages, Dip.merged(losses))) {
+      (backlog.exceedsBaseline(growth) ? growing : shared).add(growth.dip());
     }
-  }
-
-  /** A backlog of much the same peak can last far longer, unless the baseline's ends as losses. */
-  private boolean isLarger(Backlog backlog, Backlog usual, Backlog.Growth growth) {
-    long late = growth.halfDrained();
-    return backlog.sizeAt(growth.peak()) > 2 * usual.sizeAt(growth.peak())
-        || backlog.sizeAt(late)
-            > 2 * (usual.sizeAt(late) + baseline.get().lostWhileOpenAt(0, late));
   }
 
   private static long overlap(SubjectOutage outage, List<SubjectOutage> consecutive) {

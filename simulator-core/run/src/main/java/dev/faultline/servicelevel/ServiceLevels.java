@@ -222,22 +222,19 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         .anyMatch(row -> all.ended(row) > time && objective.isMissedBy(all.latency(row)));
   }
 
-  /** Returns whether an operation that succeeded later was already slow at a time. */
+  /** Returns whether more operations than usual were already slow at a time, and still open. */
   public boolean hasBacklogAt(long time) {
-    OperationTable all = table();
-    return measuresOutages()
-        && IntStream.range(all.firstOpenAt(time), all.rowAt(time))
-            .filter(row -> !all.isLost(row) && all.ended(row) > time)
-            .anyMatch(row -> objective.isMissedBy(time - all.scheduled(row)));
+    return measuresOutages() && dips.get().backlog().isAboveUsualAt(time);
   }
 
   /**
-   * Returns when service is normal again after a time: with the first good operation, or at the end
-   * of a dip or slowdown that includes it. That is {@link Dip#NO_END} if none was good.
+   * Returns when service is normal again after a time: with the first good operation once the
+   * backlog is worked off, or at the end of a dip or slowdown that includes it. That is {@link
+   * Dip#NO_END} without one.
    */
   public long normalFrom(long time) {
     OperationTable all = table();
-    return IntStream.range(all.rowAt(time), all.size())
+    return IntStream.range(all.rowAt(dips.get().backlog().drainedFrom(time)), all.size())
         .filter(row -> !all.isLost(row) && !isSlow(row))
         .mapToLong(all::scheduled)
         .map(good ->
@@ -331,7 +328,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Returns the parts of the {@link #dips()} in which a backlog grew and was worked off. */
   public List<Dip> growingBacklogs() {
-    return measuresOutages() ? dips.get().backlogs() : List.of();
+    return measuresOutages() ? dips.get().growingBacklogs() : List.of();
   }
 
   /** Returns the dips that the run has without its faults too, as after a spike of load. */

@@ -47,6 +47,7 @@ class SeveralFaultsTest extends ScriptedFatesFixture {
     assertThat(both.getFirst().share().orElseThrow()).isBetween(0.49, 0.51);
   }
 
+  /** The last slow operation is scheduled at 2 790 ms, and takes 395 ms. */
   @Test
   void aBacklogThatTheNextFaultEndsLastsOnlyUntilServiceIsNormal() {
     timeOutAfter(Duration.ofSeconds(5));
@@ -55,7 +56,7 @@ class SeveralFaultsTest extends ScriptedFatesFixture {
 
     assertThat(impacts(fault("a", 2000, 300, crash("n1")), fault("b", 2700, 300, crash("n2"))))
         .extracting(FaultImpact::recover)
-        .containsExactly(took(800), TimeTo.NO_DIP);
+        .containsExactly(took(1190), TimeTo.NO_DIP);
   }
 
   @Test

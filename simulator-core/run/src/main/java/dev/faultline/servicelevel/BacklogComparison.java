@@ -1,0 +1,51 @@
+package dev.faultline.servicelevel;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Compares the backlog of a run with that of its baseline, which is needed only if it has one. */
+final class BacklogComparison {
+  /** One or two slow operations are not yet a queue. */
+  private static final int MIN_EXCESS = 3;
+
+  private final Backlog backlog;
+  private final Supplier<ServiceLevels> baseline;
+  private final Lazy<Backlog> usual;
+  private final int usualSize;
+  private final long until;
+
+  BacklogComparison(ServiceLevels levels, Supplier<ServiceLevels> baseline) {
+    this.backlog = new Backlog(levels.table(), levels.objective(), levels.faults());
+    this.baseline = baseline;
+    this.usual =
+        new Lazy<>(() -> new Backlog(baseline.get().table(), levels.objective(), levels.faults()));
+    this.usualSize = backlog.isEmpty() ? 0 : usual.get().usualSize();
+    this.until = levels.faults().until();
+  }
+
+  /** See {@link Backlog#growths}. */
+  List<Backlog.Growth> growths(List<Dip> outages, List<Dip> losses) {
+    return backlog.growths(usualSize, outages, losses);
+  }
+
+  /** Returns whether it is twice the baseline's at its peak, or at the end if much is left then. */
+  boolean exceedsBaseline(Backlog.Growth growth) {
+    int peak = backlog.sizeAt(growth.peak());
+    if (peak > 2 * usual.get().sizeAt(growth.peak())) {
+      return true;
+    }
+    int left = growth.dip().to() == Dip.NO_END ? backlog.sizeAt(until) : 0;
+    // A baseline whose queue ends as timeouts has no smaller one.
+    return 2 * left >= peak
+        && left > 2 * (usual.get().sizeAt(until) + baseline.get().lostWhileOpenAt(0, until));
+  }
+
+  boolean isAboveUsualAt(long time) {
+    return backlog.sizeAt(time) >= usualSize + MIN_EXCESS;
+  }
+
+  /** Returns when the backlog first has its usual size, from a time on. */
+  long drainedFrom(long time) {
+    return backlog.drainedFrom(time, usualSize);
+  }
+}
