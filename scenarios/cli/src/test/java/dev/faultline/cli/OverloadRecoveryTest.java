@@ -157,4 +157,22 @@ class OverloadRecoveryTest extends GatesFixture {
                 "checks=[{ timeToRecover: '< 3s' }]"))
         .isEqualTo("pass");
   }
+
+  /** Two of three operations miss the objective without a fault too. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 82})
+  void aDipEndsEvenIfMostOperationsAreSlowAnyway(int seed) {
+    JsonNode slow =
+        result(
+                THREE_SERVERS,
+                "seed=" + seed,
+                "system.config={ workers: 2 }",
+                "workload={ clients: 4, rate: 99/s, work: { exponential: { mean: 40ms } }, timeout: 3s }",
+                "slo.latency=30ms",
+                "faults=[{ at: 2500ms, for: 2500ms, slow: { target: all, factor: 2x } }]")
+            .at("/faults/0");
+
+    assertThat(slow.get("recover").asString()).isEqualTo("measured");
+    assertThat(slow.get("recoverMillis").asDouble()).isBetween(2500.0, 8000.0);
+  }
 }
