@@ -1,6 +1,7 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
@@ -39,21 +40,36 @@ record HeavyLoadFailureShrinker(FailureToPreserve failure, ShrinkCandidateRunner
     if (ShrinkRestrictionsPlugin.of(failing.scenario(), runner.protocols())
         .filter(ShrinkRestrictionsPlugin::keepsLoad)
         .isPresent()) {
-      return reduce(failing, WorkloadShrinkPasses.faultPasses(new ScenarioCostFunction(defaults)));
+      return reduce(
+          failing,
+          thenExplicit(WorkloadShrinkPasses.faultPasses(new ScenarioCostFunction(defaults))));
     }
     return listed(failing)
         .orElseGet(() -> {
           ScenarioWithResult light =
               reduce(
                   failing,
-                  WorkloadShrinkPasses.passes(new SettingsShrinker(defaults), runner.protocols()));
+                  thenExplicit(
+                      WorkloadShrinkPasses.passes(
+                          new SettingsShrinker(defaults), runner.protocols())));
           return listed(light).orElse(light);
         });
   }
 
-  /** Keeps the system, its load and the duration. */
+  /**
+   * Keeps the system, its load and the duration. Single faults stay as stated, because after a fix
+   * another node may have a role such as {@code leader}.
+   */
   ScenarioWithResult removeFaults(ScenarioWithResult failing) {
-    return reduce(failing, WorkloadShrinkPasses.faultRemoval());
+    ShrinkPass removal = WorkloadShrinkPasses.faultRemoval();
+    return reduce(
+        failing,
+        (start, same) -> {
+          ScenarioWithResult fewer = removal.shrink(start, same);
+          return fewer.scenario().faults().stream().anyMatch(Fault.Repeated.class::isInstance)
+              ? withExplicitFaults(fewer, removal)
+              : fewer;
+        });
   }
 
   private Optional<ScenarioWithResult> listed(ScenarioWithResult counted) {
@@ -96,9 +112,13 @@ record HeavyLoadFailureShrinker(FailureToPreserve failure, ShrinkCandidateRunner
     ScenarioWriter writer = new ScenarioWriter(runner.protocols());
     return runner
         .attempt(bare)
-        .map(start -> withExplicitFaults(passes.shrink(start, runner), passes))
+        .map(start -> passes.shrink(start, runner))
         .map(light -> runner.attempt(writer.withUsualIds(light.scenario())).orElse(light))
         .orElse(failing);
+  }
+
+  private ShrinkPass thenExplicit(ShrinkPass passes) {
+    return (start, same) -> withExplicitFaults(passes.shrink(start, same), passes);
   }
 
   /** Replaces random faults with explicit ones, unless that needs more faults. */

@@ -39,6 +39,11 @@ public record Minimal(
     return steps.isEmpty() && scenario.workload().isPresent() && scenario.drawsOperations();
   }
 
+  /** Returns whether only faults were removed, because the check is a gate on the whole load. */
+  public boolean hasOnlyFewerFaults() {
+    return keepsLoad() && MissedGate.is(violation().check(), scenario);
+  }
+
   /** Combines this result with that of shrinking it further: the smaller scenario, all runs. */
   Minimal followedBy(Minimal next) {
     Minimal best = keepsLoad() || next.steps.size() <= steps.size() ? next : this;

@@ -66,13 +66,13 @@ public final class MinimalScenarioFormatter {
     comment(minimal.violation().check() + " is broken: " + minimal.violation().headline(), 0);
     settings.forEach(line -> comment("  " + line, 4));
     unwrapped("Run it: " + command);
-    if (!minimal.isCutShort()) {
+    if (!minimal.isCutShort() && !minimal.hasOnlyFewerFaults()) {
       comment("Nothing simpler that breaks the rule in the same way was found.", 0);
     }
     goOn.ifPresent(shrink -> unwrapped("Shrink further: " + shrink));
     text.append(new ScenarioWriter(protocols).printBriefly(minimal.scenario()));
     text.append('\n');
-    if (ServiceLevelGates.include(minimal.violation().check(), minimal.scenario())) {
+    if (minimal.hasOnlyFewerFaults()) {
       comment("The gate judges this system under this load, so only faults were removed.", 0);
     } else if (minimal.keepsLoad()) {
       comment(

@@ -119,7 +119,7 @@ public final class Shrinker {
               FailureToPreserve.of(found.check(), scenario.prepare(protocols));
           ShrinkCandidateRunner runner = runner(known, scenario, sample.result(), progress);
           Optional<ScenarioWithResult> failing =
-              underLoad || ServiceLevelGates.include(found.check(), scenario)
+              underLoad || MissedGate.is(found.check(), scenario)
                   ? LongStream.rangeClosed(1, REPRODUCTION_SEEDS)
                       .mapToObj(sample.scenario()::withSeed)
                       .flatMap(other -> runner.attempt(other).stream())
@@ -221,12 +221,14 @@ public final class Shrinker {
       long trial) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
     ScenarioCleanupPass finishing = new ScenarioCleanupPass(failing.scenario(), writer);
-    if (ServiceLevelGates.include(failure.check(), failing.scenario())) {
-      ScenarioWithResult fewerFaults =
-          runner.apply(
-              (sample, same) -> new HeavyLoadFailureShrinker(failure, same).removeFaults(sample),
-              failing);
-      return withGeneratedLoad(failing, fewerFaults, finishing, runner);
+    Optional<ScenarioWithResult> ofGate =
+        Optional.of(MissedGate.withGenerator(failing.scenario()))
+            .filter(drawn -> MissedGate.is(failure.check(), drawn))
+            .flatMap(runner::attempt);
+    if (ofGate.isPresent()) {
+      ShrinkPass removal =
+          (sample, same) -> new HeavyLoadFailureShrinker(failure, same).removeFaults(sample);
+      return withGeneratedLoad(failing, runner.apply(removal, ofGate.get()), finishing, runner);
     }
     Optional<ScenarioWithResult> first =
         HeavyLoadFailureShrinker.appliesTo(failing.scenario(), protocols)

@@ -97,6 +97,51 @@ class HeavyLoadFailureShrinkerTest {
     assertThat(replayed(minimal)).contains("asks: request 10ms");
   }
 
+  private static final String FAILOVER =
+      """
+      duration: 8s
+      system: { protocol: raft, nodes: 3, config: { heartbeat: 5ms, electionTimeout: 500ms..1s } }
+      workload: { service: kv, clients: 4, rate: 50/s, timeout: 3s }
+      faults: [{ at: 3s, for: 3s, crash: { target: leader } }]
+      checks: [{ %s }]
+      """;
+
+  @Test
+  void aMissedGateKeepsTheRoleOfAFaultAndTheDefaultHistory() {
+    Minimal minimal = shrink(FAILOVER.formatted("timeToRecover: '< 400ms'"), 1000);
+
+    assertThat(replayed(minimal)).contains("target: leader").doesNotContain("history");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"timeToRecover: '< 400ms'", "messagesPerOperation: '< 12'"})
+  void theRecordingOfAMissedGateGetsItsGeneratorBack(String gate) {
+    Scenario failing = Failing.text(FAILOVER.formatted(gate));
+    Scenario recording =
+        failing.recording(new SeedRunner(Failing.PROTOCOLS).run(failing).result(), "9.9");
+
+    Minimal minimal = shrink(recording, 1000);
+
+    assertThat(recording.operations()).isNotEmpty();
+    assertThat(minimal.hasOnlyFewerFaults()).isTrue();
+    assertThat(minimal.scenario().system()).isEqualTo(failing.system());
+  }
+
+  @Test
+  void aLimitOnDuplicatesShrinksToAFewOperations() {
+    Minimal minimal =
+        shrink(
+            """
+            duration: 2s
+            system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { balancers: { attemptTimeout: 5ms, retries: { on: [timeout] } } } }
+            workload: { clients: 2, rate: 20/s, work: 10ms }
+            checks: [{ executedTwice: '<= 0' }]
+            """,
+            300);
+
+    assertThat(minimal.scenario().operations()).hasSizeBetween(1, 3);
+  }
+
   /** One of four servers is down for 6 s. The fix is to retry its requests on another. */
   @ParameterizedTest
   @ValueSource(

@@ -196,11 +196,14 @@ record FuzzFailureWriter(
   }
 
   private static String steps(Minimal minimal) {
+    String size =
+        minimal.keepsLoad()
+            ? NumberFormats.count(minimal.after().operations(), "operation")
+            : NumberFormats.count(minimal.steps().size(), "step");
     String steps =
-        (minimal.keepsLoad()
-                ? NumberFormats.count(minimal.after().operations(), "operation")
-                : NumberFormats.count(minimal.steps().size(), "step"))
-            + " in the smallest scenario";
+        minimal.hasOnlyFewerFaults()
+            ? NumberFormats.count(minimal.after().faults(), "fault") + " under the same load"
+            : size + " in the smallest scenario";
     return minimal.isCutShort() ? steps + " so far; the search was cut short" : steps;
   }
 
