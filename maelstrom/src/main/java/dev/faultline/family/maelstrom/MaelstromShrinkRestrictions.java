@@ -66,6 +66,11 @@ public final class MaelstromShrinkRestrictions implements ShrinkRestrictionsPlug
   }
 
   @Override
+  public boolean hasOwnRuleForGates() {
+    return true;
+  }
+
+  @Override
   public List<Scenario> simplerSettings(Scenario scenario) {
     long median = scenario.network().latency().sample(RandomValues.atQuantile(0.5));
     Stream<Scenario> steady =

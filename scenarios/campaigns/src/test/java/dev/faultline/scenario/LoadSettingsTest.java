@@ -111,7 +111,7 @@ class LoadSettingsTest {
 
   @Test
   void shrinkingWritesCountedOperationsDown() throws IOException {
-    Scenario scenario = load("workload.rate=200/s", "checks=[{ availability: { atLeast: 100% } }]");
+    Scenario scenario = load("workload.rate=200/s", "system.flaw=B07", "checks=[balancer]");
     Scenario recording = scenario.recording(run(scenario), "test");
     Scenario small =
         new Shrinker(PROTOCOLS, "test", new Effort(600, Duration.ofHours(1)))
@@ -119,7 +119,9 @@ class LoadSettingsTest {
             .orElseThrow()
             .scenario();
     assertThat(small.operations()).hasSizeBetween(1, 3);
-    assertThat(run(reread(small)).violations()).map(Violation::check).contains("availability");
+    assertThat(run(reread(small)).violations())
+        .map(Violation::check)
+        .contains("balancer/requests-conserved");
   }
 
   @ParameterizedTest

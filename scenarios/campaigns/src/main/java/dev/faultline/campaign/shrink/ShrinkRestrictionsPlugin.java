@@ -65,6 +65,11 @@ public interface ShrinkRestrictionsPlugin {
     return false;
   }
 
+  /** Returns whether {@link #shrinksOnlyFaults} decides what a missed gate keeps of its load. */
+  default boolean hasOwnRuleForGates() {
+    return false;
+  }
+
   /** Returns whether coarse shrinking also simplifies times and operations, in hundreds of runs. */
   default boolean shrinksTimes() {
     return false;

@@ -119,7 +119,7 @@ public final class Shrinker {
               FailureToPreserve.of(found.check(), scenario.prepare(protocols));
           ShrinkCandidateRunner runner = runner(known, scenario, sample.result(), progress);
           Optional<ScenarioWithResult> failing =
-              underLoad || MissedGate.is(found.check(), scenario)
+              underLoad || isMissedGate(found.check(), scenario)
                   ? LongStream.rangeClosed(1, REPRODUCTION_SEEDS)
                       .mapToObj(sample.scenario()::withSeed)
                       .flatMap(other -> runner.attempt(other).stream())
@@ -127,6 +127,13 @@ public final class Shrinker {
                   : failingVariation(sample, runner);
           return failing.map(again -> shrink(again, known, runner, trial));
         });
+  }
+
+  private boolean isMissedGate(String check, Scenario scenario) {
+    return MissedGate.is(check, scenario)
+        && ShrinkRestrictionsPlugin.of(scenario, protocols)
+            .filter(ShrinkRestrictionsPlugin::hasOwnRuleForGates)
+            .isEmpty();
   }
 
   private static Scenario withHistory(Scenario scenario) {
@@ -223,7 +230,7 @@ public final class Shrinker {
     ScenarioCleanupPass finishing = new ScenarioCleanupPass(failing.scenario(), writer);
     Optional<ScenarioWithResult> ofGate =
         Optional.of(MissedGate.withGenerator(failing.scenario()))
-            .filter(drawn -> MissedGate.is(failure.check(), drawn))
+            .filter(drawn -> isMissedGate(failure.check(), drawn))
             .flatMap(runner::attempt);
     if (ofGate.isPresent()) {
       ShrinkPass removal =
