@@ -298,7 +298,8 @@ class UncheckedProblemsTest {
   @ValueSource(strings = {"{ availability: { atLeast: 1% } }", "{ requestsLost: '< 1000' }"})
   void aGateCoversAProblemWhateverItsLimit(String gate) {
     assertThat(run(NO_MAJORITY + "checks: [raft, " + gate + "]").out())
-        .startsWith("PASS  case  seed 1");
+        .startsWith("PASS")
+        .doesNotContain("unchecked");
   }
 
   @Test
