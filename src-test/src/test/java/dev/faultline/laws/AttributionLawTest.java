@@ -29,14 +29,23 @@ class AttributionLawTest {
 
   /**
    * In the listed seeds, the time of a harmless fault would make a stall an outage, move the end of
-   * a dip, make a backlog grow, take a late collapse, or hide a brief dip.
+   * a dip, make a backlog grow, take a late collapse, or hide a brief dip. In the last, a second
+   * crash empties the queue of the first.
    */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
             CoreScenario.sample(20),
             LongStream.of(
-                    3_000_142, 3_000_262, 5_000_089, 5_000_399, 5_000_764, 5_001_114, 5_001_450,
-                    7_001_494, 9_000_074)
+                    3_000_142,
+                    3_000_262,
+                    5_000_089,
+                    5_000_399,
+                    5_000_764,
+                    5_001_114,
+                    5_001_450,
+                    7_001_494,
+                    9_000_074,
+                    14_000_399)
                 .mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }

@@ -47,7 +47,9 @@ record CoreScenario(
 
   /** nginx excludes a server for 10 s after a brief fault, which overloads the other one. */
   static Stream<CoreScenario> overloads() {
-    return sample(12).map(any -> overload(any.seed));
+    // In the further one, a lasting second fault spares operations after its dip.
+    return LongStream.concat(sample(12).mapToLong(CoreScenario::seed), LongStream.of(14_001_447))
+        .mapToObj(CoreScenario::overload);
   }
 
   private static CoreScenario overload(long seed) {

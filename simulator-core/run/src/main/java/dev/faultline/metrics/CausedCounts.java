@@ -152,33 +152,28 @@ final class CausedCounts {
    */
   private long caused(int fault, long until, Counter counter) {
     long from = faults.get(fault).from();
-    List<Dip> own = dips.dipsOf(fault);
-    long back = own.isEmpty() ? from : Math.clamp(own.getLast().to(), from, until);
-    long split = Math.clamp(sharedUntil(fault), from, back);
-    return excess(fault, from, split, counter, (count, usual) -> count > usual)
-        + excess(fault, split, back, counter, (count, usual) -> count > usual)
+    long back = Math.clamp(endOfDips(fault), from, until);
+    return excess(fault, from, back, counter, (count, usual) -> count > usual)
         + excess(fault, back, until, counter, CausedCounts::isSignificant);
   }
 
-  /**
-   * Returns, for a fault that is cut short, until when the next one with a rerun is net of it. What
-   * that one adds must not make up for losses that the run lacks afterwards.
-   */
-  private long sharedUntil(int fault) {
-    return earlier
-        .nextWithRerun(fault)
-        .filter(next -> ends[fault] > periodEnds[fault])
-        .map(next -> periodEnds[next])
-        .orElse(Long.MAX_VALUE);
+  /** Returns when the last dip of a fault ends, or else when the fault starts. */
+  private long endOfDips(int fault) {
+    List<Dip> own = dips.dipsOf(fault);
+    return own.isEmpty() ? faults.get(fault).from() : own.getLast().to();
   }
 
   /** Compares the runs with and without a fault, both without later faults. */
   private long excess(
       int fault, long from, long to, Counter counter, BiPredicate<Long, Long> exceeds) {
-    long count = from < to ? counter.count(levels, from, to) : 0;
-    if (count > 0) {
-      count = Math.min(count, counter.count(earlier.withoutLater(fault), from, to));
-    }
+    // What the next fault adds in its dips must not make up for what it spares afterwards.
+    long split =
+        earlier
+            .nextWithRerun(fault)
+            .map(next -> Math.max(from, Math.min(Math.min(endOfDips(next), ends[next]), to)))
+            .orElse(to);
+    long count =
+        withoutLater(fault, from, split, counter) + withoutLater(fault, split, to, counter);
     if (count <= 0) {
       return 0;
     }
@@ -190,6 +185,14 @@ final class CausedCounts {
       usual = usual * operations(levels, from, to) / operations(without, from, to);
     }
     return exceeds.test(count, usual) ? count - usual : 0;
+  }
+
+  /** Counts in the run without later faults, but no more than happened. */
+  private long withoutLater(int fault, long from, long to, Counter counter) {
+    long count = from < to ? counter.count(levels, from, to) : 0;
+    return count > 0
+        ? Math.min(count, counter.count(earlier.withoutLater(fault), from, to))
+        : count;
   }
 
   /** Both counts vary by chance. */
