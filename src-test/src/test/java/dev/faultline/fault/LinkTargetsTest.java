@@ -125,11 +125,11 @@ class LinkTargetsTest {
 
   @Test
   @Tag("system")
-  void aFailureShrinksToFaultsOnNodes() {
+  void aRepeatedFaultShrinksToFaultsOnNodes() {
     Scenario minimal =
         StoredFaults.shrunk(
             raft(
-                "{ at: 1s, for: 2s, partition: { oneWay: { from: servers, to: leader } } }",
+                "{ every: 1s, for: 900ms, partition: { oneWay: { from: servers, to: leader } } }",
                 "checks=[{ availability: { atLeast: 99% } }]"));
 
     assertThat(minimal.faults()).allMatch(fault -> LinkTargets.of(fault.effect()).isEmpty());
