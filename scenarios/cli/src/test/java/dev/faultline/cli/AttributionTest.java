@@ -187,6 +187,35 @@ class AttributionTest extends GatesFixture {
     assertThat(crash.get("recoverMillis").asDouble()).isBetween(2000.0, 2500.0);
   }
 
+  /** The partition begins 5 ms before the first success after the kill. */
+  @Test
+  void aLongOutageDoesNotHideABriefOneJustBefore() {
+    JsonNode kill =
+        result(
+                """
+                seed: 15001593
+                duration: 14s
+                system:
+                  protocol: saga
+                  nodes: 4
+                  config:
+                    services: [stock, payment, shipping]
+                    initialBalance: 100000
+                    steps:
+                      - { do: reserve, undo: release, at: stock, take: 1 piece, duration: 5ms }
+                      - { do: charge, undo: refund, at: payment, take: 5 money, of: customer, duration: 40ms }
+                      - { do: ship, at: shipping, pivot: true, duration: 10ms }
+                network: { latency: 1ms..5ms, loss: 0.2% }
+                workload: { clients: 4, rate: 11/s, open: unlimited, timeout: 1s, service: orders, keys: { count: 500 } }
+                faults:
+                  - { at: 3918ms, for: 794ms, kill: { target: stock } }
+                  - { at: 4968ms, partition: { isolate: stock } }
+                """)
+            .at("/faults/0");
+
+    assertThat(kill.get("recover").asString()).isEqualTo("cut short");
+  }
+
   @Test
   void aFaultHasOnlyItsOwnPartOfAnOutageThatALaterOneProlongs() {
     JsonNode result =

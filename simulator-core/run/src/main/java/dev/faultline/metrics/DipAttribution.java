@@ -82,7 +82,7 @@ final class DipAttribution {
     long lastEnd = 0;
     List<Integer> lastOwners = List.of();
     List<Dip> all = new ArrayList<>(dips.of(levels, Optional.empty()));
-    all.addAll(InterruptedBacklogs.find(faults, run, earlier));
+    all.addAll(InterruptedDips.find(faults, run, earlier));
     for (Dip dip : Dip.merged(all)) {
       if (isInterruption(dip)) {
         continue;
