@@ -67,7 +67,10 @@ class AttributionLawTest {
     assertThat(charged).as(scenario.yaml() + lossy).isBetween(0L, Math.max(0, caused + noise));
   }
 
-  /** The second fault begins in the first one's dip, or soon after it. */
+  /**
+   * The second fault begins in the first one's dip, or soon after it. Losses that follow the first
+   * too late to be charged to it are not charged to the second either.
+   */
   @ParameterizedTest
   @MethodSource("scenarios")
   void theLossesOfTwoFaultsAddUpToThoseOfTheRun(CoreScenario scenario) {
@@ -79,7 +82,8 @@ class AttributionLawTest {
                 CoreScenario.fault(random, scenario.setup(), first),
                 CoreScenario.fault(random, scenario.setup(), first + random.nextInt(300, 5_000))));
 
-    assertThatLossesAddUp(both, run -> 0);
+    CoreScenario alone = both.withFaults(both.faults().subList(0, 1));
+    assertThatLossesAddUp(both, run -> unexplained(Scenarios.run(alone.load("network.loss=0%"))));
   }
 
   /**
@@ -101,11 +105,7 @@ class AttributionLawTest {
     long background = lost(Scenarios.run(both.withFaults(List.of()).load("network.loss=0%")));
     long caused = Math.max(0, lost(run) - background);
 
-    long charged =
-        run.impacts().stream().mapToLong(FaultImpact::lost).sum()
-            + ImpactReport.of(run.ending()).unexplained().stream()
-                .mapToLong(UnexplainedLoss::lost)
-                .sum();
+    long charged = run.impacts().stream().mapToLong(FaultImpact::lost).sum() + unexplained(run);
 
     // Outside its dips, a fault is not charged with a difference that may be chance.
     long noise = Math.round(3 * Math.sqrt(2.0 * caused));
@@ -190,6 +190,12 @@ class AttributionLawTest {
     assertThat(result.availability().due() + levels.startUp().map(it -> it.operations()).orElse(0L))
         .isEqualTo(result.traffic().classes().counted());
     assertThat(levels.startUp().map(it -> it.lost()).orElse(0L)).isEqualTo(lost(result));
+  }
+
+  private static long unexplained(RunResult run) {
+    return ImpactReport.of(run.ending()).unexplained().stream()
+        .mapToLong(UnexplainedLoss::lost)
+        .sum();
   }
 
   private static long lost(RunResult result) {
