@@ -125,14 +125,16 @@ class LinkTargetsTest {
 
   @Test
   @Tag("system")
-  void aRepeatedFaultShrinksToFaultsOnNodes() {
+  void aRepeatedFaultThatMissesAGateKeepsItsRoles() {
     Scenario minimal =
         StoredFaults.shrunk(
             raft(
                 "{ every: 1s, for: 900ms, partition: { oneWay: { from: servers, to: leader } } }",
                 "checks=[{ availability: { atLeast: 99% } }]"));
 
-    assertThat(minimal.faults()).allMatch(fault -> LinkTargets.of(fault.effect()).isEmpty());
+    assertThat(minimal.faults())
+        .singleElement()
+        .matches(fault -> !LinkTargets.of(fault.effect()).isEmpty());
     assertThat(Scenarios.run(minimal).violations()).isNotEmpty();
   }
 

@@ -59,17 +59,6 @@ public final class MaelstromShrinkRestrictions implements ShrinkRestrictionsPlug
     return system.withConfig(config.withPreemption(Share.NONE, Duration.ZERO));
   }
 
-  /** Without the operations that went well, any run would miss a limit on an average. */
-  @Override
-  public boolean shrinksOnlyFaults(Scenario failing) {
-    return !failing.thresholds().stream().allMatch(Gates::holdsForEachOperation);
-  }
-
-  @Override
-  public boolean hasOwnRuleForGates() {
-    return true;
-  }
-
   @Override
   public List<Scenario> simplerSettings(Scenario scenario) {
     long median = scenario.network().latency().sample(RandomValues.atQuantile(0.5));

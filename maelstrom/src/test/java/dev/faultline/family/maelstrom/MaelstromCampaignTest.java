@@ -205,8 +205,8 @@ class MaelstromCampaignTest {
             refusing, "-w unique-ids --time-limit 10 --availability " + availability);
     RunResult original = refusing.run(failing);
 
-    assertThat(shrink(refusing, failing).scenario().operations().size())
-        .isEqualTo(isOne ? 1 : original.operations().size());
+    assertThat(refusing.run(shrink(refusing, failing).scenario()).operations())
+        .hasSize(isOne ? 1 : original.operations().size());
   }
 
   @ParameterizedTest

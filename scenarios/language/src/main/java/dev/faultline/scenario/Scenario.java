@@ -242,7 +242,8 @@ public record Scenario(
   }
 
   /** Returns whether the listed operations were recorded from the generator, not handwritten. */
-  boolean replaysOperations() {
+  @API(status = API.Status.INTERNAL)
+  public boolean replaysOperations() {
     return recorded.isPresent()
         && !drawsOperations()
         && (recorded.get().generated().isEmpty() || operations.isEmpty());

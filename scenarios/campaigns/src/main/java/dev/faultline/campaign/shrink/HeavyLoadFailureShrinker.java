@@ -1,7 +1,5 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.scenario.Expectation;
-import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
@@ -40,35 +38,15 @@ record HeavyLoadFailureShrinker(FailureToPreserve failure, ShrinkCandidateRunner
     if (ShrinkRestrictionsPlugin.of(failing.scenario(), runner.protocols())
         .filter(ShrinkRestrictionsPlugin::keepsLoad)
         .isPresent()) {
-      return reduce(
-          failing,
-          thenExplicit(WorkloadShrinkPasses.faultPasses(new ScenarioCostFunction(defaults))));
+      return reduce(failing, WorkloadShrinkPasses.faultPasses(new ScenarioCostFunction(defaults)));
     }
     return listed(failing)
         .orElseGet(() -> {
           ScenarioWithResult light =
               reduce(
                   failing,
-                  thenExplicit(
-                      WorkloadShrinkPasses.passes(
-                          new SettingsShrinker(defaults), runner.protocols())));
+                  WorkloadShrinkPasses.passes(new SettingsShrinker(defaults), runner.protocols()));
           return listed(light).orElse(light);
-        });
-  }
-
-  /**
-   * Keeps the system, its load and the duration. Single faults stay as stated, because after a fix
-   * another node may have a role such as {@code leader}.
-   */
-  ScenarioWithResult removeFaults(ScenarioWithResult failing) {
-    ShrinkPass removal = WorkloadShrinkPasses.faultRemoval();
-    return reduce(
-        failing,
-        (start, same) -> {
-          ScenarioWithResult fewer = removal.shrink(start, same);
-          return fewer.scenario().faults().stream().anyMatch(Fault.Repeated.class::isInstance)
-              ? withExplicitFaults(fewer, removal)
-              : fewer;
         });
   }
 
@@ -99,26 +77,10 @@ record HeavyLoadFailureShrinker(FailureToPreserve failure, ShrinkCandidateRunner
   }
 
   private ScenarioWithResult reduce(ScenarioWithResult failing, ShrinkPass passes) {
-    Scenario scenario = failing.scenario();
-    Scenario bare =
-        WorkloadShrinkPasses.endingAt(scenario, scenario.duration())
-            .edited(draft -> {
-              draft.recorded = Optional.empty();
-              draft.fuzz = Optional.empty();
-              draft.found = Optional.empty();
-              draft.expect = new Expectation.Pass();
-              draft.checks = failure.among(scenario);
-            });
-    ScenarioWriter writer = new ScenarioWriter(runner.protocols());
-    return runner
-        .attempt(bare)
-        .map(start -> passes.shrink(start, runner))
-        .map(light -> runner.attempt(writer.withUsualIds(light.scenario())).orElse(light))
+    ShrinkPass thenExplicit =
+        (start, same) -> withExplicitFaults(passes.shrink(start, same), passes);
+    return WorkloadShrinkPasses.apply(thenExplicit, failing.scenario(), failure, runner)
         .orElse(failing);
-  }
-
-  private ShrinkPass thenExplicit(ShrinkPass passes) {
-    return (start, same) -> withExplicitFaults(passes.shrink(start, same), passes);
   }
 
   /** Replaces random faults with explicit ones, unless that needs more faults. */

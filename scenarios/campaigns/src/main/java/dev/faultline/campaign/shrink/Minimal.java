@@ -34,14 +34,16 @@ public record Minimal(
     return result.violations().getFirst();
   }
 
-  /** Returns whether the scenario still has a generated workload, and so no list of steps. */
+  /** Returns whether the scenario keeps a whole workload, and so has no list of steps. */
   public boolean keepsLoad() {
-    return steps.isEmpty() && scenario.workload().isPresent() && scenario.drawsOperations();
+    return steps.isEmpty()
+        && scenario.workload().isPresent()
+        && (scenario.drawsOperations() || hasOnlyFewerFaults());
   }
 
   /** Returns whether only faults were removed, because the check is a gate on the whole load. */
   public boolean hasOnlyFewerFaults() {
-    return keepsLoad() && MissedGate.is(violation().check(), scenario);
+    return steps.isEmpty() && MissedGate.is(violation().check(), scenario, result);
   }
 
   /** Combines this result with that of shrinking it further: the smaller scenario, all runs. */

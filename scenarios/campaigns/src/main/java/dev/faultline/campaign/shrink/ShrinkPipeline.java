@@ -75,15 +75,11 @@ final class ShrinkPipeline {
     ShrinkPipeline pipeline = new ShrinkPipeline(failing, protocols, seed);
     return ShrinkRestrictionsPlugin.of(failing, protocols)
         .filter(ShrinkRestrictionsPlugin::isCoarse)
-        .map(family -> pipeline.coarse(family, failing))
+        .map(pipeline::coarse)
         .orElseGet(pipeline::thorough);
   }
 
-  private ShrinkPass coarse(ShrinkRestrictionsPlugin family, Scenario failing) {
-    if (family.shrinksOnlyFaults(failing)) {
-      return new ChunkRemovalPass<>(
-          ScenarioEditor::actions, ScenarioEditor::withActions, COARSE_CHUNKS);
-    }
+  private ShrinkPass coarse(ShrinkRestrictionsPlugin family) {
     ShrinkPass settings = greedy(family::simplerSettings);
     if (!family.shrinksTimes()) {
       return inOrder(settings, removals());

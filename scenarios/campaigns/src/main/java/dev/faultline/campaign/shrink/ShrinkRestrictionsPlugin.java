@@ -56,20 +56,6 @@ public interface ShrinkRestrictionsPlugin {
     return false;
   }
 
-  /**
-   * Returns whether coarse shrinking only removes faults.
-   *
-   * @param failing lists its operations, and has only the checks that its failure needs
-   */
-  default boolean shrinksOnlyFaults(Scenario failing) {
-    return false;
-  }
-
-  /** Returns whether {@link #shrinksOnlyFaults} decides what a missed gate keeps of its load. */
-  default boolean hasOwnRuleForGates() {
-    return false;
-  }
-
   /** Returns whether coarse shrinking also simplifies times and operations, in hundreds of runs. */
   default boolean shrinksTimes() {
     return false;

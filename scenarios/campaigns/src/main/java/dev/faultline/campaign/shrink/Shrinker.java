@@ -119,7 +119,7 @@ public final class Shrinker {
               FailureToPreserve.of(found.check(), scenario.prepare(protocols));
           ShrinkCandidateRunner runner = runner(known, scenario, sample.result(), progress);
           Optional<ScenarioWithResult> failing =
-              underLoad || isMissedGate(found.check(), scenario)
+              underLoad || MissedGate.is(found.check(), scenario, sample.result())
                   ? LongStream.rangeClosed(1, REPRODUCTION_SEEDS)
                       .mapToObj(sample.scenario()::withSeed)
                       .flatMap(other -> runner.attempt(other).stream())
@@ -127,13 +127,6 @@ public final class Shrinker {
                   : failingVariation(sample, runner);
           return failing.map(again -> shrink(again, known, runner, trial));
         });
-  }
-
-  private boolean isMissedGate(String check, Scenario scenario) {
-    return MissedGate.is(check, scenario)
-        && ShrinkRestrictionsPlugin.of(scenario, protocols)
-            .filter(ShrinkRestrictionsPlugin::hasOwnRuleForGates)
-            .isEmpty();
   }
 
   private static Scenario withHistory(Scenario scenario) {
@@ -228,14 +221,9 @@ public final class Shrinker {
       long trial) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
     ScenarioCleanupPass finishing = new ScenarioCleanupPass(failing.scenario(), writer);
-    Optional<ScenarioWithResult> ofGate =
-        Optional.of(MissedGate.withGenerator(failing.scenario()))
-            .filter(drawn -> isMissedGate(failure.check(), drawn))
-            .flatMap(runner::attempt);
-    if (ofGate.isPresent()) {
-      ShrinkPass removal =
-          (sample, same) -> new HeavyLoadFailureShrinker(failure, same).removeFaults(sample);
-      return withGeneratedLoad(failing, runner.apply(removal, ofGate.get()), finishing, runner);
+    if (MissedGate.is(failure.check(), failing.scenario(), failing.result())) {
+      ShrinkPass removal = (sample, same) -> new MissedGateShrinker(failure, same).shrink(sample);
+      return withWholeLoad(failing, runner.apply(removal, failing), finishing, runner);
     }
     Optional<ScenarioWithResult> first =
         HeavyLoadFailureShrinker.appliesTo(failing.scenario(), protocols)
@@ -246,7 +234,7 @@ public final class Shrinker {
             : ExplicitScenarioBuilder.start(failing, failure, runner);
     if (first.isPresent()
         && HeavyLoadFailureShrinker.appliesTo(first.get().scenario(), protocols)) {
-      return withGeneratedLoad(failing, first.get(), finishing, runner);
+      return withWholeLoad(failing, first.get(), finishing, runner);
     }
     ScenarioWithResult smallest =
         first
@@ -336,10 +324,10 @@ public final class Shrinker {
   }
 
   /**
-   * Builds the result of shrinking for a scenario that still generates its operations, and so has
-   * too many steps to list.
+   * Builds the result of shrinking for a scenario that keeps its load, and so has too many steps to
+   * list.
    */
-  private Minimal withGeneratedLoad(
+  private Minimal withWholeLoad(
       ScenarioWithResult failing,
       ScenarioWithResult smallest,
       ScenarioCleanupPass finishing,

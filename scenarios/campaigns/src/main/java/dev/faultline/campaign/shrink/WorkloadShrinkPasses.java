@@ -2,9 +2,11 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.Arrivals;
@@ -23,6 +25,29 @@ final class WorkloadShrinkPasses {
   private static final Duration SHORTEST = Duration.ofMillis(100);
 
   private WorkloadShrinkPasses() {}
+
+  /**
+   * Applies a pass to a copy of the scenario that has only what detects its failure.
+   *
+   * @return empty if that copy does not fail in the same way
+   */
+  static Optional<ScenarioWithResult> apply(
+      ShrinkPass pass, Scenario failing, FailureToPreserve failure, ShrinkCandidateRunner runner) {
+    Scenario bare =
+        endingAt(failing, failing.duration())
+            .edited(draft -> {
+              draft.recorded = Optional.empty();
+              draft.fuzz = Optional.empty();
+              draft.found = Optional.empty();
+              draft.expect = new Expectation.Pass();
+              draft.checks = failure.among(failing);
+            });
+    ScenarioWriter writer = new ScenarioWriter(runner.protocols());
+    return runner
+        .attempt(bare)
+        .map(start -> pass.shrink(start, runner))
+        .map(light -> runner.attempt(writer.withUsualIds(light.scenario())).orElse(light));
+  }
 
   /** Returns a pass that repeats all reductions until none helps, shortening the run first. */
   static ShrinkPass passes(SettingsShrinker settings, Protocols protocols) {

@@ -1,0 +1,162 @@
+package dev.faultline.campaign.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.check.Verdict;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("system")
+class MissedGateShrinkerTest extends LoadShrinkingFixture {
+  private static final String FAILOVER =
+      """
+      duration: 8s
+      system: { protocol: raft, nodes: 3, config: { heartbeat: 5ms, electionTimeout: 500ms..1s } }
+      workload: { service: kv, clients: 4, rate: 50/s, timeout: 3s }
+      faults: [{ at: 3s, for: 3s, crash: { target: leader } }]
+      checks: [{ %s }]
+      """;
+
+  private static final String SLOW_FAILOVER = FAILOVER.formatted("timeToRecover: '< 400ms'");
+
+  private static RunResult run(Scenario scenario) {
+    return new SeedRunner(Failing.PROTOCOLS).run(scenario).result();
+  }
+
+  private static Scenario recording(Scenario scenario) {
+    return scenario.recording(run(scenario), "9.9");
+  }
+
+  /** With the shorter timeouts another node leads, and a failover still takes half a second. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRepeatedCrashOfTheLeaderFailsUntilFailoverIsFast(boolean isRecorded) {
+    Scenario failing =
+        Failing.text(
+            """
+            seed: 5
+            duration: 10s
+            system: { protocol: raft, nodes: 3, config: { heartbeat: 100ms, electionTimeout: 500ms..1s } }
+            workload: { service: kv, clients: 4, rate: 50/s, open: unlimited, timeout: 3s }
+            faults: [{ every: 4s, from: 3s, for: 2s, crash: { target: leader } }]
+            checks: [{ timeToRecover: '< 400ms' }]
+            """);
+
+    String file = replayed(shrink(isRecorded ? recording(failing) : failing, 1000));
+
+    assertThat(run(Failing.text(file.replace("500ms..1s", "500ms..501ms"))).verdict())
+        .isEqualTo(Verdict.VIOLATION);
+    assertThat(run(Failing.text(file.replace("500ms..1s", "150ms..200ms"))).verdict())
+        .isEqualTo(Verdict.PASS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'partition: { isolate: leader }', true", "'crash: { target: follower }', false"})
+  void onlyARecordedFaultThatHitTheLeaderGetsThatRole(String fault, boolean hitsLeader) {
+    Scenario failing =
+        Failing.text(
+            SLOW_FAILOVER.replace(
+                "crash: { target: leader } }",
+                fault + " }, { at: 3s, for: 3s, pause: { target: follower } }"));
+
+    assertThat(replayed(shrink(recording(failing), 1000)).contains(": leader"))
+        .isEqualTo(hitsLeader);
+  }
+
+  @Test
+  void handwrittenOperationsAllStay() {
+    Scenario listed =
+        recording(Failing.text(SLOW_FAILOVER)).edited(draft -> draft.recorded = Optional.empty());
+
+    Minimal minimal = shrink(listed, 1000);
+
+    assertThat(minimal.scenario().operations()).isEqualTo(listed.operations()).isNotEmpty();
+    assertThat(minimal).matches(Minimal::keepsLoad).matches(Minimal::hasOnlyFewerFaults);
+    assertThat(replayed(minimal)).doesNotContain("leader }");
+  }
+
+  @Test
+  void aMissedGateKeepsTheRoleOfAFaultAndTheDefaultHistory() {
+    Minimal minimal = shrink(SLOW_FAILOVER, 1000);
+
+    assertThat(replayed(minimal)).contains("target: leader").doesNotContain("history");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"timeToRecover: '< 400ms'", "messagesPerOperation: '< 12'"})
+  void theRecordingOfAMissedGateGetsItsGeneratorBack(String gate) {
+    Scenario failing = Failing.text(FAILOVER.formatted(gate));
+    Scenario recording = recording(failing);
+
+    Minimal minimal = shrink(recording, 1000);
+
+    assertThat(recording.operations()).isNotEmpty();
+    assertThat(minimal.hasOnlyFewerFaults()).isTrue();
+    assertThat(minimal.scenario().drawsOperations()).isTrue();
+    assertThat(minimal.scenario().system()).isEqualTo(failing.system());
+  }
+
+  @Test
+  void aLimitOnDuplicatesShrinksToAFewOperations() {
+    Minimal minimal =
+        shrink(
+            """
+            duration: 2s
+            system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { balancers: { attemptTimeout: 5ms, retries: { on: [timeout] } } } }
+            workload: { clients: 2, rate: 20/s, work: 10ms }
+            checks: [{ executedTwice: '<= 0' }]
+            """,
+            300);
+
+    assertThat(minimal.scenario().operations()).hasSizeBetween(1, 3);
+  }
+
+  /** One of four servers is down for 6 s. The fix is to retry its requests on another. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "availability: { atLeast: 90% }",
+        "availability: { atLeast: 90%, window: 4s }",
+        "latency: { p90: '< 500ms' }",
+        "outcomes: { timedOut: '< 5%' }",
+        "requestsLost: '< 30'",
+        "timeToRecover: '< 4s'",
+        "errorBudget: '< 0.03%'"
+      })
+  void aMissedServiceLevelKeepsItsSystemAndLoadAndPassesOnceFixed(String gate) {
+    Scenario failing =
+        Failing.text(
+            """
+            duration: 10s
+            system: { protocol: balancer, nodes: { servers: 4, balancers: 1 }, config: { policy: round-robin, workers: 8 } }
+            workload: { clients: 2, rate: 40/s, arrivals: constant, work: 10ms, timeout: 1s }
+            slo: { availability: 99.9%% }
+            faults:
+              - { at: 1s, for: 1s, clock: { target: s2, jump: 1ms } }
+              - { at: 2s, for: 6s, crash: { target: s1 } }
+            checks: [{ %s }]
+            """
+                .formatted(gate));
+
+    Minimal minimal = shrink(failing, 1000);
+
+    assertThat(minimal.after().faults()).isEqualTo(1);
+    assertThat(minimal.scenario())
+        .returns(failing.system(), Scenario::system)
+        .returns(failing.workload(), Scenario::workload)
+        .returns(failing.duration(), Scenario::duration);
+    String fixed =
+        replayed(minimal)
+            .replace(
+                "workers: 8",
+                "workers: 8, balancers: { attemptTimeout: 50ms, retries: { on: [timeout] } }");
+    assertThat(run(Failing.text(fixed)).verdict()).isEqualTo(Verdict.PASS);
+  }
+}
