@@ -2,7 +2,6 @@ package dev.faultline.metrics;
 
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Symptoms;
-import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
 import java.util.HashMap;
@@ -152,15 +151,9 @@ final class CausedCounts {
    */
   private long caused(int fault, long until, Counter counter) {
     long from = faults.get(fault).from();
-    long back = Math.clamp(endOfDips(fault), from, until);
+    long back = Math.clamp(dips.endOf(fault), from, until);
     return excess(fault, from, back, counter, (count, usual) -> count > usual)
         + excess(fault, back, until, counter, CausedCounts::isSignificant);
-  }
-
-  /** Returns when the last dip of a fault ends, or else when the fault starts. */
-  private long endOfDips(int fault) {
-    List<Dip> own = dips.dipsOf(fault);
-    return own.isEmpty() ? faults.get(fault).from() : own.getLast().to();
   }
 
   /** Compares the runs with and without a fault, both without later faults. */
@@ -170,7 +163,7 @@ final class CausedCounts {
     long split =
         earlier
             .nextWithRerun(fault)
-            .map(next -> Math.max(from, Math.min(Math.min(endOfDips(next), ends[next]), to)))
+            .map(next -> Math.max(from, Math.min(Math.min(dips.endOf(next), ends[next]), to)))
             .orElse(to);
     long count =
         withoutLater(fault, from, split, counter) + withoutLater(fault, split, to, counter);

@@ -55,9 +55,12 @@ final class DipAttribution {
    */
   static DipAttribution of(
       List<FaultSpan> faults, ServiceLevels levels, EarlierFaults earlier, Dips dips) {
-    DipAttribution all = new DipAttribution(faults, levels, earlier, dips, Set.of());
+    List<Dip> interrupted = InterruptedDips.find(faults, levels, earlier);
+    DipAttribution all = new DipAttribution(faults, levels, earlier, dips, interrupted, Set.of());
     Set<String> harmless = all.findHarmless();
-    return harmless.isEmpty() ? all : new DipAttribution(faults, levels, earlier, dips, harmless);
+    return harmless.isEmpty()
+        ? all
+        : new DipAttribution(faults, levels, earlier, dips, interrupted, harmless);
   }
 
   private DipAttribution(
@@ -65,6 +68,7 @@ final class DipAttribution {
       ServiceLevels run,
       EarlierFaults earlier,
       Dips dips,
+      List<Dip> interrupted,
       Set<String> harmless) {
     this.faults = faults;
     this.harmless = harmless;
@@ -82,7 +86,7 @@ final class DipAttribution {
     long lastEnd = 0;
     List<Integer> lastOwners = List.of();
     List<Dip> all = new ArrayList<>(dips.of(levels, Optional.empty()));
-    all.addAll(InterruptedDips.find(faults, run, earlier));
+    all.addAll(interrupted);
     for (Dip dip : Dip.merged(all)) {
       if (isInterruption(dip)) {
         continue;
@@ -250,6 +254,12 @@ final class DipAttribution {
 
   List<Dip> dipsOf(int fault) {
     return dipsByFault.get(fault);
+  }
+
+  /** Returns when the last dip of a fault ends, or else when the fault starts. */
+  long endOf(int fault) {
+    List<Dip> own = dipsOf(fault);
+    return own.isEmpty() ? faults.get(fault).from() : own.getLast().to();
   }
 
   /** Returns the dips that follow no fault closely enough. */

@@ -42,10 +42,7 @@ final class RecoveryTimes {
    */
   long nextFault(int index) {
     long next = timeline.startAfterEndOf(faults.get(index));
-    List<Dip> own = dips.dipsOf(index);
-    while (!own.isEmpty()
-        && own.getLast().to() > next
-        && startsWithoutDip.getOrDefault(next, false)) {
+    while (dips.endOf(index) > next && startsWithoutDip.getOrDefault(next, false)) {
       next = timeline.startAfter(next);
     }
     return next;
@@ -53,9 +50,7 @@ final class RecoveryTimes {
 
   /** Returns when a fault has ended and its last dip is over, at the latest with the next fault. */
   long end(int fault) {
-    List<Dip> own = dips.dipsOf(fault);
-    long back = own.isEmpty() ? 0 : own.getLast().to();
-    return Math.min(nextFault(fault), Math.max(faults.get(fault).spent(), back));
+    return Math.min(nextFault(fault), Math.max(faults.get(fault).spent(), dips.endOf(fault)));
   }
 
   /** Returns the longest time from a cause to the end of its dip, up to the next fault. */
