@@ -31,6 +31,10 @@ class BacklogAttributionTest extends GatesFixture {
   }
 
   private static void assertThatAllLossesAreCharged(JsonNode result) {
+    assertThatLossesAreCharged(result, 95);
+  }
+
+  private static void assertThatLossesAreCharged(JsonNode result, int leastPercent) {
     JsonNode ledger = result.get("ledger");
     int lost =
         ledger.get("failed").asInt()
@@ -39,7 +43,7 @@ class BacklogAttributionTest extends GatesFixture {
 
     assertThat(
             result.get("faults").valueStream().mapToInt(fault -> fault.get("lost").asInt()).sum())
-        .isBetween(lost * 9 / 10, lost);
+        .isBetween(lost * leastPercent / 100, lost);
   }
 
   @Test
@@ -160,7 +164,7 @@ class BacklogAttributionTest extends GatesFixture {
             "duration=20s",
             "system={ protocol: balancer, nodes: { servers: 3, balancers: 1 }, config: { workers: 2, policy: round-robin } }");
 
-    assertThatAllLossesAreCharged(result);
+    assertThatLossesAreCharged(result, 90);
   }
 
   /** The run without the kill has the longer queue, but most of it ends as timeouts. */

@@ -16,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -295,10 +294,15 @@ class UncheckedProblemsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{ availability: { atLeast: 1% } }", "{ requestsLost: '< 1000' }"})
-  void aGateCoversAProblemWhateverItsLimit(String gate) {
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{ availability: { atLeast: 1% } } | PASS  case  seed 1",
+        "{ requestsLost: '< 1000' } | PASS  but"
+      })
+  void aGateCoversAProblemWhateverItsLimit(String gate, String verdict) {
     assertThat(run(NO_MAJORITY + "checks: [raft, " + gate + "]").out())
-        .startsWith("PASS")
+        .startsWith(verdict)
         .doesNotContain("unchecked");
   }
 
