@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +54,53 @@ class ShrinkCommandTest {
         .contains("This file's run can differ")
         .containsPattern(
             "# What has to happen, in (1[0-9]|2[0-2]) steps; all other messages can be lost:\n");
+  }
+
+  /** Runs a scenario that misses its gate, and returns the folder of the run. */
+  private Path missedGate() throws IOException {
+    Path scenario =
+        Files.writeString(
+            folder.resolve("failover.yaml"),
+            """
+            seed: 5
+            duration: 8s
+            system: { protocol: raft, nodes: 3, config: { electionTimeout: 500ms..1s } }
+            workload: { service: kv, clients: 4, rate: 50/s, timeout: 3s }
+            faults: [{ at: 3s, for: 3s, partition: { oneWay: { from: leader, to: servers } } }]
+            checks: [{ timeToRecover: '< 400ms' }]
+            """);
+    assertThat(shell.run("run", scenario.toString(), "--out", folder.toString()).code()).isOne();
+    return folder.resolve("failover/seed-5");
+  }
+
+  @Test
+  void theFolderOfAMissedGateShrinksWithTheRolesOfItsFaults() throws IOException {
+    Path run = missedGate();
+
+    Answer answer = shrink(run);
+
+    assertThat(answer.err()).isEmpty();
+    assertThat(answer.out()).contains("only faults can be removed");
+    assertThat(run.resolve("minimal.yaml"))
+        .content()
+        .contains("from: leader")
+        .doesNotContain("operations:");
+  }
+
+  @Test
+  void aRecordingWithoutItsScenarioShrinksWithAWarning() throws IOException {
+    Path run = missedGate();
+    Path other = run.resolve("generated.yaml");
+    Files.writeString(other, Shell.read(other).replace("seed: 5", "seed: 6"));
+
+    Answer answer = shrink(run);
+
+    assertThat(answer.code()).isZero();
+    assertThat(answer.err()).contains("may pass without a fix");
+    assertThat(run.resolve("minimal.yaml"))
+        .content()
+        .contains("seed: 5")
+        .doesNotContain("from: leader");
   }
 
   /** The load is too heavy to list, and one run is too few to change anything. */

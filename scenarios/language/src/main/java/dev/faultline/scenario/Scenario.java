@@ -242,8 +242,7 @@ public record Scenario(
   }
 
   /** Returns whether the listed operations were recorded from the generator, not handwritten. */
-  @API(status = API.Status.INTERNAL)
-  public boolean replaysOperations() {
+  boolean replaysOperations() {
     return recorded.isPresent()
         && !drawsOperations()
         && (recorded.get().generated().isEmpty() || operations.isEmpty());

@@ -247,8 +247,7 @@ final class ElevatedRateFinder {
 
   /** Returns whether the operations after a period are clearly better, up to a later bad one. */
   private boolean improves(Period period, int limit) {
-    // If most operations are bad anyway, as under a strict objective, the bound must lie above
-    // that.
+    // If most operations are bad anyway, as under a strict objective, the bound must be higher.
     double rate = Math.min(rate(period), Math.max(MAX_RATE, (1 + normalRate(period)) / 2));
     for (int next = period.last + 1; next <= limit; next++) {
       int all = (next < bad.length ? bad[next] : judged.length) - bad[period.last] - 1;

@@ -41,9 +41,11 @@ public record Minimal(
         && (scenario.drawsOperations() || hasOnlyFewerFaults());
   }
 
-  /** Returns whether only faults were removed, because the check is a gate on the whole load. */
+  /**
+   * Returns whether only faults could be removed, because the check is a gate on the whole load.
+   */
   public boolean hasOnlyFewerFaults() {
-    return steps.isEmpty() && MissedGate.is(violation().check(), scenario, result);
+    return steps.isEmpty() && MissedGate.in(scenario, result);
   }
 
   /** Combines this result with that of shrinking it further: the smaller scenario, all runs. */

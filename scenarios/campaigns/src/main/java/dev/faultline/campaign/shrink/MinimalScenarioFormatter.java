@@ -73,7 +73,7 @@ public final class MinimalScenarioFormatter {
     text.append(new ScenarioWriter(protocols).printBriefly(minimal.scenario()));
     text.append('\n');
     if (minimal.hasOnlyFewerFaults()) {
-      comment("The gate judges this system under this load, so only faults were removed.", 0);
+      comment("The gate judges this system under this load, so only faults can be removed.", 0);
     } else if (minimal.keepsLoad()) {
       comment(
           ShrinkRestrictionsPlugin.of(minimal.scenario(), protocols)

@@ -12,8 +12,13 @@ import dev.faultline.simulation.RunResult;
  * Recognizes the failure of a gate that judges a system under its load. One request that meets a
  * crash or the first election misses such a gate in any system, so no fix would make that pass.
  */
-final class MissedGate {
+public final class MissedGate {
   private MissedGate() {}
+
+  /** Returns whether the first violation of a run is that of such a gate. */
+  public static boolean in(Scenario scenario, RunResult run) {
+    return run.violations().stream().limit(1).anyMatch(first -> is(first.check(), scenario, run));
+  }
 
   /**
    * Returns whether a scenario has clients, and such a gate with this name.

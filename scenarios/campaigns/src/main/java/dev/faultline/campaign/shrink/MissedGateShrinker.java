@@ -1,10 +1,7 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.FaultAction;
-import dev.faultline.fault.Target;
+import dev.faultline.campaign.Shape;
 import dev.faultline.scenario.Scenario;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,38 +10,12 @@ import java.util.Optional;
  * another node may lead, and the file would pass without a fix.
  */
 record MissedGateShrinker(FailureToPreserve failure, ShrinkCandidateRunner runner) {
-  private static final Target LEADER = new Target.Leader();
-
   ScenarioWithResult shrink(ScenarioWithResult failing) {
+    // Without one fault, another may miss the gate for a different reason.
+    Shape signature = Shape.of(failing.violation());
+    runner.restrictRuns(run -> signature.isLike(Shape.of(run.violations().getFirst())));
     Scenario stated = failing.scenario().edited(draft -> draft.history = Optional.empty());
-    ShrinkPass removal = WorkloadShrinkPasses.faultRemoval();
-    ShrinkPass pass =
-        stated.recorded().isEmpty()
-            ? removal
-            : (sample, same) -> withLeaderTargets(removal.shrink(sample, same));
-    // The generator takes one line, but the listed operations may have been edited.
-    return Optional.of(stated)
-        .filter(Scenario::replaysOperations)
-        .map(recording -> recording.edited(draft -> draft.operations = List.of()))
-        .flatMap(generated -> WorkloadShrinkPasses.apply(pass, generated, failure, runner))
-        .or(() -> WorkloadShrinkPasses.apply(pass, stated, failure, runner))
+    return WorkloadShrinkPasses.apply(WorkloadShrinkPasses.faultRemoval(), stated, failure, runner)
         .orElse(failing);
-  }
-
-  /** A recording names nodes, so each fault that hit the leader gets that role back. */
-  private ScenarioWithResult withLeaderTargets(ScenarioWithResult recorded) {
-    ScenarioWithResult best = recorded;
-    for (int i = 0; i < ScenarioEditor.actions(recorded.scenario()).size(); i++) {
-      List<FaultAction> actions = new ArrayList<>(ScenarioEditor.actions(best.scenario()));
-      actions.set(
-          i, ScenarioEditor.withEffect(actions.get(i), actions.get(i).effect().aimedAt(LEADER)));
-      best =
-          Optional.of(ScenarioEditor.withActions(best.scenario(), actions))
-              .filter(runner::isValid)
-              .flatMap(runner::attempt)
-              .filter(run -> run.result().actions().equals(recorded.result().actions()))
-              .orElse(best);
-    }
-    return best;
   }
 }

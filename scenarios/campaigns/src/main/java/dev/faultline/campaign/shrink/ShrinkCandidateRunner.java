@@ -143,7 +143,7 @@ final class ShrinkCandidateRunner {
 
   /** Accepts only those candidates whose runs pass this test too. */
   void restrictRuns(Predicate<RunResult> isPermitted) {
-    permittedRuns = isPermitted;
+    permittedRuns = permittedRuns.and(isPermitted);
   }
 
   boolean isValid(Scenario candidate) {

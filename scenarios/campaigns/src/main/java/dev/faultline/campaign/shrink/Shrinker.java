@@ -129,6 +129,20 @@ public final class Shrinker {
         });
   }
 
+  /**
+   * Returns whether a recording has a {@link MissedGate}, and another scenario gives the same run.
+   * That one is then better to shrink, because a recording has nodes in place of roles and rules.
+   */
+  public boolean isOriginOfMissedGate(Scenario origin, Scenario recording) {
+    if (recording.thresholds().isEmpty()) {
+      return false;
+    }
+    RunResult recorded = run(recording).result();
+    return MissedGate.in(recording, recorded)
+        && origin.checks().equals(recording.checks())
+        && run(origin).result().fingerprint() == recorded.fingerprint();
+  }
+
   private static Scenario withHistory(Scenario scenario) {
     return scenario.retention() == Retention.FULL ? scenario : scenario.keeping(Retention.FULL);
   }
@@ -221,7 +235,7 @@ public final class Shrinker {
       long trial) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
     ScenarioCleanupPass finishing = new ScenarioCleanupPass(failing.scenario(), writer);
-    if (MissedGate.is(failure.check(), failing.scenario(), failing.result())) {
+    if (MissedGate.in(failing.scenario(), failing.result())) {
       ShrinkPass removal = (sample, same) -> new MissedGateShrinker(failure, same).shrink(sample);
       return withWholeLoad(failing, runner.apply(removal, failing), finishing, runner);
     }
@@ -313,14 +327,17 @@ public final class Shrinker {
   }
 
   /**
-   * Turns a scenario that is too large for a scenario file into a recording, which may be larger. A
-   * recording gets a new fingerprint, because its run may have continued after the violation.
+   * Turns a scenario that is too large for a scenario file into a recording, which may be larger.
+   * It keeps the roles of its faults, and gets a new fingerprint, because its run may have
+   * continued after the violation.
    */
   private Scenario writable(ScenarioWithResult sample) {
     Scenario scenario = sample.scenario();
     return scenario.recorded().isEmpty() && new ScenarioWriter(protocols).fitsInFile(scenario)
         ? scenario
-        : scenario.recording(sample.result(), version);
+        : scenario
+            .recording(sample.result(), version)
+            .edited(draft -> draft.faults = scenario.faults());
   }
 
   /**

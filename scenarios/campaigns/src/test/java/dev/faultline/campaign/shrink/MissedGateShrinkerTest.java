@@ -6,11 +6,13 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.workload.Arrivals;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
@@ -35,9 +37,8 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
   }
 
   /** With the shorter timeouts another node leads, and a failover still takes half a second. */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aRepeatedCrashOfTheLeaderFailsUntilFailoverIsFast(boolean isRecorded) {
+  @Test
+  void aRepeatedCrashOfTheLeaderFailsUntilFailoverIsFast() {
     Scenario failing =
         Failing.text(
             """
@@ -49,7 +50,7 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
             checks: [{ timeToRecover: '< 400ms' }]
             """);
 
-    String file = replayed(shrink(isRecorded ? recording(failing) : failing, 1000));
+    String file = replayed(shrink(failing, 1000));
 
     assertThat(run(Failing.text(file.replace("500ms..1s", "500ms..501ms"))).verdict())
         .isEqualTo(Verdict.VIOLATION);
@@ -57,17 +58,39 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
         .isEqualTo(Verdict.PASS);
   }
 
-  @ParameterizedTest
-  @CsvSource({"'partition: { isolate: leader }', true", "'crash: { target: follower }', false"})
-  void onlyARecordedFaultThatHitTheLeaderGetsThatRole(String fault, boolean hitsLeader) {
+  /** The follower that rejoins deposes n1. Without that, the crash of n1 would be the leader's. */
+  @Test
+  void anotherFaultMustNotTakeTheBlame() {
     Scenario failing =
         Failing.text(
-            SLOW_FAILOVER.replace(
-                "crash: { target: leader } }",
-                fault + " }, { at: 3s, for: 3s, pause: { target: follower } }"));
+            """
+            seed: 5
+            duration: 14s
+            system: { protocol: raft, nodes: 3, config: { heartbeat: 100ms, electionTimeout: 500ms..1s } }
+            workload: { service: kv, clients: 4, rate: 50/s, open: unlimited, timeout: 3s }
+            faults:
+              - { at: 2s, for: 3s, partition: { isolate: n3 } }
+              - { at: 10s, for: 2s, crash: { target: n1 } }
+            checks: [{ timeToRecover: '< 400ms' }]
+            """);
 
-    assertThat(replayed(shrink(recording(failing), 1000)).contains(": leader"))
-        .isEqualTo(hitsLeader);
+    assertThat(shrink(failing, 1000).scenario().faults())
+        .map(fault -> fault.effect().kind())
+        .containsExactly("partition");
+  }
+
+  @Test
+  void aFileThatIsTooLargeForAScenarioKeepsItsRoles() {
+    Arrivals times =
+        new Arrivals.Times(
+            LongStream.range(0, 90_000).mapToObj(i -> Duration.ofNanos(i * 20_000_001)).toList());
+    Scenario failing =
+        Failing.text(SLOW_FAILOVER)
+            .edited(draft ->
+                draft.workload =
+                    draft.workload.map(load -> load.withArrivals(Optional.empty(), times)));
+
+    assertThat(replayed(shrink(failing, 1000))).contains("recorded:", "target: leader");
   }
 
   @Test
@@ -79,7 +102,7 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
 
     assertThat(minimal.scenario().operations()).isEqualTo(listed.operations()).isNotEmpty();
     assertThat(minimal).matches(Minimal::keepsLoad).matches(Minimal::hasOnlyFewerFaults);
-    assertThat(replayed(minimal)).doesNotContain("leader }");
+    replayed(minimal);
   }
 
   @Test
@@ -89,18 +112,16 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
     assertThat(replayed(minimal)).contains("target: leader").doesNotContain("history");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"timeToRecover: '< 400ms'", "messagesPerOperation: '< 12'"})
-  void theRecordingOfAMissedGateGetsItsGeneratorBack(String gate) {
-    Scenario failing = Failing.text(FAILOVER.formatted(gate));
-    Scenario recording = recording(failing);
+  @Test
+  void onlyTheScenarioThatGivesTheSameRunIsTheOriginOfARecording() {
+    Scenario failing = Failing.text(SLOW_FAILOVER);
+    Scenario passing = Failing.text(FAILOVER.formatted("timeToRecover: '< 4s'"));
+    Shrinker shrinker = new Shrinker(Failing.PROTOCOLS, "9.9", Failing.EFFORT);
 
-    Minimal minimal = shrink(recording, 1000);
-
-    assertThat(recording.operations()).isNotEmpty();
-    assertThat(minimal.hasOnlyFewerFaults()).isTrue();
-    assertThat(minimal.scenario().drawsOperations()).isTrue();
-    assertThat(minimal.scenario().system()).isEqualTo(failing.system());
+    assertThat(shrinker.isOriginOfMissedGate(failing, recording(failing))).isTrue();
+    assertThat(shrinker.isOriginOfMissedGate(failing.withSeed(2), recording(failing))).isFalse();
+    assertThat(shrinker.isOriginOfMissedGate(passing, recording(failing))).isFalse();
+    assertThat(shrinker.isOriginOfMissedGate(passing, recording(passing))).isFalse();
   }
 
   @Test

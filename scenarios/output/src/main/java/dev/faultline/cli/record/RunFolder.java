@@ -1,5 +1,6 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.campaign.shrink.MissedGate;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
@@ -33,6 +34,7 @@ import java.util.regex.Pattern;
 public final class RunFolder {
   public static final String RESULT = "result.json";
   public static final String SCENARIO = "scenario.yaml";
+  public static final String GENERATED = "generated.yaml";
   public static final String CHECKPOINTS = "checkpoints.txt";
   public static final String TRACE = "trace.jsonl";
   public static final String LATEST = "latest";
@@ -57,6 +59,7 @@ public final class RunFolder {
    *
    * @param json the contents of {@code result.json}
    * @param yaml the contents of {@code scenario.yaml}
+   * @param origin the scenario as it was stated, if the run missed a gate; {@code shrink} reads it
    * @param service the service that the clients used; empty without clients
    * @param trace the steps before the first violation, or before the end if that was requested
    * @param page the data of {@code report.html}; empty when there is no memory for it
@@ -67,6 +70,7 @@ public final class RunFolder {
       CompletedRun run,
       String json,
       String yaml,
+      Optional<String> origin,
       Optional<Service> service,
       Optional<Trace> trace,
       Optional<PageRun> page,
@@ -80,7 +84,7 @@ public final class RunFolder {
         Optional<Service> service,
         Optional<Trace> trace,
         Optional<PageRun> page) {
-      this(run, json, yaml, service, trace, page, Optional.empty(), logsOf(page));
+      this(run, json, yaml, Optional.empty(), service, trace, page, Optional.empty(), logsOf(page));
     }
 
     private static List<NodeLog> logsOf(Optional<PageRun> page) {
@@ -91,10 +95,24 @@ public final class RunFolder {
     public static Contents unrecorded(
         CompletedRun run, Protocols protocols, String version, String replay) {
       Scenario recording = run.scenario().recording(run.result(), version);
-      String yaml = new ScenarioWriter(protocols).print(recording, Optional.empty());
+      ScenarioWriter writer = new ScenarioWriter(protocols);
+      String yaml = writer.print(recording, Optional.empty());
+      Optional<String> origin =
+          Optional.of(run.scenario())
+              .filter(stated -> stated.recorded().isEmpty() && MissedGate.in(stated, run.result()))
+              .map(stated -> writer.print(stated, Optional.empty()));
       Optional<Service> service = protocols.service(run.scenario());
       String json = ResultJson.of(run, version, replay);
-      return new Contents(run, json, yaml, service, Optional.empty(), Optional.empty());
+      return new Contents(
+          run,
+          json,
+          yaml,
+          origin,
+          service,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of());
     }
 
     /**
@@ -112,7 +130,7 @@ public final class RunFolder {
               ? wanted
               : recorded.flatMap(each -> wanted.map(kind -> kind.withStepsOf(each.recording())));
       return new Contents(
-          run, json, yaml, service, steps, shown, again.divergence(), logsOf(shown));
+          run, json, yaml, origin, service, steps, shown, again.divergence(), logsOf(shown));
     }
 
     /**
@@ -133,7 +151,8 @@ public final class RunFolder {
 
     /** Returns a copy without the page, which releases its recording. */
     public Contents withoutPage() {
-      return new Contents(run, json, yaml, service, trace, Optional.empty(), divergence, logs);
+      return new Contents(
+          run, json, yaml, origin, service, trace, Optional.empty(), divergence, logs);
     }
 
     /** Describes the {@link #divergence}, if there is one. */
@@ -241,6 +260,9 @@ public final class RunFolder {
     CompletedRun run = contents.run();
     Files.writeString(fresh.resolve(RESULT), contents.json(), StandardCharsets.UTF_8);
     Files.writeString(fresh.resolve(SCENARIO), contents.yaml(), StandardCharsets.UTF_8);
+    if (contents.origin().isPresent()) {
+      Files.writeString(fresh.resolve(GENERATED), contents.origin().get());
+    }
     NodeLogFileWriter.write(fresh, contents.logs());
     CheckpointFile.write(fresh.resolve(CHECKPOINTS), run);
     if (contents.service().isPresent() && run.result().hasHistory()) {

@@ -51,7 +51,7 @@ public final class ShrinkSummary {
 
   private static String steps(Minimal minimal) {
     if (minimal.hasOnlyFewerFaults()) {
-      return "none listed; the gate judges the whole load, so only faults were removed";
+      return "none listed; the gate judges the whole load, so only faults can be removed";
     }
     if (minimal.keepsLoad()) {
       return "too many to list; the file keeps the workload";

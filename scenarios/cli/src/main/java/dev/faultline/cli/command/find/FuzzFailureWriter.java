@@ -12,6 +12,7 @@ import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
+import dev.faultline.campaign.shrink.MissedGate;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
@@ -98,8 +99,9 @@ record FuzzFailureWriter(
     Scenario recording = run.scenario().recording(run.result(), environment.version());
     Map<String, String> files = new TreeMap<>();
     files.put(CampaignFolder.FOUND, yaml(recording));
-    // Programs run too slowly to be forked before they are shrunk.
-    if (!run.scenario().system().hasExternalProcesses()) {
+    // Programs run too slowly to be forked before they are shrunk; for a gate, shrink reads it.
+    if (!run.scenario().system().hasExternalProcesses()
+        || MissedGate.in(run.scenario(), run.result())) {
       files.put(
           CampaignFolder.GENERATED,
           yaml(run.scenario().edited(draft -> draft.fuzz = Optional.empty())));

@@ -7,6 +7,7 @@ import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.shrink.Shrinker;
+import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.ChecksumComment;
 import dev.faultline.cli.support.CliEnvironment;
@@ -18,12 +19,17 @@ import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.ShrinkSummary;
+import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioLoader;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,7 +89,11 @@ public final class ShrinkCommand implements Callable<Integer> {
           .requireReplaceable(environment.folder().resolve(out), ChecksumComment.SCENARIO);
     }
     environment.interruption().listen();
-    Optional<Minimal> found = shrink(selected, effort);
+    Shrinker shrinker =
+        new Shrinker(selected.protocols(), environment.version(), effort)
+            .until(environment::isCancelled);
+    Scenario input = origin(selected, shrinker).orElse(selected.scenario());
+    Optional<Minimal> found = shrink(input, shrinker);
     if (found.isEmpty()) {
       return nothingFound(selected);
     }
@@ -104,6 +114,15 @@ public final class ShrinkCommand implements Callable<Integer> {
       return notReproduced(problem.get(), selected);
     }
     environment.files().write(destination, text, ChecksumComment.SCENARIO);
+    if (minimal.hasOnlyFewerFaults()
+        && input.recorded().isPresent()
+        && input.found().isEmpty()
+        && minimal.after().faults() > 0) {
+      environment.warn(
+          "a recording has nodes in place of roles, so "
+              + file
+              + " may pass without a fix once another node leads; to keep the roles, shrink the scenario that was run");
+    }
     boolean interrupted = minimal.isCutShort() && environment.isCancelled();
     environment
         .out()
@@ -145,17 +164,39 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
   }
 
-  private Optional<Minimal> shrink(SelectedScenario selected, Effort effort) {
-    Shrinker shrinker =
-        new Shrinker(selected.protocols(), environment.version(), effort)
-            .until(environment::isCancelled);
+  /** Returns the scenario beside the recording of a missed gate, if it gives the same run. */
+  private Optional<Scenario> origin(SelectedScenario selected, Shrinker shrinker) {
+    Scenario recording = selected.scenario();
+    Path file = selected.file().resolveSibling(CampaignFolder.GENERATED);
+    if (recording.recorded().isEmpty() || !Files.exists(file)) {
+      return Optional.empty();
+    }
+    Scenario origin;
+    try {
+      origin = new ScenarioLoader(selected.protocols()).load(file, options.overrides());
+    } catch (ScenarioException unusable) {
+      return Optional.empty();
+    }
+    return watched(
+            listener -> shrinker.withListener(listener).isOriginOfMissedGate(origin, recording))
+        .filter(isOrigin -> isOrigin)
+        .map(any -> origin);
+  }
+
+  private Optional<Minimal> shrink(Scenario scenario, Shrinker shrinker) {
+    try (DelayedProgressBar bar = environment.startTask("shrinking")) {
+      return watched(listener -> shrinker.withListener(listener).shrink(scenario, bar))
+          .flatMap(minimal -> minimal);
+    }
+  }
+
+  /** Does work whose runs may hang; returns empty if it was interrupted. */
+  private <T> Optional<T> watched(Function<SimulationStartListener, T> work) {
     CancellableTasks tasks =
         new CancellableTasks(
             environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.LONG_GRACE);
-    try (DelayedProgressBar bar = environment.startTask("shrinking")) {
-      return tasks
-          .one(listener -> shrinker.withListener(listener).shrink(selected.scenario(), bar))
-          .flatMap(minimal -> minimal);
+    try {
+      return tasks.one(work::apply);
     } catch (HangException hang) {
       environment.complain(
           "faultline: " + options.scenario() + " was not shrunk: a candidate run hung");
