@@ -76,6 +76,7 @@ class ShrinkCommandTest {
   @Test
   void theFolderOfAMissedGateShrinksWithTheRolesOfItsFaults() throws IOException {
     Path run = missedGate();
+    assertThat(shell.run("run", run.toString(), "--out", folder.toString()).code()).isOne();
 
     Answer answer = shrink(run);
 
@@ -99,7 +100,7 @@ class ShrinkCommandTest {
     assertThat(answer.err()).contains("may pass without a fix");
     assertThat(run.resolve("minimal.yaml"))
         .content()
-        .contains("seed: 5")
+        .contains("seed: 5", "the faults name nodes")
         .doesNotContain("from: leader");
   }
 

@@ -49,7 +49,7 @@ public final class MinimalScenarioFormatter {
     return of(minimal, protocols, command, goOn, List.of());
   }
 
-  /** Returns the contents of the file, with lines about its settings below the violation. */
+  /** Returns the contents of the file, with remarks, as on its settings, below the violation. */
   public static String of(
       Minimal minimal,
       Protocols protocols,

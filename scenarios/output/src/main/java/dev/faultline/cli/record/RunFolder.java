@@ -226,10 +226,20 @@ public final class RunFolder {
               writePage(fresh, contents.page().get());
             }
             illustrator.draw(fresh);
+            keepOrigin(fresh, contents);
             others.await();
           }
         });
     pointLatest();
+  }
+
+  /** A recording that runs again in its own folder does not know the scenario that it came from. */
+  private void keepOrigin(Path fresh, Contents contents) throws IOException {
+    if (contents.origin().isEmpty()
+        && Files.isRegularFile(folder.resolve(GENERATED))
+        && FilePaths.hasText(folder.resolve(SCENARIO), contents.yaml())) {
+      Files.copy(folder.resolve(GENERATED), fresh.resolve(GENERATED));
+    }
   }
 
   /** Like {@link #write} for a run that hung: writes only its scenario and its page, if any. */

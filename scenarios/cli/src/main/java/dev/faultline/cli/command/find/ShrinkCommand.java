@@ -7,9 +7,9 @@ import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.shrink.Shrinker;
-import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.ChecksumComment;
+import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -58,6 +59,11 @@ import picocli.CommandLine.Option;
       "  faultline shrink faultline-out/my-scenario/seed-7 --shrink-runs 100000"
     })
 public final class ShrinkCommand implements Callable<Integer> {
+  private static final String LOST_ROLES =
+      "the faults name nodes, because no "
+          + RunFolder.GENERATED
+          + " beside the recording gives its run. The file may pass without a fix once another node leads; shrink the scenario that was run instead";
+
   private final CliEnvironment environment;
 
   @Mixin private ScenarioOptions options;
@@ -108,21 +114,15 @@ public final class ShrinkCommand implements Callable<Integer> {
             ? Optional.of(environment.commandLine(options.classPath(), "shrink", file))
             : Optional.empty();
     Path destination = environment.folder().resolve(file);
-    String text = MinimalScenarioFormatter.of(minimal, selected.protocols(), replay, resume);
+    List<String> caveats = lostRoles(input, minimal) ? List.of(LOST_ROLES) : List.of();
+    String text =
+        MinimalScenarioFormatter.of(minimal, selected.protocols(), replay, resume, caveats);
     Optional<String> problem = replayProblem(text, destination, minimal, selected);
     if (problem.isPresent()) {
       return notReproduced(problem.get(), selected);
     }
     environment.files().write(destination, text, ChecksumComment.SCENARIO);
-    if (minimal.hasOnlyFewerFaults()
-        && input.recorded().isPresent()
-        && input.found().isEmpty()
-        && minimal.after().faults() > 0) {
-      environment.warn(
-          "a recording has nodes in place of roles, so "
-              + file
-              + " may pass without a fix once another node leads; to keep the roles, shrink the scenario that was run");
-    }
+    caveats.forEach(environment::warn);
     boolean interrupted = minimal.isCutShort() && environment.isCancelled();
     environment
         .out()
@@ -164,10 +164,18 @@ public final class ShrinkCommand implements Callable<Integer> {
     }
   }
 
+  /** A shrunk scenario is a recording only if it is large, and then has kept its roles. */
+  private static boolean lostRoles(Scenario input, Minimal minimal) {
+    return minimal.hasOnlyFewerFaults()
+        && minimal.after().faults() > 0
+        && input.recorded().isPresent()
+        && input.found().isEmpty();
+  }
+
   /** Returns the scenario beside the recording of a missed gate, if it gives the same run. */
   private Optional<Scenario> origin(SelectedScenario selected, Shrinker shrinker) {
     Scenario recording = selected.scenario();
-    Path file = selected.file().resolveSibling(CampaignFolder.GENERATED);
+    Path file = selected.file().resolveSibling(RunFolder.GENERATED);
     if (recording.recorded().isEmpty() || !Files.exists(file)) {
       return Optional.empty();
     }

@@ -158,7 +158,9 @@ public final class LikelihoodCommand implements Callable<Integer> {
   private Path file() {
     Path found = environment.findScenario(options.scenario());
     Path generated = found.resolveSibling(CampaignFolder.GENERATED);
-    return namesFolder() && Files.exists(generated) ? generated : found;
+    return namesFolder() && !found.endsWith(RunFolder.SCENARIO) && Files.exists(generated)
+        ? generated
+        : found;
   }
 
   private boolean namesFolder() {
