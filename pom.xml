@@ -38,11 +38,11 @@
   <modules>
     <module>simulator-core</module>
     <module>protocols</module>
-    <module>assertions</module>
-    <module>programs</module>
-    <module>maelstrom</module>
-    <module>standins</module>
-    <module>histories</module>
+    <module>protocols/assertions</module>
+    <module>protocols/programs</module>
+    <module>protocols/maelstrom</module>
+    <module>protocols/standins</module>
+    <module>scenarios/histories</module>
     <module>reports</module>
     <module>scenarios</module>
     <module>release/bom</module>
@@ -968,7 +968,7 @@
                   <skippedModules>mirror,microraft-guest,kafka-raft-guest,zookeeper-guest,ratis-guest,kafka-guest</skippedModules>
                   <!-- The "Use" pages would link to internal types, which have no page. -->
                   <use>false</use>
-                  <overview>${maven.multiModuleProjectDirectory}/config/javadoc-overview.html</overview>
+                  <overview>${maven.multiModuleProjectDirectory}/src-test/config/javadoc-overview.html</overview>
                   <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
                 </configuration>
               </execution>

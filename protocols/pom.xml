@@ -54,7 +54,7 @@
                 <bundledSignature>jdk-reflection</bundledSignature>
               </bundledSignatures>
               <signaturesFiles>
-                <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-in-simulated-code.txt</signaturesFile>
+                <signaturesFile>${maven.multiModuleProjectDirectory}/src-test/config/forbidden-in-simulated-code.txt</signaturesFile>
               </signaturesFiles>
             </configuration>
           </execution>

@@ -38,7 +38,7 @@
                 <bundledSignature>jdk-reflection</bundledSignature>
               </bundledSignatures>
               <signaturesFiles>
-                <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-in-simulated-code.txt</signaturesFile>
+                <signaturesFile>${maven.multiModuleProjectDirectory}/src-test/config/forbidden-in-simulated-code.txt</signaturesFile>
               </signaturesFiles>
               <excludes>
                 <!-- It gives libraries what the JDK would, made of what the simulation has. -->

@@ -102,7 +102,7 @@ jobs:
           distribution: temurin
           java-version: 25
       - if: steps.account.outputs.ready
-        run: mvn -B -Dquick -Dnightly verify -pl src-test,assertions -am -Dtest=MavenReleaseTest -Dsurefire.failIfNoSpecifiedTests=false
+        run: mvn -B -Dquick -Dnightly verify -pl src-test,protocols/assertions -am -Dtest=MavenReleaseTest -Dsurefire.failIfNoSpecifiedTests=false
       - if: steps.account.outputs.ready
         run: |
           gpg --batch --import <<<"$GPG_PRIVATE_KEY"
@@ -163,7 +163,7 @@ jobs:
           distribution: temurin
           java-version: 25
       - if: steps.account.outputs.ready
-        run: site/build
+        run: release/site/build
       - if: steps.account.outputs.ready
         uses: actions/upload-pages-artifact@v5
         with:

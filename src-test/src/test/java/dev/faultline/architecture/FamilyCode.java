@@ -58,7 +58,7 @@ final class FamilyCode {
   private FamilyCode() {}
 
   static boolean isModuleOfAFamily(Path module) {
-    return Stream.of("protocols", "programs", "maelstrom", "scenarios/services", "scenarios/kafka")
+    return Stream.of("protocols", "scenarios/services", "scenarios/kafka")
         .anyMatch(module::startsWith);
   }
 

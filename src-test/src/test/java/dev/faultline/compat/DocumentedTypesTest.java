@@ -85,7 +85,7 @@ class DocumentedTypesTest {
 
   @Test
   void theJavadocOverviewNamesOnlyStableTypes() throws IOException {
-    Path overview = Release.ROOT.resolve("config/javadoc-overview.html");
+    Path overview = Release.ROOT.resolve("src-test/config/javadoc-overview.html");
     assertNone(List.of(overview), DocumentedTypesTest::internalInCode);
   }
 

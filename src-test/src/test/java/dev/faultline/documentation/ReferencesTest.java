@@ -206,7 +206,7 @@ class ReferencesTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @CsvSource({"reports/page, preact", "site, pagefind"})
+  @CsvSource({"reports/page, preact", "release/site, pagefind"})
   @DisplayName("ARCHITECTURE.md gives a reason for every library of the report page and the site")
   void librariesFromNpm(String folder, String example) throws IOException {
     JsonNode manifest =

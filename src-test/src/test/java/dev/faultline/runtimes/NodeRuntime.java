@@ -19,7 +19,7 @@ public enum NodeRuntime {
   RUBY;
 
   private static final Path SOURCES =
-      Scenarios.ROOT.resolve("maelstrom/src/test/resources/nodes/runtimes");
+      Scenarios.ROOT.resolve("protocols/maelstrom/src/test/resources/nodes/runtimes");
 
   /**
    * Returns a scenario in which three such nodes get 20 requests a second. It compiles the node if
