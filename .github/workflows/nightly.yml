@@ -11,7 +11,11 @@ permissions:
 jobs:
   tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        slice: [figures, library, explore, scores, shrinking, growth, guides, release, user-protocols, user-programs, programs, zookeeper, kafka, maelstrom, spark]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -19,20 +23,6 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      # The guides name the jars of the adapters.
-      - run: mvn -B -Dquick -DskipTests package
-      - run: mvn -B -Dquick -Dnightly -Pspark verify
-      - run: mvn -B -Dquick -DskipTests -Dmaven.javadoc.skip=false -Pspark verify
-
-  # A job of its own, so that it also runs when the tests of an earlier module fail.
-  growth:
-    runs-on: ubuntu-latest
-    timeout-minutes: 30
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
-      - run: mvn -B -Dquick -Dnightly test -pl src-test -am -Dtest=GrowthTest -Dsurefire.failIfNoSpecifiedTests=false
+      - run: .ci/nightly "$SLICE"
+        env:
+          SLICE: ${{ matrix.slice }}

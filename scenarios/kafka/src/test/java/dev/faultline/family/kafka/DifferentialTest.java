@@ -1,5 +1,6 @@
 package dev.faultline.family.kafka;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
@@ -42,6 +43,11 @@ class DifferentialTest {
     return LongStream.range(first, first + Long.getLong("faultline.kafka.count", SCENARIOS));
   }
 
+  /** All real runs together take over an hour, so they are made only on request. */
+  static LongStream selectedForRealKafka() {
+    return Stream.of("first", "count", "update").allMatch(key -> System.getProperty("faultline.kafka." + key) == null) ? sample() : selected();
+  }
+
   @Tag("system")
   @ParameterizedTest
   @MethodSource("sample")
@@ -62,7 +68,7 @@ class DifferentialTest {
   /** With {@code -Dfaultline.kafka.update=true}, it also records the outcomes. */
   @Tag("nightly")
   @ParameterizedTest
-  @MethodSource("selected")
+  @MethodSource("selectedForRealKafka")
   void theModelHasTheOutcomeOfRealKafka(long number) throws IOException {
     List<RunOutcome> model = onModel(number);
     // A real run is expensive, so only a suspected difference gets further seeds.
