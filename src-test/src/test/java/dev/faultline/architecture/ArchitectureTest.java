@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -116,21 +117,73 @@ class ArchitectureTest {
   @Test
   void thePlatformTestsForNoProtocolsName() throws IOException {
     List<String> protocols = Protocols.installed().all().stream().map(Protocol::name).toList();
-    List<String> testing = new ArrayList<>();
+    List<String> testing =
+        sourcesThat(
+            module -> !FamilyCode.isModuleOfAFamily(module),
+            source -> !FamilyCode.comparisons(source, protocols).isEmpty());
+    assertThat(testing).as("only the choice of a template").containsExactly("NewCommand.java");
+  }
+
+  /** Returns the names of the main source files of some modules whose text matches. */
+  private static List<String> sourcesThat(Predicate<Path> modules, Predicate<String> matches)
+      throws IOException {
+    List<String> names = new ArrayList<>();
     for (Path module : Modules.ofProduct()) {
       Path sources = Scenarios.ROOT.resolve(module).resolve("src/main/java");
-      if (FamilyCode.isModuleOfAFamily(module) || !Files.exists(sources)) {
+      if (!modules.test(module) || !Files.exists(sources)) {
         continue;
       }
       try (Stream<Path> files = Files.walk(sources)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          if (!FamilyCode.comparisons(Files.readString(file), protocols).isEmpty()) {
-            testing.add(file.getFileName().toString());
+          if (matches.test(Files.readString(file))) {
+            names.add(file.getFileName().toString());
           }
         }
       }
     }
-    assertThat(testing).as("only the choice of a template").containsExactly("NewCommand.java");
+    return names;
+  }
+
+  @Test
+  void onlyCorrectionsNameAVersion() {
+    assertThat(VersionUses.namedOutsideCorrections(CLASSES))
+        .as("add a constant to the module's enum of corrections, and ask whether it applies")
+        .containsExactlyInAnyOrder(
+            // The first version stands for "in all versions".
+            "DefaultTimeout V1",
+            "Invariant V1",
+            "RunRequirements V1",
+            "ScenarioReader V1",
+            // The version of a stored file that states none.
+            "Scenario V1",
+            // Real Kafka is comparable only with a model that has all corrections of that version.
+            "RealKafkaScenario V7",
+            // These have constants that they do not use yet.
+            "BalancerConfigWarnings V4",
+            "KafkaDeployment V7",
+            "MqttConfigWarnings V7");
+  }
+
+  @Test
+  void noVersionIsComparedWithAnInteger() throws IOException {
+    assertThat(sourcesThat(module -> true, source -> !VersionUses.numberTests(source).isEmpty()))
+        .isEmpty();
+  }
+
+  @Test
+  void everyCorrectionIsUsed() {
+    assertThat(VersionUses.unusedCorrections(CLASSES))
+        .as("only the one that KafkaDeployment tests by number")
+        .containsExactly("RECOVERY_BOUND_IGNORES_IMPOSSIBLE_SENDS");
+  }
+
+  /** The manual's list of corrections would miss any other. */
+  @Test
+  void correctionsAreTopLevelEnumsNamedSo() {
+    assertThat(VersionUses.corrections(CLASSES))
+        .isNotEmpty()
+        .allMatch(type ->
+            type.isEnum() && type.isTopLevelClass() && type.getName().endsWith("Correction"));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import static dev.faultline.scenario.LanguageCorrection.CLIENTS_LEAVE_A_PARTITIONED_SITE;
+
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.Domains;
@@ -106,7 +108,7 @@ record ScenarioGrammar(
         new Roster(system.servers(), Roster.numbered("c", clients), groups(deployment, system))
             .withTiers(tiers)
             .withClientFailover(
-                semantics.isAtLeast(Semantics.V7)
+                CLIENTS_LEAVE_A_PARTITIONED_SITE.appliesIn(semantics)
                     && ContainerFaultDescriptor.runsContainers(deployment));
     GeographyCodecs geography =
         new GeographyCodecs(folder, roster.with(familyNames(deployment)), domains.apply(roster));

@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import static dev.faultline.simulation.SimulationCorrection.TIERS_CAN_BE_COMBINED;
+
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Domains;
 import dev.faultline.scenario.form.Codecs;
@@ -179,7 +181,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
   }
 
   private static SystemSection withCombinedTiers(SystemSection system, Semantics semantics) {
-    if (!semantics.isAtLeast(Semantics.V7)
+    if (!TIERS_CAN_BE_COMBINED.appliesIn(semantics)
         || !(system.config() instanceof CombinedTiersConfig config)) {
       return system;
     }

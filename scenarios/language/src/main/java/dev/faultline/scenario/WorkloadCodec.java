@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import static dev.faultline.scenario.LanguageCorrection.DECISIONS_USE_UNLIMITED_KEYS;
+
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
@@ -59,7 +61,7 @@ record WorkloadCodec(
             : installed;
     RecordCodec<WorkloadSection> keys = record(List.of(service));
     // A fixed number of such keys is soon used up, and later operations only read them.
-    if (service.usesUpKeys() && semantics.isAtLeast(Semantics.V8)) {
+    if (service.usesUpKeys() && DECISIONS_USE_UNLIMITED_KEYS.appliesIn(semantics)) {
       keys.orElse("keys", UNLIMITED_KEYS);
       // The other distributions need a number of keys.
       if (value.get("keys").filter(WorkloadCodec::isUniform).isPresent()) {

@@ -1,5 +1,7 @@
 package dev.faultline.check;
 
+import static dev.faultline.check.CheckerCorrection.ROOT_CAUSE_INVARIANTS_ARE_ON;
+
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Semantics;
 import java.util.List;
@@ -26,6 +28,6 @@ public abstract class RootCauseInvariant extends NamedInvariant {
 
   @Override
   public Semantics since() {
-    return Semantics.V4;
+    return ROOT_CAUSE_INVARIANTS_ARE_ON.since();
   }
 }

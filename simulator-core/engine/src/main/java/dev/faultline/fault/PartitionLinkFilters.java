@@ -1,11 +1,12 @@
 package dev.faultline.fault;
 
+import static dev.faultline.node.EngineCorrection.CONTROL_PLANE_JOINS_A_PARTITION_GROUP;
+
 import dev.faultline.network.Endpoint;
 import dev.faultline.network.LinkFilter;
 import dev.faultline.node.ContainerRuntime;
 import dev.faultline.node.Machine;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -53,7 +54,8 @@ record PartitionLinkFilters(Cluster cluster) {
    */
   private List<List<NodeId>> withControlPlane(List<List<NodeId>> groups) {
     if (cluster.infrastructure().isEmpty()
-        || !ContainerRuntime.semantics(cluster.servers().getFirst()).isAtLeast(Semantics.V7)) {
+        || !CONTROL_PLANE_JOINS_A_PARTITION_GROUP.appliesIn(
+            ContainerRuntime.semantics(cluster.servers().getFirst()))) {
       return groups;
     }
     Set<NodeId> hosts = new HashSet<>(serverIds());

@@ -1,5 +1,7 @@
 package dev.faultline.fault;
 
+import static dev.faultline.node.EngineCorrection.NEMESIS_ALWAYS_CUTS_A_LINK;
+
 import dev.faultline.engine.Engine;
 import dev.faultline.node.ContainerRuntime;
 import dev.faultline.random.Choices;
@@ -7,7 +9,6 @@ import dev.faultline.random.Decision;
 import dev.faultline.random.RandomValues;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.values.Hash;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,8 @@ final class PartitionNemesisScheduler {
   /** Before semantics 8, a round could draw a shape that cuts no link between so few servers. */
   private List<JepsenPartitions> shapes() {
     List<JepsenPartitions> all = List.of(JepsenPartitions.values());
-    return ContainerRuntime.semantics(cluster.servers().getFirst()).isAtLeast(Semantics.V8)
+    return NEMESIS_ALWAYS_CUTS_A_LINK.appliesIn(
+            ContainerRuntime.semantics(cluster.servers().getFirst()))
         ? JepsenPartitions.thatCut(all, cluster.members())
         : all;
   }

@@ -7,7 +7,6 @@ import dev.faultline.network.Network;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeIdMap;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,10 +22,10 @@ public final class FlowScheduler {
   private final NodeIdMap<SharedBandwidth> disks = new NodeIdMap<>();
   private final Map<BandwidthLimitedLink, SharedBandwidth> links = new HashMap<>();
 
-  public FlowScheduler(Engine engine, Network network, Semantics semantics) {
+  public FlowScheduler(Engine engine, Network network, boolean mayGroupTransfers) {
     this.engine = engine;
     this.network = network;
-    this.grouper = new TransferGrouper(engine, semantics.isAtLeast(Semantics.V7));
+    this.grouper = new TransferGrouper(engine, mayGroupTransfers);
     network.onLinksChanged(this::refresh);
   }
 

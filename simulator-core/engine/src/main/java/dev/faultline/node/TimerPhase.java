@@ -1,6 +1,7 @@
 package dev.faultline.node;
 
-import dev.faultline.values.Semantics;
+import static dev.faultline.node.EngineCorrection.TIMERS_HAVE_RANDOM_PHASES;
+
 import java.time.Duration;
 
 /**
@@ -13,13 +14,13 @@ public final class TimerPhase {
 
   /** Returns whether periodic timers first fire after a random delay in this run. */
   public static boolean isDrawn(Context<?> context) {
-    return context.semantics().isAtLeast(Semantics.V2);
+    return TIMERS_HAVE_RANDOM_PHASES.appliesIn(context);
   }
 
   /**
    * Returns the delay until a periodic timer first fires: uniform, above 0 and at most the period,
-   * so leases and bounds that rely on the period hold. Under {@link Semantics#V1} it is the period,
-   * and nothing is drawn.
+   * so leases and bounds that rely on the period hold. Unless it {@linkplain #isDrawn is drawn}, it
+   * is the period.
    */
   public static Duration firstDelay(Context<?> context, Duration period) {
     return isDrawn(context) && period.isPositive()

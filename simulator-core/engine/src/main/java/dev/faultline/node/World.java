@@ -1,5 +1,9 @@
 package dev.faultline.node;
 
+import static dev.faultline.node.EngineCorrection.NEW_CONNECTIONS_OVERTAKE_DELAYED_ONES;
+import static dev.faultline.node.EngineCorrection.RECOVERY_AWAITS_DATA_OF_ENDED_PROCESSES;
+import static dev.faultline.node.EngineCorrection.TRANSFERS_ARE_GROUPED;
+
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.engine.Engine;
@@ -184,10 +188,10 @@ public final class World {
   /** Sets the version of simulated behaviour; call before any machine starts. */
   public void useSemantics(Semantics version) {
     semantics = version;
-    if (version.isAtLeast(Semantics.V6)) {
+    if (RECOVERY_AWAITS_DATA_OF_ENDED_PROCESSES.appliesIn(version)) {
       network.trackOrphanedSockets();
     }
-    if (version.isAtLeast(Semantics.V7)) {
+    if (NEW_CONNECTIONS_OVERTAKE_DELAYED_ONES.appliesIn(version)) {
       network.allowParallelConnections();
     }
   }
@@ -226,7 +230,7 @@ public final class World {
 
   FlowScheduler flows() {
     if (flows == null) {
-      flows = new FlowScheduler(engine, network, semantics);
+      flows = new FlowScheduler(engine, network, TRANSFERS_ARE_GROUPED.appliesIn(semantics));
     }
     return flows;
   }

@@ -4,25 +4,27 @@ import org.apiguardian.api.API;
 
 /**
  * The version of simulated behaviour. A correction that changes what happens in a run applies from
- * one version on, so that stored recordings and failures replay as they were written.
+ * one version on, so that stored recordings and failures replay as they were written. Each version
+ * includes the corrections of the earlier ones. The manual lists all of them, by version, in {@code
+ * docs/reference/corrections.md}.
  */
 @API(status = API.Status.STABLE)
 public enum Semantics {
-  /** The behaviour of the first release. */
+  /** The behaviour of the first release, without corrections. */
   V1(1),
-  /** Adds seeded timer phases, and other fixes listed in {@code docs/reference/semantics.md}. */
+  /** Gives periodic timers random phases, and corrects balancers, orders and overloaded runs. */
   V2(2),
-  /** A client's operations end when it crashes; also corrects the recovery phase. */
+  /** Ends a client's operations when it crashes, and corrects the recovery phase and Raft. */
   V3(3),
-  /** Corrections that follow the modelled real systems more closely; the manual lists them. */
+  /** Checks root-cause invariants, and mainly corrects health probes and failure detection. */
   V4(4),
   /** The recovery phase waits for replication, and speeds up the disks of clients. */
   V5(5),
-  /** {@code isolate} and {@code slow} reach more systems; the manual lists all changes. */
+  /** Mainly corrects the reach of faults, replica placement and the environment of programs. */
   V6(6),
-  /** Clients, defaults and routing follow the real systems; the manual lists all changes. */
+  /** The models of Kafka, Flink, Cassandra, Kubernetes and others follow them more closely. */
   V7(7),
-  /** Faults and loads have their stated size in the core protocols; see the manual. */
+  /** Faults and loads have their stated size in the core protocols; also corrects two checks. */
   V8(8);
 
   /** The version that a run uses unless its scenario selects another. */

@@ -1,10 +1,11 @@
 package dev.faultline.simulation;
 
+import static dev.faultline.simulation.SimulationCorrection.DEFAULT_CHECKS_INCLUDE_EVENTUAL;
+
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
 import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ final class DefaultChecks {
 
   /** The final reads of {@code eventual} change the run, so earlier versions do not get them. */
   private static boolean allowsFinalReads(RunSettings settings) {
-    return settings.recovery() != Healing.NONE && settings.semantics().isAtLeast(Semantics.V8);
+    return settings.recovery() != Healing.NONE
+        && DEFAULT_CHECKS_INCLUDE_EVENTUAL.appliesIn(settings.semantics());
   }
 }

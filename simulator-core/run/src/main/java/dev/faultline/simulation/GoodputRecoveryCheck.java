@@ -2,6 +2,7 @@ package dev.faultline.simulation;
 
 import static dev.faultline.simulation.GoodputSample.slots;
 import static dev.faultline.simulation.GoodputSample.time;
+import static dev.faultline.simulation.SimulationCorrection.GROWING_BACKLOG_ENDS_RECOVERY;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.check.ViolationMessage;
@@ -115,7 +116,7 @@ final class GoodputRecoveryCheck {
       return FaultFreeBaseline.undecided("no client is running, so goodput cannot be checked");
     }
     long bound = boundStart + slots(boundNanos);
-    if (simulation.settings().semantics().isAtLeast(Semantics.V2)) {
+    if (GROWING_BACKLOG_ENDS_RECOVERY.appliesIn(simulation.settings().semantics())) {
       collapse.watch(bound);
     }
     GoodputSample last =

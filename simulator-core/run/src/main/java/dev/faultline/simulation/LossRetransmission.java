@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import static dev.faultline.simulation.SimulationCorrection.LOST_REQUESTS_ARE_RETRANSMITTED;
+
 import dev.faultline.values.Semantics;
 
 /** The extension of {@link RunSettings} that has lost messages retransmitted one by one. */
@@ -7,7 +9,7 @@ public record LossRetransmission() {
 
   /** Returns whether a system has it unless the scenario states {@code network.tcp}. */
   public static boolean isDefaultOf(Deployment<?> system, Semantics semantics) {
-    return semantics.isAtLeast(Semantics.V8)
+    return LOST_REQUESTS_ARE_RETRANSMITTED.appliesIn(semantics)
         && GuardedDeployment.call(
             system,
             RunRequirements.class,

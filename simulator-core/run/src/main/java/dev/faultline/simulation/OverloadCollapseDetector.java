@@ -1,7 +1,8 @@
 package dev.faultline.simulation;
 
+import static dev.faultline.simulation.SimulationCorrection.OVERLOAD_CHECK_AWAITS_DELAYED_MESSAGES;
+
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Cohorts;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -37,7 +38,7 @@ final class OverloadCollapseDetector {
     this.baseline = baseline;
     this.interval = interval;
     this.releasedAt =
-        simulation.settings().semantics().isAtLeast(Semantics.V8)
+        OVERLOAD_CHECK_AWAITS_DELAYED_MESSAGES.appliesIn(simulation.settings().semantics())
             ? simulation.network().lastArrivalInOrder()
             : 0;
   }

@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import static dev.faultline.simulation.SimulationCorrection.FAILED_PROBES_ARE_REPEATED_WITHOUT_FAULTS;
+
 import dev.faultline.check.Standstill;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
@@ -8,7 +10,6 @@ import dev.faultline.random.RandomValues;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +75,7 @@ final class ProbeWriteRecoveryCheck {
 
   /** Returns whether probes fail even without faults and load, as they do with bad settings. */
   private boolean failsWithoutFaults(Recovery recovery, long bound) {
-    if (!simulation.settings().semantics().isAtLeast(Semantics.V3)) {
+    if (!FAILED_PROBES_ARE_REPEATED_WITHOUT_FAULTS.appliesIn(simulation.settings().semantics())) {
       return false;
     }
     Simulation fresh = simulation.faultFree().start();

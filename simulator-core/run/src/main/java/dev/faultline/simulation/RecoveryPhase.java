@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import static dev.faultline.simulation.SimulationCorrection.RECOVERY_AWAITS_REPLICATION;
+
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Validation;
@@ -8,7 +10,6 @@ import dev.faultline.check.Violation;
 import dev.faultline.node.Machine;
 import dev.faultline.service.ConvergenceValidation;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.FinalOperations;
 import dev.faultline.workload.Workload;
 import java.time.Duration;
@@ -190,7 +191,7 @@ final class RecoveryPhase {
   }
 
   private void repeatWhileReplicating(Runnable wait) {
-    boolean repeats = simulation.settings().semantics().isAtLeast(Semantics.V5);
+    boolean repeats = RECOVERY_AWAITS_REPLICATION.appliesIn(simulation.settings().semantics());
     PendingReplication before;
     int waits = 0;
     do {

@@ -1,12 +1,14 @@
 package dev.faultline.simulation;
 
+import static dev.faultline.simulation.SimulationCorrection.RECOVERY_COVERS_CLIENT_DISKS;
+import static dev.faultline.simulation.SimulationCorrection.RECOVERY_KEEPS_FASTER_HARDWARE;
+
 import dev.faultline.network.BurstLoss;
 import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
 import dev.faultline.random.Sampler;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,7 +26,7 @@ record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
     RecoveryPhaseLatencies declared =
         new RecoveryPhaseLatencies(recovery.latency(), recovery.sync());
     RunSettings settings = simulation.settings();
-    if (!settings.semantics().isAtLeast(Semantics.V3)
+    if (!RECOVERY_KEEPS_FASTER_HARDWARE.appliesIn(settings.semantics())
         || simulation.deployment().timeouts().stream().allMatch(declared::suits)) {
       return declared;
     }
@@ -53,7 +55,7 @@ record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
       machine.disk().syncsTake(syncs);
       machine.hasten();
     }
-    if (simulation.settings().semantics().isAtLeast(Semantics.V5)) {
+    if (RECOVERY_COVERS_CLIENT_DISKS.appliesIn(simulation.settings().semantics())) {
       simulation
           .settings()
           .clients()

@@ -1,5 +1,10 @@
 package dev.faultline.simulation;
 
+import static dev.faultline.simulation.SimulationCorrection.CLIENT_CRASH_ENDS_OPERATIONS;
+import static dev.faultline.simulation.SimulationCorrection.ISOLATION_CUTS_OFF_CLIENTS;
+import static dev.faultline.simulation.SimulationCorrection.LEADER_TARGET_FOLLOWS_ROLES;
+import static dev.faultline.simulation.SimulationCorrection.SLOW_ASSUMES_A_SERVICE_TIME;
+
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.HintedValidation;
 import dev.faultline.check.InvariantRunner;
@@ -46,7 +51,6 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.trace.Wiped;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import dev.faultline.workload.Pacing;
 import dev.faultline.workload.PlannedOperation;
@@ -197,9 +201,13 @@ final class SimulationAssembler {
         .forEach(traffic -> faults.watchTraffic((ContainerGroupReachability) traffic));
     contract.thread().setListener(new DeterminismViolations(world, invariantRunner));
     addServers(deployment, world);
-    if (settings.semantics().isAtLeast(Semantics.V6)) {
+    if (ISOLATION_CUTS_OFF_CLIENTS.appliesIn(settings.semantics())) {
       declareStandaloneServers();
+    }
+    if (LEADER_TARGET_FOLLOWS_ROLES.appliesIn(settings.semantics())) {
       declareNonLeaders();
+    }
+    if (SLOW_ASSUMES_A_SERVICE_TIME.appliesIn(settings.semantics())) {
       declareNominalServiceTimes();
     }
     addAdministrator(deployment, world);
@@ -405,7 +413,7 @@ final class SimulationAssembler {
       passToCollectors(new Crashed(), node, engine.now());
       gauges.stopped(node, engine.now());
       network.stopped(node);
-      if (workload != null && settings.semantics().isAtLeast(Semantics.V3)) {
+      if (workload != null && CLIENT_CRASH_ENDS_OPERATIONS.appliesIn(settings.semantics())) {
         workload.crashed(node);
       }
     }

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.raft;
 
+import static dev.faultline.protocols.raft.ConsensusCorrection.ENTRIES_PER_APPEND_CANNOT_OVERFLOW;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
@@ -17,7 +19,6 @@ import dev.faultline.protocols.replicated.LeaderReads;
 import dev.faultline.protocols.replicated.Lease;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,7 @@ final class Replication implements LeaderReads.Leadership {
     this.state = state;
     this.interval = rules.heartbeat(config);
     this.entriesPerAppend =
-        context.semantics().isAtLeast(Semantics.V3)
+        ENTRIES_PER_APPEND_CANNOT_OVERFLOW.appliesIn(context)
             ? Math.min(config.entriesPerAppend(), MAX_ENTRIES)
             : config.entriesPerAppend();
     this.snapshotChunk = config.snapshotChunk();

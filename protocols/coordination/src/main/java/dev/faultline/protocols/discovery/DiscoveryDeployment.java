@@ -1,5 +1,7 @@
 package dev.faultline.protocols.discovery;
 
+import static dev.faultline.protocols.discovery.CoordinationCorrection.TTL_MUST_OUTLAST_A_LOOKUP;
+
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.coordination.Ensemble;
@@ -10,7 +12,6 @@ import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 
@@ -29,7 +30,9 @@ record DiscoveryDeployment(
    */
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    if (!config.caches() || run.clients().isEmpty() || !run.semantics().isAtLeast(Semantics.V4)) {
+    if (!config.caches()
+        || run.clients().isEmpty()
+        || !TTL_MUST_OUTLAST_A_LOOKUP.appliesIn(run.semantics())) {
       return List.of();
     }
     RoundTrips network = new RoundTrips(run.network(), run.placement());

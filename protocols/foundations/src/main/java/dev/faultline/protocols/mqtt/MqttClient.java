@@ -1,5 +1,8 @@
 package dev.faultline.protocols.mqtt;
 
+import static dev.faultline.protocols.mqtt.FoundationsCorrection.CLIENT_RESENDS_AFTER_SESSION_LOSS;
+import static dev.faultline.protocols.mqtt.FoundationsCorrection.RECONNECTIONS_ARE_SPREAD;
+
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -25,7 +28,6 @@ import dev.faultline.protocols.mqtt.SessionState.Begun;
 import dev.faultline.protocols.mqtt.SessionState.Renewed;
 import dev.faultline.trace.SilentDetection;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +158,7 @@ abstract class MqttClient
    * ClientState} discards unacknowledged messages only with a clean session.
    */
   private void beginSession() {
-    if (!config.cleanSession() && context.semantics().isAtLeast(Semantics.V7)) {
+    if (!config.cleanSession() && CLIENT_RESENDS_AFTER_SESSION_LOSS.appliesIn(context)) {
       session.update(new Renewed());
     } else {
       session.state.inFlight.values().forEach(sent -> abandoned(sent.message()));
@@ -221,7 +223,7 @@ abstract class MqttClient
   private long schedulingDelayNanos(Cause cause) {
     boolean orderMatters =
         cause == Cause.RESET
-            && context.semantics().isAtLeast(Semantics.V7)
+            && RECONNECTIONS_ARE_SPREAD.appliesIn(context)
             && (config.cleanSession() || config.mosquitto().persistence() != Persistence.SYNC);
     return orderMatters ? context.random().nextLong(RECONNECT_SPREAD_NANOS) : 0;
   }

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.mqtt;
 
+import static dev.faultline.protocols.mqtt.FoundationsCorrection.BROKER_APPLIES_MOSQUITTO_SETTINGS;
+import static dev.faultline.protocols.mqtt.FoundationsCorrection.DISCONNECTED_QOS_0_PUBLISH_FAILS;
+
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
@@ -150,7 +153,9 @@ public record MqttConfig(
 
   /** Returns the broker's settings that apply under a version. */
   public MosquittoConfig broker(Semantics semantics) {
-    return semantics.isAtLeast(Semantics.V7) ? mosquitto : MosquittoConfig.BEFORE_V7;
+    return BROKER_APPLIES_MOSQUITTO_SETTINGS.appliesIn(semantics)
+        ? mosquitto
+        : MosquittoConfig.BEFORE_V7;
   }
 
   /** Returns how many messages the broker may have unacknowledged for one subscriber. */
@@ -163,7 +168,10 @@ public record MqttConfig(
   int maxPublishQueue(Semantics semantics) {
     return publishQueue
         .map(Capacity::most)
-        .orElse(qos == 0 && semantics.isAtLeast(Semantics.V7) ? 0 : Integer.MAX_VALUE);
+        .orElse(
+            qos == 0 && DISCONNECTED_QOS_0_PUBLISH_FAILS.appliesIn(semantics)
+                ? 0
+                : Integer.MAX_VALUE);
   }
 
   @Override

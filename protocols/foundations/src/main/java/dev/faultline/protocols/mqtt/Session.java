@@ -1,5 +1,7 @@
 package dev.faultline.protocols.mqtt;
 
+import static dev.faultline.protocols.mqtt.FoundationsCorrection.REUSED_IDENTIFIER_IS_A_NEW_MESSAGE;
+
 import dev.faultline.protocols.mqtt.Packet.DeliveryPacket;
 import dev.faultline.protocols.mqtt.Packet.PubAck;
 import dev.faultline.protocols.mqtt.Packet.PubComp;
@@ -48,7 +50,7 @@ final class Session {
     this.store = store;
     this.rules = rules;
     this.maxInflight = maxInflight;
-    this.detectsReusedIdentifiers = semantics.isAtLeast(Semantics.V7);
+    this.detectsReusedIdentifiers = REUSED_IDENTIFIER_IS_A_NEW_MESSAGE.appliesIn(semantics);
     this.owner = owner;
   }
 

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.blocks;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.RACKS_ARE_THE_WIDEST_DOMAINS;
+
 import dev.faultline.network.Locality;
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
@@ -155,7 +157,9 @@ public final class BlockStoreClusterSetup {
     if (known == null || !known.topology().equals(topology) || known.semantics() != semantics) {
       List<Locality> locations = dataNodes.stream().map(topology::locality).toList();
       List<Locality> racks =
-          semantics.isAtLeast(Semantics.V6) ? FailureDomains.asRacks(locations) : locations;
+          RACKS_ARE_THE_WIDEST_DOMAINS.appliesIn(semantics)
+              ? FailureDomains.asRacks(locations)
+              : locations;
       known = new CachedLayout(topology, semantics, layout(racks));
       cached = known;
     }

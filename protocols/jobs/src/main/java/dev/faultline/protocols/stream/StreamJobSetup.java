@@ -1,12 +1,13 @@
 package dev.faultline.protocols.stream;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.KEYS_BELONG_TO_KEY_GROUPS;
+
 import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.connector.EmbeddedKafkaCluster;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 
 /** What all nodes of a job are started with. */
@@ -60,7 +61,7 @@ public record StreamJobSetup(
         jobManager,
         taskManagers,
         rules,
-        run.semantics().isAtLeast(Semantics.V7) ? flink().keyGroups() : parallelism());
+        KEYS_BELONG_TO_KEY_GROUPS.appliesIn(run.semantics()) ? flink().keyGroups() : parallelism());
   }
 
   public FlinkConfig flink() {

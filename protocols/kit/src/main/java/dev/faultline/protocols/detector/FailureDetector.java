@@ -1,10 +1,11 @@
 package dev.faultline.protocols.detector;
 
+import static dev.faultline.protocols.detector.KitCorrection.PEERS_ARE_CHECKED_ON_REJOINING;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,7 @@ public final class FailureDetector {
     joined = true;
     onJoined.run();
     // Check now: by the next tick, a crashed peer may be back and in a new transaction.
-    if (context.semantics().isAtLeast(Semantics.V4)) {
+    if (PEERS_ARE_CHECKED_ON_REJOINING.appliesIn(context)) {
       suspectSilentPeers();
     }
   }

@@ -9,9 +9,6 @@ public interface CurrentGuestProcess {
 
   long epochNanos();
 
-  /** Returns whether the run has semantics 6 or later; older runs must replay as they were. */
-  boolean isAtLeastV6();
-
   long heapBytes();
 
   long directBytes();
@@ -73,4 +70,20 @@ public interface CurrentGuestProcess {
 
   /** Returns the process's substitute for the monitor of a shared object. */
   Object monitorOf(Object shared);
+
+  // Each of these tells whether a ProgramCorrection applies, which java.base cannot see.
+
+  boolean limitsAllocations();
+
+  boolean opensJdkPackages();
+
+  boolean hasFlightRecorderClasses();
+
+  boolean allocatesRealObjects();
+
+  boolean showsOriginalModifiers();
+
+  boolean simulatesBootstrapMethods();
+
+  boolean hidesSimulatorFrames();
 }

@@ -51,11 +51,6 @@ public final class InstrumentationHooks {
     return hostDepth == 0 && isOnCarrier();
   }
 
-  /** Returns whether a process is running, also in a host section, with semantics 6 or later. */
-  static boolean isAtLeastV6() {
-    return isOnCarrier() && guest.isAtLeastV6();
-  }
-
   /**
    * Begins a section that sees the real machine and cannot be preempted. Work that a JVM does only
    * once runs in one, or else a worker's first run would differ from its second.

@@ -61,6 +61,6 @@ public final class MemoryAdvice {
   }
 
   private static boolean applies() {
-    return InstrumentationHooks.isInGuest() && InstrumentationHooks.isAtLeastV6();
+    return InstrumentationHooks.isInGuest() && InstrumentationHooks.guest.limitsAllocations();
   }
 }

@@ -18,7 +18,8 @@ public final class ModuleAdvice {
   @BytecodeAdvice(after = "java.lang.Module.implIsExportedOrOpen")
   public static boolean isOpen(boolean isDeclared, Module module, String name, Module other) {
     return isDeclared
-        || (InstrumentationHooks.isAtLeastV6()
+        || (InstrumentationHooks.isOnCarrier()
+            && InstrumentationHooks.guest.opensJdkPackages()
             && !other.isNamed()
             && other.getClassLoader() != null
             && ModuleLayer.boot().equals(module.getLayer())
@@ -29,7 +30,7 @@ public final class ModuleAdvice {
   @BytecodeAdvice(before = "java.lang.Class.forName")
   public static void hideFlightRecorder(String name) throws ClassNotFoundException {
     if (InstrumentationHooks.isInGuest()
-        && !InstrumentationHooks.isAtLeastV6()
+        && !InstrumentationHooks.guest.hasFlightRecorderClasses()
         && name.startsWith("jdk.jfr.")) {
       throw new ClassNotFoundException(name);
     }

@@ -22,7 +22,8 @@ public final class ObjectIdentityAdvice {
 
     /** Replaces the allocation in {@code new Object()}. */
     public static Object allocate() {
-      if (!InstrumentationHooks.isAtLeastV6()) {
+      if (!InstrumentationHooks.isOnCarrier()
+          || !InstrumentationHooks.guest.allocatesRealObjects()) {
         return new PlainObject();
       }
       Object object = new Object();

@@ -73,7 +73,8 @@ public final class PerProcessLinkage {
 
   /** Before semantics 6, a bootstrap method and what it initializes see the real machine. */
   private CallSite makeCallSite(@Nullable Object[] resolved) {
-    if (InstrumentationHooks.isAtLeastV6()) {
+    if (InstrumentationHooks.isOnCarrier()
+        && InstrumentationHooks.guest.simulatesBootstrapMethods()) {
       return JdkInternals.makeCallSite(bootstrap, name, type, resolved, caller);
     }
     InstrumentationHooks.enterHost();

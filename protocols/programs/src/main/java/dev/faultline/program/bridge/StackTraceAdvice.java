@@ -46,7 +46,7 @@ public final class StackTraceAdvice {
   }
 
   private static boolean applies() {
-    return InstrumentationHooks.isInGuest() && InstrumentationHooks.isAtLeastV6();
+    return InstrumentationHooks.isInGuest() && InstrumentationHooks.guest.hidesSimulatorFrames();
   }
 
   /** Without its frames, a defect of the simulator could not be found. */

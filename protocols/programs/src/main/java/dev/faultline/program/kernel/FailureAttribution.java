@@ -1,9 +1,10 @@
 package dev.faultline.program.kernel;
 
+import static dev.faultline.program.kernel.ProgramCorrection.SIMULATOR_FAILURES_ARE_UNSUPPORTED;
+
 import dev.faultline.program.bridge.InstrumentationHooks;
 import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.NoticeKind;
-import dev.faultline.values.Semantics;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
 import java.util.HashMap;
@@ -86,7 +87,7 @@ public final class FailureAttribution {
   }
 
   private void failIfExplained(String exceptions, String reason, String stack) {
-    if (kernel.semantics().isAtLeast(Semantics.V6)) {
+    if (SIMULATOR_FAILURES_ARE_UNSUPPORTED.appliesIn(kernel.semantics())) {
       explain(exceptions)
           .ifPresent(why -> kernel.fail(FailureKind.UNSUPPORTED, reason + "; " + why, stack));
     }

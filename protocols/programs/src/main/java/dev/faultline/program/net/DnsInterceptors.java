@@ -1,10 +1,11 @@
 package dev.faultline.program.net;
 
+import static dev.faultline.program.kernel.ProgramCorrection.INTERFACES_SUPPORT_MULTICAST;
+
 import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.wire.NoticeKind;
-import dev.faultline.values.Semantics;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -146,7 +147,7 @@ public final class DnsInterceptors {
 
   @InterceptsJdkMethod(INTERFACE + "supportsMulticast0")
   boolean supportsMulticast(String name) {
-    return kernel.semantics().isAtLeast(Semantics.V6) && !isLoopback(name);
+    return INTERFACES_SUPPORT_MULTICAST.appliesIn(kernel.semantics()) && !isLoopback(name);
   }
 
   @InterceptsJdkMethod(INTERFACE + "isP2P0")

@@ -1,10 +1,11 @@
 package dev.faultline.program.runtime;
 
+import static dev.faultline.program.kernel.ProgramCorrection.ANTITHESIS_SDK_IS_SIMULATED;
+
 import dev.faultline.program.kernel.AssertionLibraries;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.wire.AssertionKind;
 import dev.faultline.program.wire.ProcessOutputAction;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class AssertionLibraryCalls {
   /** Returns the result, which is any object for a void method, or null to let the original run. */
   public @Nullable Object call(String owner, String method, @Nullable Object[] arguments) {
     if (!owner.equals(AssertionLibraries.OWN_ASSERT)
-        && !kernel.semantics().isAtLeast(Semantics.V6)) {
+        && !ANTITHESIS_SDK_IS_SIMULATED.appliesIn(kernel.semantics())) {
       return null;
     }
     switch (method) {

@@ -1,5 +1,7 @@
 package dev.faultline.program.runtime;
 
+import static dev.faultline.program.kernel.ProgramCorrection.JMX_HAS_PLATFORM_BEANS;
+
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
 import dev.faultline.program.kernel.DescriptorTable;
@@ -9,7 +11,6 @@ import dev.faultline.program.kernel.RealMachineAccess;
 import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.wire.NoticeKind;
-import dev.faultline.values.Semantics;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.lang.management.PlatformManagedObject;
@@ -45,7 +46,7 @@ public final class JmxInterceptors {
   @PerProcessStatic(FACTORY + "platformMBeanServer")
   MBeanServer server() throws JMException {
     MBeanServer server = MBeanServerFactory.createMBeanServer();
-    if (kernel.semantics().isAtLeast(Semantics.V6)) {
+    if (JMX_HAS_PLATFORM_BEANS.appliesIn(kernel.semantics())) {
       for (PlatformManagedObject bean :
           List.of(
               ManagementFactory.getClassLoadingMXBean(),
@@ -96,7 +97,7 @@ public final class JmxInterceptors {
     HELPER + "getMemoryManagerMXBeans"
   })
   List<Object> noPlatformBeans() {
-    if (!kernel.semantics().isAtLeast(Semantics.V6)) {
+    if (!JMX_HAS_PLATFORM_BEANS.appliesIn(kernel.semantics())) {
       throw new RunOriginalMethodException();
     }
     return List.of();

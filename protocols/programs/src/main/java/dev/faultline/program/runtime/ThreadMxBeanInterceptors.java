@@ -1,12 +1,13 @@
 package dev.faultline.program.runtime;
 
+import static dev.faultline.program.kernel.ProgramCorrection.JMX_HAS_PLATFORM_BEANS;
+
 import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.bridge.ThreadAdvice;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.RealMachineAccess;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.wire.NoticeKind;
-import dev.faultline.values.Semantics;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.lang.management.ThreadInfo;
@@ -60,7 +61,7 @@ public final class ThreadMxBeanInterceptors {
   }
 
   private boolean showsThreads() {
-    return kernel.semantics().isAtLeast(Semantics.V6);
+    return JMX_HAS_PLATFORM_BEANS.appliesIn(kernel.semantics());
   }
 
   @InterceptsJdkMethod(THREADS + "dumpThreads0")

@@ -1,5 +1,7 @@
 package dev.faultline.program.system;
 
+import static dev.faultline.program.kernel.ProgramCorrection.ANTITHESIS_SDK_IS_SIMULATED;
+
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.program.wire.AssertionKind;
@@ -112,7 +114,7 @@ record AssertionGoals(List<GuestAssertion> catalog, List<String> ignored) {
                     "ignoredAssertions",
                     "no constant message or class of an assertion begins with '" + prefix + "'",
                     false));
-    return semantics.isAtLeast(Semantics.V6) || catalog.isEmpty()
+    return ANTITHESIS_SDK_IS_SIMULATED.appliesIn(semantics) || catalog.isEmpty()
         ? unmatched
         : Stream.concat(
             unmatched,

@@ -1,5 +1,7 @@
 package dev.faultline.program.system;
 
+import static dev.faultline.program.kernel.ProgramCorrection.NODES_HAVE_A_HOSTS_FILE;
+
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.NamedDisk;
 import dev.faultline.disk.SimulatedDisk;
@@ -10,7 +12,6 @@ import dev.faultline.program.wire.FileChange;
 import dev.faultline.program.wire.ProcessInputEvent;
 import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.ProcessSpec;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +29,7 @@ final class NodeFileStore {
   NodeFileStore(Context<?> context) {
     this.disk = device(context.disk());
     this.name = context.self().name();
-    this.hasHostsFile = context.semantics().isAtLeast(Semantics.V6);
+    this.hasHostsFile = NODES_HAVE_A_HOSTS_FILE.appliesIn(context);
     this.volume = disk.volume(name, FileVolume.class, FileVolume::new);
   }
 

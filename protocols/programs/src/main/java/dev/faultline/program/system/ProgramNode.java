@@ -1,5 +1,7 @@
 package dev.faultline.program.system;
 
+import static dev.faultline.program.kernel.ProgramCorrection.PAUSE_EXTENDS_DISK_ERROR_GRACE;
+
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -28,7 +30,6 @@ import dev.faultline.simulation.WakeUpTimer;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.LogMark;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -319,14 +320,14 @@ final class ProgramNode
 
   @Override
   public void paused() {
-    if (context.semantics().isAtLeast(Semantics.V6)) {
+    if (PAUSE_EXTENDS_DISK_ERROR_GRACE.appliesIn(context)) {
       runningTime.stop();
     }
   }
 
   @Override
   public void resumed() {
-    if (context.semantics().isAtLeast(Semantics.V6)) {
+    if (PAUSE_EXTENDS_DISK_ERROR_GRACE.appliesIn(context)) {
       runningTime.resume();
     }
   }

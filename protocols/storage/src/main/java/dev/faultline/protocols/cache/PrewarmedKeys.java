@@ -1,5 +1,7 @@
 package dev.faultline.protocols.cache;
 
+import static dev.faultline.protocols.storage.StorageCorrection.PREWARMING_IS_DEFERRED;
+
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import java.util.HashSet;
@@ -31,7 +33,8 @@ final class PrewarmedKeys {
     this.setup = setup;
     this.node = node;
     this.count = count;
-    boolean canDefer = semantics.isAtLeast(Semantics.V6) && setup.config().capacity().isUnlimited();
+    boolean canDefer =
+        PREWARMING_IS_DEFERRED.appliesIn(semantics) && setup.config().capacity().isUnlimited();
     this.eager = canDefer ? Math.min(count, EAGER) : count;
   }
 

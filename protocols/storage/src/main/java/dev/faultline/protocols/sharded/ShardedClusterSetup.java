@@ -1,5 +1,7 @@
 package dev.faultline.protocols.sharded;
 
+import static dev.faultline.protocols.storage.StorageCorrection.SHARD_REPLICAS_ARE_SPREAD;
+
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.logs.InnerLog;
@@ -18,7 +20,6 @@ import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -132,7 +133,7 @@ public final class ShardedClusterSetup {
 
   /** Returns the topology by which a node places shards. */
   public static Topology topology(Context<?> node) {
-    return node.semantics().isAtLeast(Semantics.V6)
+    return SHARD_REPLICAS_ARE_SPREAD.appliesIn(node)
         ? node.topology()
         : new ZoneOnlyTopology(node.topology());
   }

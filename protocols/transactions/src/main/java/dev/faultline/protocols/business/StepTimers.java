@@ -1,9 +1,10 @@
 package dev.faultline.protocols.business;
 
+import static dev.faultline.protocols.orders.TransactionsCorrection.STEPS_FOLLOW_MACHINE_SPEED;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.client.TimerQueue;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,7 +25,7 @@ public final class StepTimers<K> {
   private final Context<?> context;
   private final Consumer<K> onFinished;
 
-  /** Before {@link Semantics#V8}, steps ran by the node's clock; null from then on. */
+  /** Runs the steps by the node's clock; null if they follow the machine's speed. */
   private final @Nullable TimerQueue<K> byClock;
 
   /** Never iterated. */
@@ -48,7 +49,7 @@ public final class StepTimers<K> {
     this.context = context;
     this.onFinished = onFinished;
     this.byClock =
-        context.semantics().isAtLeast(Semantics.V8)
+        STEPS_FOLLOW_MACHINE_SPEED.appliesIn(context)
             ? null
             : new TimerQueue<>(context, NAME, onFinished);
   }

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.business;
 
+import static dev.faultline.protocols.orders.TransactionsCorrection.RECOVERY_ALLOWS_FOR_SLOW_STEPS;
+
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.figures.MetricCollector;
@@ -138,7 +140,7 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
 
   /** Returns the longest timeout of any step; {@code within} can exceed the default. */
   protected final Duration longestStep(Semantics semantics) {
-    return semantics.isAtLeast(Semantics.V2)
+    return RECOVERY_ALLOWS_FOR_SLOW_STEPS.appliesIn(semantics)
         ? plan.steps().stream()
             .map(step -> plan.limit(step, config.patience()))
             .reduce(config.patience(), BinaryOperator.maxBy(Comparator.<Duration>naturalOrder()))
@@ -151,7 +153,7 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
    */
   protected final Duration failingToUndo(int attempts, Semantics semantics) {
     long failing = plan.steps().stream().filter(step -> step.sticks().isPresent()).count();
-    return semantics.isAtLeast(Semantics.V2)
+    return RECOVERY_ALLOWS_FOR_SLOW_STEPS.appliesIn(semantics)
         ? config.retry().max().multipliedBy(failing * attempts)
         : Duration.ZERO;
   }

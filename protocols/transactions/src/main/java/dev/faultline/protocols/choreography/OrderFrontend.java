@@ -1,10 +1,11 @@
 package dev.faultline.protocols.choreography;
 
+import static dev.faultline.protocols.orders.TransactionsCorrection.TIMEOUTS_ARE_REPORTED;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
-import dev.faultline.protocols.business.OrderTimeoutClassifier;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.SagaGaugeTracker;
 import dev.faultline.protocols.business.Step;
@@ -150,7 +151,7 @@ final class OrderFrontend {
    * time out only while no refusal is known.
    */
   private OrdersResult failure(OrderState state, String step) {
-    return state.late().isPresent() && OrderTimeoutClassifier.areReported(context)
+    return state.late().isPresent() && TIMEOUTS_ARE_REPORTED.appliesIn(context)
         ? new OrdersResult.TimedOut(step)
         : new OrdersResult.Refused(step);
   }

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.orders;
 
+import static dev.faultline.protocols.orders.TransactionsCorrection.DEFAULT_MIX_HAS_ONLY_ORDERS;
+
 import dev.faultline.check.Model;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
@@ -52,7 +54,7 @@ public final class OrdersService implements Service {
 
   @Override
   public SortedMap<String, Share> defaultMix(Semantics semantics) {
-    return semantics.isAtLeast(Semantics.V2) ? defaultMix() : MIX_OF_V1;
+    return DEFAULT_MIX_HAS_ONLY_ORDERS.appliesIn(semantics) ? defaultMix() : MIX_OF_V1;
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.saga;
 
+import static dev.faultline.protocols.orders.TransactionsCorrection.TIMED_OUT_PIVOT_IS_NOT_RESENT;
+import static dev.faultline.protocols.orders.TransactionsCorrection.TIMEOUTS_ARE_REPORTED;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
@@ -7,7 +10,6 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
-import dev.faultline.protocols.business.OrderTimeoutClassifier;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.RetryBackoff;
@@ -42,7 +44,6 @@ import dev.faultline.protocols.saga.SagaMessage.Undone;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -314,7 +315,7 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   private void recordTimeout(Saga saga, String step) {
-    if (OrderTimeoutClassifier.areReported(context) && !saga.isTimedOut(step)) {
+    if (TIMEOUTS_ARE_REPORTED.appliesIn(context) && !saga.isTimedOut(step)) {
       log.append(new Change.TimedOut(saga.id(), step));
     }
   }
@@ -327,7 +328,7 @@ final class Orchestrator implements Role<SagaMessage> {
     Runnable ask =
         () ->
             context.send(serverOf(pivot), new Refuse(saga.id(), log.oldest(), saga.order(), pivot));
-    if (OrderTimeoutClassifier.areReported(context)) {
+    if (TIMEOUTS_ARE_REPORTED.appliesIn(context)) {
       recordTimeout(saga, pivot);
       log.wal().whenDurable(ask);
     } else {
@@ -467,7 +468,7 @@ final class Orchestrator implements Role<SagaMessage> {
   private boolean isGivenUp(Saga saga, String step) {
     return saga.isTimedOut(step)
         && plan.isPivot(plan.step(step))
-        && context.semantics().isAtLeast(Semantics.V8);
+        && TIMED_OUT_PIVOT_IS_NOT_RESENT.appliesIn(context);
   }
 
   private Request requestOrProbe(Call call, Saga saga, Step step) {

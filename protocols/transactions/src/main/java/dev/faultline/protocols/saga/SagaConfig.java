@@ -1,5 +1,7 @@
 package dev.faultline.protocols.saga;
 
+import static dev.faultline.protocols.orders.TransactionsCorrection.RUNNING_STEPS_ARE_NOT_RESENT;
+
 import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
@@ -112,7 +114,7 @@ public record SagaConfig(
    * again. For an idempotent step that takes no time, the request is as good as a probe.
    */
   public static boolean isProbed(Step step, Semantics semantics) {
-    return semantics.isAtLeast(Semantics.V8)
+    return RUNNING_STEPS_ARE_NOT_RESENT.appliesIn(semantics)
         && (step.duration().isPresent() || !step.hasIdempotencyKey());
   }
 

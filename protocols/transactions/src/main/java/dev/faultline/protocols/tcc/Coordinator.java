@@ -1,5 +1,7 @@
 package dev.faultline.protocols.tcc;
 
+import static dev.faultline.protocols.orders.TransactionsCorrection.TIMEOUTS_ARE_REPORTED;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
@@ -7,7 +9,6 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.OrderGauges;
-import dev.faultline.protocols.business.OrderTimeoutClassifier;
 import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
@@ -228,7 +229,7 @@ final class Coordinator implements Role<TccMessage> {
   }
 
   private OrdersResult timedOut(String step) {
-    return OrderTimeoutClassifier.areReported(context)
+    return TIMEOUTS_ARE_REPORTED.appliesIn(context)
         ? new OrdersResult.TimedOut(step)
         : new OrdersResult.Refused(step);
   }

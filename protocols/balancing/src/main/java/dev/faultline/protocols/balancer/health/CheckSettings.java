@@ -1,5 +1,7 @@
 package dev.faultline.protocols.balancer.health;
 
+import static dev.faultline.protocols.balancer.health.BalancingCorrection.PROBE_INTERVAL_FOLLOWS_THE_PROBE;
+
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
@@ -52,7 +54,7 @@ public record CheckSettings(
 
   /** Returns whether probes are sent at a fixed rate, as they always are before semantics 4. */
   boolean hasFixedRate(Semantics semantics) {
-    return fixedRate || !semantics.isAtLeast(Semantics.V4);
+    return fixedRate || !PROBE_INTERVAL_FOLLOWS_THE_PROBE.appliesIn(semantics);
   }
 
   /** Returns the probe timeout, which defaults to half the interval. */

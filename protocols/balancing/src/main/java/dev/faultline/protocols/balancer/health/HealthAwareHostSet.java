@@ -1,5 +1,7 @@
 package dev.faultline.protocols.balancer.health;
 
+import static dev.faultline.protocols.balancer.health.BalancingCorrection.BALANCERS_PROBE_EACH_OTHER;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.calls.RetryPolicy.Failure;
 import dev.faultline.protocols.balancer.health.HealthFact.PickedWhileOut;
@@ -8,7 +10,6 @@ import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,7 +42,9 @@ final class HealthAwareHostSet implements HostSet {
     this.router = new HostSubsetSelector(context, cluster, hosts, health, callers);
     HealthChecker.Group own = new HealthChecker.Group(hosts, health);
     List<HealthChecker.Group> probed =
-        context.semantics().isAtLeast(Semantics.V4) ? List.of(own, callers.peers()) : List.of(own);
+        BALANCERS_PROBE_EACH_OTHER.appliesIn(context)
+            ? List.of(own, callers.peers())
+            : List.of(own);
     HealthSettings settings = cluster.health();
     this.checker = settings.check().map(config -> new HealthChecker(context, config, probed));
     this.outliers = settings.outliers().map(config -> outlierDetector(config, hosts));

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.balancer.health;
 
+import static dev.faultline.protocols.balancer.health.BalancingCorrection.SLOW_START_HAS_A_QUOTA;
+
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.health.HealthFact.Panic;
@@ -7,7 +9,6 @@ import dev.faultline.protocols.balancer.health.HostHealth.Reason;
 import dev.faultline.protocols.balancer.health.PriorityLoad.HostCounts;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.values.Hash;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -200,7 +201,7 @@ final class HostSubsetSelector {
       previousMin = min;
     }
     // Key-based policies have no quota, because a key must keep its host.
-    boolean hasQuota = !cluster.byKey() && context.semantics().isAtLeast(Semantics.V2);
+    boolean hasQuota = !cluster.byKey() && SLOW_START_HAS_A_QUOTA.appliesIn(context);
     return new Pool(
         level, hosts, offers, hasQuota ? SlowStartQuota.shares(hosts, factor) : List.of());
   }

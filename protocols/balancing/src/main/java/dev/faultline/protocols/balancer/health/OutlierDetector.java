@@ -1,5 +1,7 @@
 package dev.faultline.protocols.balancer.health;
 
+import static dev.faultline.protocols.balancer.health.BalancingCorrection.MAX_FAILS_EJECTION_ENDS_ON_TIME;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
@@ -10,7 +12,6 @@ import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -143,7 +144,7 @@ public final class OutlierDetector {
       eject(monitor, "consecutive gateway errors", now);
     } else if (monitor.failed >= settings.maxFails().most()) {
       eject(monitor, "too many failures", now);
-      if (monitor.isEjected && context.semantics().isAtLeast(Semantics.V2)) {
+      if (monitor.isEjected && MAX_FAILS_EJECTION_ENDS_ON_TIME.appliesIn(context)) {
         readmissions.set(monitor, Duration.ofNanos(monitor.readmitAtNanos - now));
       }
     }

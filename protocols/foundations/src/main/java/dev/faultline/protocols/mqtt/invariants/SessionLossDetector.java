@@ -1,5 +1,7 @@
 package dev.faultline.protocols.mqtt.invariants;
 
+import static dev.faultline.protocols.mqtt.FoundationsCorrection.BROKER_MAY_LOSE_UNSTORED_SESSIONS;
+
 import dev.faultline.protocols.mqtt.MosquittoConfig.Persistence;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttFact.BrokerStarted;
@@ -25,7 +27,7 @@ final class SessionLossDetector {
   /** Takes a fact of the broker, and returns whether it is such a loss. */
   boolean isLoss(Fact fact) {
     if (fact instanceof BrokerStarted(Semantics semantics)) {
-      allowsLoss = semantics.isAtLeast(Semantics.V7) && !config.cleanSession();
+      allowsLoss = BROKER_MAY_LOSE_UNSTORED_SESSIONS.appliesIn(semantics) && !config.cleanSession();
       isStored = config.broker(semantics).persistence() == Persistence.SYNC;
     } else if (fact instanceof SavedAtShutdown) {
       isStored = true;

@@ -1,12 +1,13 @@
 package dev.faultline.protocols.blocks.client;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.READS_RETRY_AS_IN_HDFS;
+
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
 import dev.faultline.protocols.blocks.LocatedBlock;
 import dev.faultline.protocols.blocks.NameNodeCall;
 import dev.faultline.protocols.blocks.NameNodeCallResult.Located;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +43,7 @@ final class BlockReader extends SequentialAsyncSteps {
     this.id = id;
     this.done = done;
     this.deadNodes = deadNodes;
-    this.followsHdfs = client.node().semantics().isAtLeast(Semantics.V7);
+    this.followsHdfs = READS_RETRY_AS_IN_HDFS.appliesIn(client.node());
   }
 
   BlockReader readFrom(Block block, List<NodeId> locations) {

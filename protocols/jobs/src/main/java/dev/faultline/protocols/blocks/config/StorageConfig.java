@@ -1,5 +1,8 @@
 package dev.faultline.protocols.blocks.config;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.READS_RETRY_AS_IN_HDFS;
+import static dev.faultline.protocols.jobs.JobsCorrection.STALE_NODES_ARE_USED_IF_MANY;
+
 import dev.faultline.network.Bandwidth;
 import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.simulation.InactiveSetting;
@@ -107,13 +110,13 @@ public record StorageConfig(
   public Stream<InactiveSetting> inactiveSettings(Semantics semantics) {
     return Stream.of(
             InactiveSetting.unless(
-                semantics.isAtLeast(Semantics.V7),
+                READS_RETRY_AS_IN_HDFS.appliesIn(semantics),
                 "semantics: 7",
                 "hdfs." + HdfsConfig.READ_RETRIES,
                 "hdfs." + HdfsConfig.READ_RETRY_WINDOW),
             InactiveSetting.unless(
-                hdfs.avoidStaleForWrites() && semantics.isAtLeast(Semantics.V7),
-                semantics.isAtLeast(Semantics.V7)
+                hdfs.avoidStaleForWrites() && STALE_NODES_ARE_USED_IF_MANY.appliesIn(semantics),
+                STALE_NODES_ARE_USED_IF_MANY.appliesIn(semantics)
                     ? "dfs.namenode.avoid.write.stale.datanode"
                     : "semantics: 7",
                 "hdfs." + HdfsConfig.STALE_RATIO),

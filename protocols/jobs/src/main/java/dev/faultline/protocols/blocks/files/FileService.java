@@ -1,5 +1,7 @@
 package dev.faultline.protocols.blocks.files;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.FILES_HAVE_A_LONG_TIMEOUT;
+
 import dev.faultline.check.Model;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
@@ -78,6 +80,6 @@ public final class FileService implements Service, DefaultTimeout {
 
   @Override
   public Semantics defaultTimeoutSince() {
-    return Semantics.V6;
+    return FILES_HAVE_A_LONG_TIMEOUT.since();
   }
 }

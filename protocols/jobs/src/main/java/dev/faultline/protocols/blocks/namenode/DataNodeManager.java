@@ -1,5 +1,8 @@
 package dev.faultline.protocols.blocks.namenode;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.NO_EXPIRY_IN_SAFE_MODE_OR_AFTER_PAUSE;
+import static dev.faultline.protocols.jobs.JobsCorrection.STALE_NODES_ARE_USED_IF_MANY;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.BlockFact.NodeExpired;
 import dev.faultline.protocols.blocks.BlockFact.NodeKeptLive;
@@ -11,7 +14,6 @@ import dev.faultline.protocols.blocks.BlockMessage.Register;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.ReplicaChange;
 import dev.faultline.protocols.kit.PeriodicTimer;
-import dev.faultline.values.Semantics;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -92,7 +94,7 @@ final class DataNodeManager {
           // HDFS's HeartbeatManager checks nothing while the name node starts, or after a long
           // pause.
           if (!(isInSafeMode.getAsBoolean() || wasPaused)
-              || !context.semantics().isAtLeast(Semantics.V7)) {
+              || !NO_EXPIRY_IN_SAFE_MODE_OR_AFTER_PAUSE.appliesIn(context)) {
             expireSilentNodes();
           }
         });
@@ -106,7 +108,7 @@ final class DataNodeManager {
   boolean avoidsStaleForWrites() {
     return cluster.hdfs().avoidStaleForWrites()
         && (staleCount <= liveCount * cluster.hdfs().staleWriteRatio().value()
-            || !context.semantics().isAtLeast(Semantics.V7));
+            || !STALE_NODES_ARE_USED_IF_MANY.appliesIn(context));
   }
 
   boolean isLive(int node) {

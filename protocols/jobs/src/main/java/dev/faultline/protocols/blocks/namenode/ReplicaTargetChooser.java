@@ -1,11 +1,12 @@
 package dev.faultline.protocols.blocks.namenode;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.ONE_RACK_TAKES_LIMITED_REPLICAS;
+
 import dev.faultline.protocols.blocks.BlockFact.TargetsChosen;
 import dev.faultline.protocols.blocks.placement.DataNodeSets;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
 import dev.faultline.protocols.blocks.placement.RackTopology;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -76,7 +77,7 @@ record ReplicaTargetChooser(NameNodeState state) {
         || racks.rackCount() == 1
         || racks.countInRackOf(targets[0], targets) < targets.length
         || racks.countInRackOf(targets[0], existing) < existing.length
-        || !state.context().semantics().isAtLeast(Semantics.V7)) {
+        || !ONE_RACK_TAKES_LIMITED_REPLICAS.appliesIn(state.context())) {
       return targets.length;
     }
     // A rack counts until all its nodes are declared dead.

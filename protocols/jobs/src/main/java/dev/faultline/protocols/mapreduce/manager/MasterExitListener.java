@@ -1,5 +1,7 @@
 package dev.faultline.protocols.mapreduce.manager;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.MASTER_EXIT_IS_NOTICED;
+
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -8,7 +10,6 @@ import dev.faultline.protocols.mapreduce.MapReduceMessage;
 import dev.faultline.protocols.mapreduce.MapReduceMessage.LaunchMaster;
 import dev.faultline.protocols.mapreduce.MasterId;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 
 /**
  * A resource manager that learns within a heartbeat that a master's process has ended on a running
@@ -21,7 +22,7 @@ public record MasterExitListener(ResourceManager manager)
   public static Node<MapReduceMessage> resourceManager(
       Context<MapReduceMessage> context, MapReduceClusterSetup cluster) {
     ResourceManager manager = new ResourceManager(context, cluster);
-    return context.semantics().isAtLeast(Semantics.V7) ? new MasterExitListener(manager) : manager;
+    return MASTER_EXIT_IS_NOTICED.appliesIn(context) ? new MasterExitListener(manager) : manager;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.mapreduce.worker;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.STOPPED_WORKER_UNREGISTERS;
+
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -19,7 +21,6 @@ import dev.faultline.protocols.mapreduce.MapReduceMessage.Storage;
 import dev.faultline.protocols.mapreduce.MapReduceMessage.ToWorker;
 import dev.faultline.protocols.mapreduce.MasterId;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,7 @@ public final class WorkerNode
   /** A node manager unregisters when it is stopped, so that nobody waits for its expiry. */
   @Override
   public void stop(Shutdown shutdown) {
-    if (session != null && context.semantics().isAtLeast(Semantics.V7)) {
+    if (session != null && STOPPED_WORKER_UNREGISTERS.appliesIn(context)) {
       session.unregister();
     }
     shutdown.exit();

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.stream.config;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.FLINK_FILE_SIZES_ARE_BINARY;
+
 import dev.faultline.values.DataSize;
 import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.RealSystemValueSyntax;
@@ -64,7 +66,7 @@ final class FlinkOptionCatalog implements PropertyKeyCatalog {
 
   @Override
   public Optional<RealSystemValueSyntax> syntaxInFile(Class<?> type, Semantics semantics) {
-    return type == DataSize.class && semantics.isAtLeast(Semantics.V7)
+    return type == DataSize.class && FLINK_FILE_SIZES_ARE_BINARY.appliesIn(semantics)
         ? Optional.of(SIZE_IN_FILE)
         : Optional.empty();
   }

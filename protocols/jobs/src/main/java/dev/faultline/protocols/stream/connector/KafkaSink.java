@@ -1,5 +1,7 @@
 package dev.faultline.protocols.stream.connector;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.FULL_SINK_BUFFER_BLOCKS_THE_TASK;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -9,7 +11,6 @@ import dev.faultline.protocols.kafka.producer.SendOutcome;
 import dev.faultline.protocols.kafka.producer.Sender;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
-import dev.faultline.values.Semantics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -51,7 +52,7 @@ public abstract sealed class KafkaSink extends KafkaClient
     this.sender = new Sender(context, cluster.setup(), cluster.sinkProducer());
     this.deliveryTimeoutNanos = cluster.sinkProducer().deliveryTimeout().toNanos();
     this.bufferCapacity =
-        context.semantics().isAtLeast(Semantics.V7)
+        FULL_SINK_BUFFER_BLOCKS_THE_TASK.appliesIn(context)
             ? cluster.config().recordsInProducerBuffer()
             : Long.MAX_VALUE;
   }

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.stream.connector;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.SOURCE_POSITION_TIMES_OUT;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.client.MetadataCache;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
@@ -9,7 +11,6 @@ import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
-import dev.faultline.values.Semantics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class KafkaSource extends KafkaClient {
       fetcher.seek(input.get(each.partition()), each.offset());
     }
     reroute();
-    if (context.semantics().isAtLeast(Semantics.V7)
+    if (SOURCE_POSITION_TIMES_OUT.appliesIn(context)
         && start.stream().anyMatch(each -> each.offset() == 0)) {
       // A fetch stands for ListOffsets, and a broker holds it while the partition is empty.
       context

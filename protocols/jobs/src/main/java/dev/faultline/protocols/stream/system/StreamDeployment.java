@@ -1,5 +1,8 @@
 package dev.faultline.protocols.stream.system;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.KEYS_BELONG_TO_KEY_GROUPS;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.KAFKA_ALWAYS_USES_TCP;
+
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
@@ -134,7 +137,7 @@ final class StreamDeployment
 
   @Override
   public Semantics needsTcpSince() {
-    return Semantics.V7;
+    return KAFKA_ALWAYS_USES_TCP.since();
   }
 
   @Override
@@ -185,7 +188,7 @@ final class StreamDeployment
 
   private Optional<Misfit> keyGroupsMisfit(RunSettings run) {
     String setting = "flink.pipeline.max-parallelism";
-    if (!run.semantics().isAtLeast(Semantics.V7)) {
+    if (!KEYS_BELONG_TO_KEY_GROUPS.appliesIn(run.semantics())) {
       return setup
           .flink()
           .maxParallelism()

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.stream.system;
 
+import static dev.faultline.protocols.jobs.JobsCorrection.SOURCE_POSITION_TIMES_OUT;
+
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.producer.RecordsWorkloadService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -17,7 +19,6 @@ import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -58,7 +59,7 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
     return Stream.of(
             config.connector().inactiveSettings().stream(),
             InactiveSetting.unless(
-                run.semantics().isAtLeast(Semantics.V7),
+                SOURCE_POSITION_TIMES_OUT.appliesIn(run.semantics()),
                 "semantics: 7",
                 "consumer.default.api.timeout.ms"),
             InactiveSetting.unless(

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.broker;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_FOLLOWS_BEFORE_REGISTRATION;
+
 import dev.faultline.disk.Cell;
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.Stored;
@@ -41,7 +43,6 @@ import dev.faultline.protocols.kafka.transaction.TransactionCoordinator;
 import dev.faultline.protocols.kafka.transaction.TransactionParticipant;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +139,7 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
   }
 
   private boolean followsBeforeRegistration() {
-    return context.semantics().isAtLeast(Semantics.V7);
+    return BROKER_FOLLOWS_BEFORE_REGISTRATION.appliesIn(context);
   }
 
   /**

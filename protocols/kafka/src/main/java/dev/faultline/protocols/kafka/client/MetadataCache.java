@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.client;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.CLIENTS_CHOOSE_THE_LEAST_LOADED_BROKER;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -18,7 +20,6 @@ import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.MetadataResponse;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -70,7 +71,7 @@ public final class MetadataCache {
     this.partitions = setup.layout().initialImage().partitions().toArray(PartitionState[]::new);
     this.refresh = context.timer("metadata refresh", this::fetch);
     this.notBefore = context.nanoTime();
-    this.choosesAsKafka = context.semantics().isAtLeast(Semantics.V7);
+    this.choosesAsKafka = CLIENTS_CHOOSE_THE_LEAST_LOADED_BROKER.appliesIn(context);
     this.latest = layout.initialImage();
   }
 

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.config;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.STATED_OFFSET_RESET_APPLIES;
+
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
@@ -214,7 +216,7 @@ public record ConsumerConfig(
    * Otherwise it is assumed to have committed offset 0.
    */
   public boolean resetsAbsentOffsets(Semantics semantics) {
-    return statedOffsetReset.isPresent() && semantics.isAtLeast(Semantics.V7);
+    return statedOffsetReset.isPresent() && STATED_OFFSET_RESET_APPLIES.appliesIn(semantics);
   }
 
   public boolean readsCommitted() {

@@ -1,12 +1,22 @@
 package dev.faultline.protocols.kafka.config;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.ASSIGNMENTS_KEEP_AN_INTERVAL;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_DEPENDS_ON_ITS_DISK;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_LIMITS_BATCH_SIZE;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.CONNECTION_SETUP_BACKS_OFF;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.COORDINATOR_WRITES_TIME_OUT;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.PRODUCER_LIMITS_REQUEST_SIZE;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECORDS_HAVE_PRODUCER_TIMESTAMPS;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.REPLICAS_FOLLOW_BROKER_RACK;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.SENDS_BLOCK_UP_TO_MAX_BLOCK;
 import static dev.faultline.simulation.Misfit.warningIf;
+import static dev.faultline.simulation.SimulationCorrection.TIERS_CAN_BE_COMBINED;
 
+import dev.faultline.node.Correction;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -21,21 +31,25 @@ public final class KafkaConfigWarnings {
   public static List<InactiveSetting> inactiveSettings(KafkaConfig config, RunSettings run) {
     List<ResolvedConsumerGroup> groups = ResolvedClusterConfig.of(config, run.nodes()).groups();
     return Stream.of(
-            InactiveSetting.unless(
-                run.semantics().isAtLeast(Semantics.V7),
-                "semantics: 7",
-                "broker.process.roles",
-                "broker.broker.rack",
-                "broker.offsets.commit.timeout.ms",
-                "broker.group.consumer.assignment.interval.ms",
-                "broker.message.max.bytes",
-                "broker.log.message",
+            inactiveBefore(TIERS_CAN_BE_COMBINED, run, "broker.process.roles"),
+            inactiveBefore(REPLICAS_FOLLOW_BROKER_RACK, run, "broker.broker.rack"),
+            inactiveBefore(COORDINATOR_WRITES_TIME_OUT, run, "broker.offsets.commit.timeout.ms"),
+            inactiveBefore(
+                ASSIGNMENTS_KEEP_AN_INTERVAL, run, "broker.group.consumer.assignment.interval.ms"),
+            inactiveBefore(BROKER_LIMITS_BATCH_SIZE, run, "broker.message.max.bytes"),
+            inactiveBefore(RECORDS_HAVE_PRODUCER_TIMESTAMPS, run, "broker.log.message"),
+            inactiveBefore(
+                CONNECTION_SETUP_BACKS_OFF,
+                run,
                 "producer.socket.connection.setup.timeout.max.ms",
-                "consumer.socket.connection.setup.timeout.max.ms",
+                "consumer.socket.connection.setup.timeout.max.ms"),
+            inactiveBefore(
+                SENDS_BLOCK_UP_TO_MAX_BLOCK,
+                run,
                 "producer.buffer.memory",
-                "producer.max.block.ms",
-                "producer.max.request.size",
-                "appendTime"),
+                "producer.max.block.ms"),
+            inactiveBefore(PRODUCER_LIMITS_REQUEST_SIZE, run, "producer.max.request.size"),
+            inactiveBefore(BROKER_DEPENDS_ON_ITS_DISK, run, "appendTime"),
             InactiveSetting.unless(
                 config.broker().hasCombinedRoles(),
                 "broker.process.roles: broker,controller",
@@ -92,6 +106,12 @@ public final class KafkaConfigWarnings {
         .toList();
   }
 
+  private static Stream<InactiveSetting> inactiveBefore(
+      Correction correction, RunSettings run, String... names) {
+    return InactiveSetting.unless(
+        correction.appliesIn(run.semantics()), "semantics: " + correction.since().number(), names);
+  }
+
   /** Nearly every file for one broker or for three has these values, whatever its clients do. */
   private static boolean hasStockTransactionLog(BrokerConfig broker) {
     int replicas = broker.transactionStateLogReplicationFactor();
@@ -108,15 +128,14 @@ public final class KafkaConfigWarnings {
             timeouts(config),
             racks(config, run),
             plan.groups().stream().flatMap(KafkaConfigWarnings::ackMode),
-            run.semantics().isAtLeast(Semantics.V7)
-                ? Stream.of(
-                        recordSize(plan),
-                        combinedRoles(plan),
-                        setupTimeout("producer", config.producer()),
-                        plan.groups().stream()
-                            .flatMap(group -> setupTimeout("consumer", group.consumer()))
-                            .distinct())
-                    .flatMap(Function.identity())
+            PRODUCER_LIMITS_REQUEST_SIZE.appliesIn(run.semantics())
+                ? recordSize(plan)
+                : Stream.<Misfit>empty(),
+            TIERS_CAN_BE_COMBINED.appliesIn(run.semantics())
+                ? combinedRoles(plan)
+                : Stream.<Misfit>empty(),
+            CONNECTION_SETUP_BACKS_OFF.appliesIn(run.semantics())
+                ? setupTimeouts(plan)
                 : Stream.<Misfit>empty(),
             warningIf(
                 plan.groups().stream()
@@ -183,6 +202,14 @@ public final class KafkaConfigWarnings {
         "group "
             + group.name()
             + " does not commit as Spring does: that needs enable.auto.commit: false, and for record neither async nor exactlyOnce");
+  }
+
+  private static Stream<Misfit> setupTimeouts(ResolvedClusterConfig plan) {
+    return Stream.concat(
+        setupTimeout("producer", plan.config().producer()),
+        plan.groups().stream()
+            .flatMap(group -> setupTimeout("consumer", group.consumer()))
+            .distinct());
   }
 
   private static Stream<Misfit> setupTimeout(String section, ClientConfig client) {

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.consumer;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.NO_COMMIT_WHILE_JOINING;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
@@ -11,7 +13,6 @@ import dev.faultline.protocols.kafka.rpc.Request.Heartbeat;
 import dev.faultline.protocols.kafka.rpc.Request.JoinGroup;
 import dev.faultline.protocols.kafka.rpc.Request.MemberEpoch;
 import dev.faultline.protocols.kafka.rpc.Response.AssignmentResponse;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -137,7 +138,7 @@ final class ClassicMembership extends GroupMembership {
    */
   @Override
   boolean mayCommit() {
-    return !awaitsAssignment || !context.semantics().isAtLeast(Semantics.V7);
+    return !awaitsAssignment || !NO_COMMIT_WHILE_JOINING.appliesIn(context);
   }
 
   /** KIP-345: a static member keeps its partitions until its session expires. */

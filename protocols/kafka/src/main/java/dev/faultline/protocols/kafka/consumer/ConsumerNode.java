@@ -1,5 +1,8 @@
 package dev.faultline.protocols.kafka.consumer;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.COORDINATOR_TRAFFIC_IS_SEPARATE;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.DISCONNECT_REFRESHES_CONSUMER_METADATA;
+
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -25,7 +28,6 @@ import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.protocols.kafka.rpc.NetworkClient;
 import dev.faultline.protocols.kafka.rpc.Request.OffsetCommit;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -83,7 +85,7 @@ public final class ConsumerNode
     NetworkClient network = newNetwork(this::connectionChanged);
     this.metadata = new MetadataCache(context, setup, config, network, this::metadataUpdated);
     // As in Kafka, losing the coordinator neither ends a fetch nor reveals a new leader.
-    boolean isApart = context.semantics().isAtLeast(Semantics.V7);
+    boolean isApart = COORDINATOR_TRAFFIC_IS_SEPARATE.appliesIn(context);
     NetworkClient toCoordinator = isApart ? newNetwork((peer, isReady) -> {}) : network;
     this.coordinatorLookup =
         isApart
@@ -128,7 +130,7 @@ public final class ConsumerNode
 
   /** {@code DefaultMetadataUpdater.handleServerDisconnect}. */
   private void connectionChanged(NodeId broker, boolean isReady) {
-    if (!isReady && context.semantics().isAtLeast(Semantics.V7)) {
+    if (!isReady && DISCONNECT_REFRESHES_CONSUMER_METADATA.appliesIn(context)) {
       metadata.requestUpdate();
     }
   }

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.kafka.consumer;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.COMMITS_CARRY_THE_LEADER_EPOCH;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.CONSUMER_IGNORES_DEPOSED_LEADERS;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaFact.PositionReset;
@@ -32,7 +35,6 @@ import dev.faultline.protocols.kafka.rpc.Response.Fetched;
 import dev.faultline.protocols.kafka.rpc.Response.OffsetFetchResponse;
 import dev.faultline.protocols.kafka.rpc.Response.OutOfRange;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -206,7 +208,7 @@ public final class Fetcher {
   }
 
   private GroupOffset position(Cursor cursor) {
-    return context.semantics().isAtLeast(Semantics.V7)
+    return COMMITS_CARRY_THE_LEADER_EPOCH.appliesIn(context)
         ? new OffsetAndEpoch(cursor.partition, cursor.position, cursor.epoch)
         : new CommittedOffset(cursor.partition, cursor.position);
   }
@@ -321,7 +323,7 @@ public final class Fetcher {
   private boolean isFromDeposedLeader(FetchResult result) {
     return result instanceof Diverged
         && result.request().currentLeaderEpoch() < result.request().from().epoch()
-        && context.semantics().isAtLeast(Semantics.V7);
+        && CONSUMER_IGNORES_DEPOSED_LEADERS.appliesIn(context);
   }
 
   private void apply(FetchResult result) {

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.kafka.controller;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.CONTROLLER_RESIGNS_ON_STOP;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.SINGLE_CONTROLLER_LEADS_AT_ONCE;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
@@ -38,7 +41,6 @@ import dev.faultline.protocols.logs.LogMessage;
 import dev.faultline.protocols.replicated.LeaderProgram;
 import dev.faultline.protocols.replicated.LogServer;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,7 +104,8 @@ public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
   public void start() {
     server.listen();
     log.start();
-    if (setup.plan().controllers().size() == 1 && context.semantics().isAtLeast(Semantics.V7)) {
+    if (setup.plan().controllers().size() == 1
+        && SINGLE_CONTROLLER_LEADS_AT_ONCE.appliesIn(context)) {
       // KafkaRaftClient.initialize: the only voter has nobody to wait for.
       InnerLog.campaign(log, context.self());
     }
@@ -139,7 +142,7 @@ public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
   /** KIP-595: a leader resigns, so that its successor need not wait for an election timeout. */
   @Override
   public void stop(Shutdown shutdown) {
-    if (leads && successor != null && context.semantics().isAtLeast(Semantics.V7)) {
+    if (leads && successor != null && CONTROLLER_RESIGNS_ON_STOP.appliesIn(context)) {
       stopping = shutdown;
       context.timer("handover timeout", shutdown::exit).restart(HANDOVER_TIMEOUT);
       InnerLog.transferLeadership(log, context.self(), successor);

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.group;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.STALE_HEARTBEAT_IS_ILLEGAL;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -15,7 +17,6 @@ import dev.faultline.protocols.kafka.rpc.Request.OffsetCommit;
 import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,7 +156,7 @@ final class ClassicGroup extends Group {
       return ErrorCode.UNKNOWN_MEMBER_ID;
     }
     // GroupMetadataManager.validateClassicGroupHeartbeat, which precedes the session's renewal.
-    if (sender.epoch() != generation && context.semantics().isAtLeast(Semantics.V7)) {
+    if (sender.epoch() != generation && STALE_HEARTBEAT_IS_ILLEGAL.appliesIn(context)) {
       return ErrorCode.ILLEGAL_GENERATION;
     }
     if (!joined.containsKey(member.id())) {

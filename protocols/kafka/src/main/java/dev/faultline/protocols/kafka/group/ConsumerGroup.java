@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.group;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.ASSIGNMENTS_KEEP_AN_INTERVAL;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.client.TimerQueue;
@@ -17,7 +19,6 @@ import dev.faultline.protocols.kafka.rpc.Request.OffsetCommit;
 import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -58,7 +59,7 @@ final class ConsumerGroup extends Group {
   }
 
   private boolean delaysAssignments() {
-    return assignmentInterval.isPositive() && context.semantics().isAtLeast(Semantics.V7);
+    return assignmentInterval.isPositive() && ASSIGNMENTS_KEEP_AN_INTERVAL.appliesIn(context);
   }
 
   void heartbeat(NodeId from, ConsumerGroupHeartbeat request, Consumer<Response> respond) {

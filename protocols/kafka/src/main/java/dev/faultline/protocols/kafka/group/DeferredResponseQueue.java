@@ -1,12 +1,13 @@
 package dev.faultline.protocols.kafka.group;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.COORDINATOR_WRITES_TIME_OUT;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.replica.PartitionLeader;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
 import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -58,7 +59,7 @@ final class DeferredResponseQueue {
         offset,
         error ->
             deferred.send(error == ErrorCode.NONE ? response : StatusResponse.NOT_COORDINATOR));
-    if (!deferred.isSent && context.semantics().isAtLeast(Semantics.V7)) {
+    if (!deferred.isSent && COORDINATOR_WRITES_TIME_OUT.appliesIn(context)) {
       waiting.addLast(deferred);
       if (!timer.isRunning()) {
         timer.restart(timeout);

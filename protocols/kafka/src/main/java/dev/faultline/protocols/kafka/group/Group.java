@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.group;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.GROUP_RESPONSES_AWAIT_EARLIER_WRITES;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -14,7 +16,6 @@ import dev.faultline.protocols.kafka.rpc.Request.OffsetCommit;
 import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.AssignmentResponse;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -158,7 +159,7 @@ abstract sealed class Group permits ClassicGroup, ConsumerGroup {
   final void sendAssignment(GroupMember member, Consumer<Response> respond) {
     renewSession(member.id());
     Response response = new AssignmentResponse(member.epoch(), member.assigned());
-    if (context.semantics().isAtLeast(Semantics.V7)) {
+    if (GROUP_RESPONSES_AWAIT_EARLIER_WRITES.appliesIn(context)) {
       store.respondAfterOffsets(response, respond);
     } else {
       store.respondAfterMetadata(response, respond);

@@ -1,5 +1,9 @@
 package dev.faultline.protocols.kafka.group;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.GROUP_RESPONSES_AWAIT_EARLIER_WRITES;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.STATED_OFFSET_RESET_APPLIES;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.UNDER_MIN_ISR_COMMIT_LOSES_COORDINATOR;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.OffsetZeroAssumed;
@@ -28,7 +32,6 @@ import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
 import dev.faultline.protocols.kafka.transaction.TransactionParticipant;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -115,7 +118,7 @@ public final class GroupCoordinator {
   /** {@code GroupCoordinatorService} schedules a heartbeat as a write, behind the earlier ones. */
   private void heartbeat(MemberEpoch member, Consumer<Response> respond) {
     Response response = new StatusResponse(((ClassicGroup) group).heartbeat(member));
-    if (context.semantics().isAtLeast(Semantics.V7)) {
+    if (GROUP_RESPONSES_AWAIT_EARLIER_WRITES.appliesIn(context)) {
       store.respondAfterOffsets(response, respond);
     } else {
       respond.accept(response);
@@ -132,7 +135,7 @@ public final class GroupCoordinator {
 
   /** A later coordinator finds them in the log, unless they were lost like any other offsets. */
   private void storeAssumedOffsets() {
-    if (context.semantics().isAtLeast(Semantics.V7)
+    if (STATED_OFFSET_RESET_APPLIES.appliesIn(context)
         && group.plan.consumer().autoOffsetReset() == OffsetReset.LATEST) {
       store.write(
           ProducerEpoch.NONE,
@@ -165,7 +168,7 @@ public final class GroupCoordinator {
     } else if (leader.isUnderMinIsr()) {
       // CoordinatorOperationExceptionHelper: the client then looks for its coordinator again.
       respond.accept(
-          context.semantics().isAtLeast(Semantics.V7)
+          UNDER_MIN_ISR_COMMIT_LOSES_COORDINATOR.appliesIn(context)
               ? StatusResponse.NOT_COORDINATOR
               : new StatusResponse(ErrorCode.NOT_ENOUGH_REPLICAS));
     } else {

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.invariants;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.EVICTION_LOOPS_ARE_CHECKED;
+
 import dev.faultline.check.Invariant;
 import dev.faultline.check.PropertyStatus;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -22,7 +24,6 @@ import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.PerClassCache;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -148,7 +149,7 @@ public final class KafkaInvariants extends PropertyChecker {
         .onlyIf(!groups.isEmpty())
         .status(waiver(PartialCheckReasons::ofGroupState));
     noEvictionLoop.onlyIf(
-        setup.layout().environment().semantics().isAtLeast(Semantics.V7)
+        EVICTION_LOOPS_ARE_CHECKED.appliesIn(setup.layout().environment().semantics())
             && groups.stream().anyMatch(ConfiguredGuarantees::outlastsPollInterval));
     catchesUp.status(waiver(PartialCheckReasons::ofCatchingUp));
   }

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.log;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECORDS_HAVE_PRODUCER_TIMESTAMPS;
+
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.values.Semantics;
 import java.util.List;
@@ -24,7 +26,7 @@ public record RetentionPolicy(ResolvedTopicConfig topic, int recordBytes, Semant
 
   /** Producers' clocks differ, so the last record need not have the largest timestamp. */
   private long timestampOf(List<LogEntry> segment) {
-    return semantics.isAtLeast(Semantics.V7)
+    return RECORDS_HAVE_PRODUCER_TIMESTAMPS.appliesIn(semantics)
         ? segment.stream().mapToLong(LogEntry::timeMillis).max().orElseThrow()
         : segment.getLast().timeMillis();
   }

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.metrics;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.STATED_OFFSET_RESET_APPLIES;
+
 import dev.faultline.figures.Caveats;
 import dev.faultline.protocols.kafka.KafkaFact.Assigned;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
@@ -17,7 +19,6 @@ import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,7 +109,7 @@ final class ConsumerCaveatCollector {
     if (consumer.autoOffsetReset() == OffsetReset.EARLIEST) {
       return;
     }
-    boolean isCurrent = layout.environment().semantics().isAtLeast(Semantics.V7);
+    boolean isCurrent = STATED_OFFSET_RESET_APPLIES.appliesIn(layout.environment().semantics());
     String semantics = isCurrent ? "" : ", with semantics: 7";
     if (!assumed.existedBefore()) {
       caveats.add(

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.metrics;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.UNACKNOWLEDGED_WRITES_NEVER_TIME_OUT;
+
 import dev.faultline.figures.Caveats;
 import dev.faultline.protocols.kafka.KafkaFact.BatchCut;
 import dev.faultline.protocols.kafka.KafkaFact.FailedWithUnknownOutcome;
@@ -15,7 +17,6 @@ import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.FaultStarted;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Set;
 
@@ -44,7 +45,7 @@ final class ProducerCaveatCollector {
     this.layout = layout;
     this.timesOutWithoutAcks =
         layout.plan().config().producer().acks() == Acks.NONE
-            && !layout.environment().semantics().isAtLeast(Semantics.V7);
+            && !UNACKNOWLEDGED_WRITES_NEVER_TIME_OUT.appliesIn(layout.environment().semantics());
   }
 
   void on(Fact fact) {

@@ -1,11 +1,12 @@
 package dev.faultline.protocols.kafka.producer;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.SENDS_BLOCK_UP_TO_MAX_BLOCK;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaFact.SendBlocked;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.protocols.kafka.log.LogRecord;
-import dev.faultline.values.Semantics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -35,7 +36,7 @@ final class BufferPool {
     this.onExpired = onExpired;
     this.expiry = context.timer("max block", this::expire);
     this.freeBatches =
-        context.semantics().isAtLeast(Semantics.V7)
+        SENDS_BLOCK_UP_TO_MAX_BLOCK.appliesIn(context)
             ? config.batchesInBuffer(recordBytes)
             : Long.MAX_VALUE;
   }

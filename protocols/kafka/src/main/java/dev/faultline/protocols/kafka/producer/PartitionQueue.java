@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.producer;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.IN_FLIGHT_LIMIT_IS_PER_CONNECTION;
+
 import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
@@ -34,7 +36,9 @@ final class PartitionQueue {
     // Without idempotence only the connection has a limit, unless a limit of 1 guarantees order.
     int limit = config.maxInFlightRequestsPerConnection();
     this.window =
-        config.isIdempotent() || limit == 1 || !semantics.isAtLeast(Semantics.V7)
+        config.isIdempotent()
+                || limit == 1
+                || !IN_FLIGHT_LIMIT_IS_PER_CONNECTION.appliesIn(semantics)
             ? limit
             : Integer.MAX_VALUE;
     this.partition = partition;

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.producer;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECORDS_HAVE_THE_PRODUCER_TIMEOUT;
+
 import dev.faultline.check.Model;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Key;
@@ -47,7 +49,7 @@ public final class RecordsWorkloadService implements Service, DefaultTimeout {
 
   @Override
   public Semantics defaultTimeoutSince() {
-    return Semantics.V7;
+    return RECORDS_HAVE_THE_PRODUCER_TIMEOUT.since();
   }
 
   /** An intended abort is a refusal. */

@@ -1,11 +1,13 @@
 package dev.faultline.protocols.kafka.producer;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.PRODUCER_LIMITS_REQUEST_SIZE;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.SENDS_BLOCK_UP_TO_MAX_BLOCK;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.client.MetadataCache;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.producer.BufferPool.BlockedSend;
-import dev.faultline.values.Semantics;
 import java.util.function.Consumer;
 
 /**
@@ -43,9 +45,9 @@ final class SendAdmission {
     this.accumulator = accumulator;
     this.onRejected = onRejected;
     this.buffer = new BufferPool(context, config, recordBytes, this::blockedTooLong);
-    boolean hasLimits = context.semantics().isAtLeast(Semantics.V7);
-    this.waitsForMetadata = hasLimits;
-    this.areRecordsTooLarge = hasLimits && !config.acceptsRecordOf(recordBytes);
+    this.waitsForMetadata = SENDS_BLOCK_UP_TO_MAX_BLOCK.appliesIn(context);
+    this.areRecordsTooLarge =
+        PRODUCER_LIMITS_REQUEST_SIZE.appliesIn(context) && !config.acceptsRecordOf(recordBytes);
   }
 
   /** Fails the send if its record exceeds a limit, and returns whether it did. */

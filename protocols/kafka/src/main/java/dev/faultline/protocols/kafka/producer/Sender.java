@@ -1,5 +1,13 @@
 package dev.faultline.protocols.kafka.producer;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_LIMITS_BATCH_SIZE;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.COORDINATOR_TRAFFIC_IS_SEPARATE;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.OVERDUE_BATCH_TAKES_NO_RECORDS;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.PRODUCER_LIMITS_REQUEST_SIZE;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECORDS_HAVE_PRODUCER_TIMESTAMPS;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.TRANSACTIONAL_SEND_REPORTS_EXPIRY;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.UNACKNOWLEDGED_WRITES_NEVER_TIME_OUT;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -31,7 +39,6 @@ import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.ProduceResponse;
 import dev.faultline.protocols.kafka.rpc.Response.ProduceResult;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -54,7 +61,6 @@ public final class Sender {
   private final ProducerConfig config;
   private final int recordBytes;
   private final int recordsOfBatchSize;
-  private final boolean hasLimits;
   private final SendAdmission admission;
   private final NetworkClient network;
   private final MetadataCache metadata;
@@ -88,7 +94,6 @@ public final class Sender {
     this.transactionalId = config.transactionalId().map(prefix -> prefix + "-" + context.self());
     this.backoff = Backoff.ofRetries(config);
     this.setup = setup;
-    this.hasLimits = context.semantics().isAtLeast(Semantics.V7);
     this.admission =
         new SendAdmission(context, config, recordBytes, metadata, this::append, this::reject);
     this.expiry = context.timer("delivery timeout", this::expire);
@@ -113,7 +118,7 @@ public final class Sender {
   public CoordinatorClient coordinator(TopicPartition partition) {
     if (coordinatorLookup == null) {
       coordinatorLookup =
-          context.semantics().isAtLeast(Semantics.V7)
+          COORDINATOR_TRAFFIC_IS_SEPARATE.appliesIn(context)
               ? new MetadataCache(context, setup, config, network, () -> {})
               : metadata;
     }
@@ -145,7 +150,7 @@ public final class Sender {
     }
     if (isIdle()) {
       context.report(new WorkPending(true));
-    } else if (hasLimits) {
+    } else if (OVERDUE_BATCH_TAKES_NO_RECORDS.appliesIn(context)) {
       queue.sealOverdueBatch(context.nanoTime());
     }
     if (!admission.admit(queue, record, callback)) {
@@ -178,7 +183,7 @@ public final class Sender {
     ProducerBatch batch = queue.append(record, callback, context.nanoTime());
     if (batch.records.size() == 1) {
       admission.batchCreated();
-      if (hasLimits) {
+      if (RECORDS_HAVE_PRODUCER_TIMESTAMPS.appliesIn(context)) {
         batch.timestampMillis = context.clock().millis();
       }
       batches.addLast(batch);
@@ -193,7 +198,7 @@ public final class Sender {
 
   private PartitionQueue newQueue(TopicPartition partition) {
     int records = recordsOfBatchSize;
-    if (hasLimits && config.acks() != Acks.NONE) {
+    if (BROKER_LIMITS_BATCH_SIZE.appliesIn(context) && config.acks() != Acks.NONE) {
       // Kafka's producer splits a batch that is refused for its size (KIP-126), if it is told so.
       records = Math.min(records, setup.layout().topic(partition).limits().maxRecords(recordBytes));
     }
@@ -289,7 +294,10 @@ public final class Sender {
         if (ready.isEmpty()) {
           return;
         }
-        produce(hasLimits && ready.size() > 1 ? fittingRequest(ready) : ready);
+        produce(
+            PRODUCER_LIMITS_REQUEST_SIZE.appliesIn(context) && ready.size() > 1
+                ? fittingRequest(ready)
+                : ready);
       }
     }
 
@@ -372,7 +380,7 @@ public final class Sender {
             .awaitRoom(config.requestTimeout(), () -> resumeWrite(request, ready));
         return;
       }
-      if (hasLimits) {
+      if (UNACKNOWLEDGED_WRITES_NEVER_TIME_OUT.appliesIn(context)) {
         unreadRequests++;
         connection.write(
             request,
@@ -499,7 +507,9 @@ public final class Sender {
    */
   private String expiryError(ProducerBatch batch) {
     boolean isUnknown =
-        failure(batch) == SendOutcome.UNKNOWN && !(hasLimits && transactionalId.isPresent());
+        failure(batch) == SendOutcome.UNKNOWN
+            && !(TRANSACTIONAL_SEND_REPORTS_EXPIRY.appliesIn(context)
+                && transactionalId.isPresent());
     return batch
         .queue
         .lastError()

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.replica;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.FETCH_COUNTS_ONLY_BYTES_THAT_FIT;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.rpc.Backoff;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
@@ -13,7 +15,6 @@ import dev.faultline.protocols.kafka.rpc.Response.FetchResponse;
 import dev.faultline.protocols.kafka.rpc.Response.FetchResult;
 import dev.faultline.protocols.kafka.rpc.Response.Fetched;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +122,7 @@ final class DelayedFetch {
   private boolean isSatisfied() {
     // Kafka's DelayedFetch counts no more of a partition than the response may carry.
     long limit =
-        context.semantics().isAtLeast(Semantics.V7)
+        FETCH_COUNTS_ONLY_BYTES_THAT_FIT.appliesIn(context)
             ? Math.max(1, fetch.params().maxPartitionBytes())
             : Long.MAX_VALUE;
     long bytes = 0;

@@ -1,11 +1,12 @@
 package dev.faultline.protocols.kafka.replica;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.ISR_LAG_USES_WALL_CLOCK;
+
 import dev.faultline.protocols.kafka.metadata.BrokerRegistration;
 import dev.faultline.protocols.kafka.metadata.IsrChange;
 import dev.faultline.protocols.kafka.metadata.MetadataImage;
 import dev.faultline.protocols.kafka.metadata.PartitionState;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ final class IsrTracker {
     this.metadata = metadata;
     this.controller = controller;
     this.wallClock = replica.context.clock();
-    this.usesWallClock = replica.context.semantics().isAtLeast(Semantics.V7);
+    this.usesWallClock = ISR_LAG_USES_WALL_CLOCK.appliesIn(replica.context);
     this.epochStartOffset = replica.log.endOffset();
     this.maxLagNanos = replica.setup.broker().replicaLagTimeMax().toNanos();
     this.state = metadata.get().partition(replica.partition);

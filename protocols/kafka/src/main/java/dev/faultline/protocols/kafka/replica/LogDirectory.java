@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.replica;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_DEPENDS_ON_ITS_DISK;
+
 import dev.faultline.disk.BackgroundSync;
 import dev.faultline.disk.SimulatedDisk;
 import dev.faultline.engine.Slowdown;
@@ -8,7 +10,6 @@ import dev.faultline.node.ProcessHaltException;
 import dev.faultline.protocols.kafka.KafkaFact.AppendsSlowed;
 import dev.faultline.protocols.kafka.KafkaFact.FlushesSlowed;
 import dev.faultline.protocols.kafka.rpc.OneShotTimeoutPool;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,8 @@ public final class LogDirectory {
     this.appendNanos = appendTime.toNanos();
     this.appends = new OneShotTimeoutPool(context, "slow append");
     this.device =
-        context.semantics().isAtLeast(Semantics.V7) && context.disk() instanceof SimulatedDisk disk
+        BROKER_DEPENDS_ON_ITS_DISK.appliesIn(context)
+                && context.disk() instanceof SimulatedDisk disk
             ? disk
             : null;
   }

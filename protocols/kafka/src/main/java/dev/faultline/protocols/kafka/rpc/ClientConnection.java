@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.rpc;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.CONNECTION_SETUP_BACKS_OFF;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage.Connect;
@@ -10,7 +12,6 @@ import dev.faultline.protocols.kafka.rpc.KafkaMessage.ResponseFrame;
 import dev.faultline.protocols.kafka.rpc.Request.Produce;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -67,7 +68,7 @@ public final class ClientConnection {
     this.sendBuffer = new SendBuffer(context, this::close);
     this.connectAt = context.nanoTime();
     this.throughput = new ThroughputMeter(context, peer);
-    this.backsOffSetup = context.semantics().isAtLeast(Semantics.V7);
+    this.backsOffSetup = CONNECTION_SETUP_BACKS_OFF.appliesIn(context);
   }
 
   public boolean isReady() {

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.system;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.REPLICAS_FOLLOW_BROKER_RACK;
+
 import dev.faultline.fault.AddPartitions;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Locality;
@@ -8,7 +10,6 @@ import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.metadata.RunEnvironment;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +31,8 @@ final class RunEnvironmentResolver {
             || !finalPartitions.isEmpty()
             || run.effects().anyMatch(Effect.Order.class::isInstance);
     boolean isRackAware =
-        plan.config().broker().brokerRack().isPresent() && run.semantics().isAtLeast(Semantics.V7);
+        plan.config().broker().brokerRack().isPresent()
+            && REPLICAS_FOLLOW_BROKER_RACK.appliesIn(run.semantics());
     return new RunEnvironment(
         run.semantics(),
         spares,

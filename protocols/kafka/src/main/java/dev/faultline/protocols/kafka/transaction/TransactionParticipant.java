@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.transaction;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.FENCED_PRODUCE_HAS_INVALID_EPOCH;
+
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.log.ProducerStates;
@@ -11,7 +13,6 @@ import dev.faultline.protocols.kafka.rpc.ErrorCode;
 import dev.faultline.protocols.kafka.rpc.Request.AddPartitionsToTxn;
 import dev.faultline.protocols.kafka.rpc.Request.ToCoordinator;
 import dev.faultline.protocols.kafka.rpc.Request.WriteTxnMarker;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -78,7 +79,8 @@ public record TransactionParticipant(
     }
     // AddPartitionsToTxnManager translates PRODUCER_FENCED, which a produce response cannot have.
     boolean isFenced = answer == ErrorCode.PRODUCER_FENCED || producers.isFenced(producer);
-    return isFenced && setup.layout().environment().semantics().isAtLeast(Semantics.V7)
+    return isFenced
+            && FENCED_PRODUCE_HAS_INVALID_EPOCH.appliesIn(setup.layout().environment().semantics())
         ? ErrorCode.INVALID_PRODUCER_EPOCH
         : ErrorCode.INVALID_TXN_STATE;
   }

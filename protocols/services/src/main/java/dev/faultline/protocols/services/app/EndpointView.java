@@ -1,5 +1,7 @@
 package dev.faultline.protocols.services.app;
 
+import static dev.faultline.protocols.services.ServicesCorrection.ONLY_KUBE_PROXY_USES_TERMINATING_PODS;
+
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.watch.EndpointTable;
@@ -29,7 +31,8 @@ final class EndpointView {
     this.table = table;
     this.isCanary = isCanary;
     // Only kube-proxy falls back to terminating endpoints (KEP-1669).
-    this.usesTerminating = edge.isViaKubeProxy() || !semantics.isAtLeast(Semantics.V7);
+    this.usesTerminating =
+        edge.isViaKubeProxy() || !ONLY_KUBE_PROXY_USES_TERMINATING_PODS.appliesIn(semantics);
   }
 
   /** Returns the pods. A different instance means that they may have changed. */

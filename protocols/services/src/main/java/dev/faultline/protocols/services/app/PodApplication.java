@@ -1,5 +1,7 @@
 package dev.faultline.protocols.services.app;
 
+import static dev.faultline.protocols.services.ServicesCorrection.CALLERS_KEEP_NO_STATE_PER_POD;
+
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.ContainerContext;
 import dev.faultline.node.Context;
@@ -34,7 +36,6 @@ import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.protocols.services.watch.EndpointTable;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Objects;
@@ -108,7 +109,8 @@ public final class PodApplication
     this.release = environment.release();
     this.rules = environment.rules();
     this.isWarm = environment.isWarm();
-    this.duplicates = context.semantics().isAtLeast(Semantics.V7) ? null : new DuplicateFilter();
+    this.duplicates =
+        CALLERS_KEEP_NO_STATE_PER_POD.appliesIn(context) ? null : new DuplicateFilter();
     this.reportsRefusedScrapes = environment.plan().countsRefusedScrapes(context.semantics());
     Tracer tracer = new Tracer(context, service.name());
     this.callers =

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.services.app;
 
+import static dev.faultline.protocols.services.ServicesCorrection.CALLERS_KEEP_NO_STATE_PER_POD;
+import static dev.faultline.protocols.services.ServicesCorrection.KUBE_PROXY_HIDES_PODS;
+
 import dev.faultline.network.Locality;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
@@ -18,7 +21,6 @@ import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.config.MeshSettings;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -57,10 +59,10 @@ final class PodSelector implements HostSet {
     this.context = context;
     this.endpoints = endpoints;
     this.upstreams =
-        context.semantics().isAtLeast(Semantics.V7)
+        CALLERS_KEEP_NO_STATE_PER_POD.appliesIn(context)
             ? new SparseUpstreamPool(endpoints::indexOf)
             : new UpstreamPool(new BalancerRules());
-    this.isOneAddress = edge.isViaKubeProxy() && context.semantics().isAtLeast(Semantics.V7);
+    this.isOneAddress = edge.isViaKubeProxy() && KUBE_PROXY_HIDES_PODS.appliesIn(context);
     boolean isSingle = settings.policy().equals(CallEdgeSettings.DEFAULT.policy());
     boolean mayPin = !edge.balancesEachAttempt(context.semantics());
     this.http2 =

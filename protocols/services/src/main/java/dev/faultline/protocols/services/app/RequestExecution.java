@@ -1,5 +1,7 @@
 package dev.faultline.protocols.services.app;
 
+import static dev.faultline.protocols.services.ServicesCorrection.SLOW_STRETCHES_WAITS;
+
 import dev.faultline.callgraph.Span;
 import dev.faultline.engine.Slowdown;
 import dev.faultline.node.NodeHardware;
@@ -11,7 +13,6 @@ import dev.faultline.protocols.services.plan.ResolvedEndpoint;
 import dev.faultline.protocols.services.plan.ResolvedEndpoint.StepPlan;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -147,8 +148,7 @@ final class RequestExecution {
     long nanos = endpoint.waitTime().sample(shared.context().random().nextLong());
     if (nanos == 0) {
       proceed();
-    } else if (shared.process().isSlowed()
-        && shared.context().semantics().isAtLeast(Semantics.V6)) {
+    } else if (shared.process().isSlowed() && SLOW_STRETCHES_WAITS.appliesIn(shared.context())) {
       // Unlike a timer, a computation follows the machine's speed, also when the fault ends.
       NodeHardware.of(shared.context()).compute(nanos, this::proceed);
     } else {

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.services.control;
 
+import static dev.faultline.protocols.services.ServicesCorrection.ROUTINE_COMMANDS_NEED_NO_PAGE;
+
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.services.ApiObject.CanaryStatus;
@@ -15,7 +17,6 @@ import dev.faultline.protocols.services.control.CommandFact.Kind;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -76,7 +77,7 @@ final class RolloutAndDrainStatusReporter {
       Supplier<Optional<String>> obstacle) {
     int number = ++commands;
     open.put(number, () -> obstacle.get().map(why -> command + " did not complete: " + why));
-    boolean isRoutine = isSound && context.semantics().isAtLeast(Semantics.V7);
+    boolean isRoutine = isSound && ROUTINE_COMMANDS_NEED_NO_PAGE.appliesIn(context);
     context.report(new CommandStarted(number, kind, command, isRoutine, pausesNanos));
     report();
     return () -> end(number, /* completed= */ false);

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.services.monitoring;
 
+import static dev.faultline.protocols.services.ServicesCorrection.HISTORY_USES_THE_INITIAL_RATE;
+
 import dev.faultline.protocols.services.ServicesMessage.Metrics;
 import dev.faultline.protocols.services.ServicesMessage.Scrape;
 import dev.faultline.protocols.services.config.MonitoringSpec;
@@ -78,7 +80,7 @@ final class ScrapeJob {
       Semantics semantics) {
     MonitoringSpec spec = plan.config().monitoring().orElseThrow();
     this.startNanos = now;
-    this.usesInitialRates = semantics.isAtLeast(Semantics.V7);
+    this.usesInitialRates = HISTORY_USES_THE_INITIAL_RATE.appliesIn(semantics);
     this.intervalNanos = spec.scrapeInterval().toNanos();
     this.timeoutNanos = spec.effectiveScrapeTimeout().toNanos();
     this.counters = Metrics.FIRST_LATENCY_BOUND + plan.latencyBounds().size();

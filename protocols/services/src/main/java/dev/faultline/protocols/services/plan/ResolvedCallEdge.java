@@ -1,5 +1,7 @@
 package dev.faultline.protocols.services.plan;
 
+import static dev.faultline.protocols.services.ServicesCorrection.INGRESS_BALANCES_EACH_ATTEMPT;
+
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
@@ -51,7 +53,7 @@ public record ResolvedCallEdge(
   public boolean balancesEachAttempt(Semantics semantics) {
     return settings.mesh().isPresent()
         || hasTrafficRouter
-        || (isOfIngressProxy() && semantics.isAtLeast(Semantics.V7));
+        || (isOfIngressProxy() && INGRESS_BALANCES_EACH_ATTEMPT.appliesIn(semantics));
   }
 
   /** Returns the path of its settings. */

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.system;
 
+import static dev.faultline.protocols.services.ServicesCorrection.KUBE_PROXY_HIDES_PODS;
 import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.protocols.balancer.calls.RetryPolicy;
@@ -111,7 +112,7 @@ record UnusedCallSettingsFinder(
   }
 
   private Stream<InactiveSetting> ofRetryTarget(ResolvedCallEdge edge) {
-    boolean isOneAddress = edge.isViaKubeProxy() && semantics.isAtLeast(Semantics.V7);
+    boolean isOneAddress = edge.isViaKubeProxy() && KUBE_PROXY_HIDES_PODS.appliesIn(semantics);
     boolean avoidsPods =
         edge.calls()
             .retries()

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.leaderless.client;
 
+import static dev.faultline.protocols.storage.StorageCorrection.RING_CHANGES_CHECK_FOR_DEAD_SERVERS;
+import static dev.faultline.protocols.storage.StorageCorrection.WIPED_SERVER_AWAITS_REPLACEMENT;
+
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.order.Administrator;
@@ -17,7 +20,6 @@ import dev.faultline.protocols.leaderless.ring.RingMember;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -82,7 +84,7 @@ public final class RingAdministrator implements Administrator<QuorumMessage> {
   private Optional<NodeId> selfReplacement(Order order) {
     return order instanceof Order.Replace(NodeId server, NodeId by)
             && server.equals(by)
-            && context.semantics().isAtLeast(Semantics.V7)
+            && WIPED_SERVER_AWAITS_REPLACEMENT.appliesIn(context)
         ? Optional.of(server)
         : Optional.empty();
   }
@@ -169,7 +171,7 @@ public final class RingAdministrator implements Administrator<QuorumMessage> {
   }
 
   private void approach(Command goal) {
-    if (context.semantics().isAtLeast(Semantics.V7)
+    if (RING_CHANGES_CHECK_FOR_DEAD_SERVERS.appliesIn(context)
         && (!leaving(goal).isEmpty() || joining(goal).isPresent())) {
       inquiry = new RingStatusInquiry(++inquiries, ring.nodes());
       announce();

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.leaderless.config;
 
+import static dev.faultline.protocols.storage.StorageCorrection.CLIENTS_FOLLOW_THE_JAVA_DRIVER;
+import static dev.faultline.protocols.storage.StorageCorrection.QUORUM_REPLICAS_ARE_SPREAD;
+
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.system.CacheConfigGenerator;
 import dev.faultline.protocols.client.Waits;
@@ -103,7 +106,8 @@ public record QuorumConfig(
 
   /** Returns the settings of the Java driver, if clients use it. */
   public Optional<DriverSettings> driver(Semantics semantics) {
-    return driver.filter(settings -> !isDynamo() && semantics.isAtLeast(Semantics.V7));
+    return driver.filter(
+        settings -> !isDynamo() && CLIENTS_FOLLOW_THE_JAVA_DRIVER.appliesIn(semantics));
   }
 
   public boolean isDynamo() {
@@ -133,7 +137,7 @@ public record QuorumConfig(
         .strategy()
         .filter(strategy -> !isDynamo())
         .map(strategy -> strategy == CassandraSettings.Strategy.NETWORK_TOPOLOGY)
-        .orElse(semantics.isAtLeast(Semantics.V6));
+        .orElse(QUORUM_REPLICAS_ARE_SPREAD.appliesIn(semantics));
   }
 
   /** Returns the number of replicas of a key in all regions together. */

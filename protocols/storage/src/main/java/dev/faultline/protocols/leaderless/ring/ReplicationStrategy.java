@@ -1,5 +1,7 @@
 package dev.faultline.protocols.leaderless.ring;
 
+import static dev.faultline.protocols.storage.StorageCorrection.QUORUM_REPLICAS_ARE_SPREAD;
+
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.hashing.Member;
 import dev.faultline.protocols.hashing.Ring;
@@ -58,7 +60,7 @@ final class ReplicationStrategy {
     locations.stream()
         .distinct()
         .forEach(rack -> racksByRegion.merge(rack.region(), 1, Integer::sum));
-    if (semantics.isAtLeast(Semantics.V6)) {
+    if (QUORUM_REPLICAS_ARE_SPREAD.appliesIn(semantics)) {
       locations.stream()
           .map(at -> new Locality(at.region(), at.zone(), ""))
           .distinct()

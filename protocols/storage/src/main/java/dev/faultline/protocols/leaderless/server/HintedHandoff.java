@@ -1,5 +1,8 @@
 package dev.faultline.protocols.leaderless.server;
 
+import static dev.faultline.protocols.storage.StorageCorrection.DEAD_SERVER_DISCARDS_ITS_HINTS;
+import static dev.faultline.protocols.storage.StorageCorrection.HINT_WINDOW_IS_PERSISTENT;
+
 import dev.faultline.protocols.leaderless.QuorumFact.HintDiscarded;
 import dev.faultline.protocols.leaderless.QuorumFact.HintExpired;
 import dev.faultline.protocols.leaderless.QuorumFact.HintWindowExceeded;
@@ -9,7 +12,6 @@ import dev.faultline.protocols.leaderless.data.Hint;
 import dev.faultline.protocols.leaderless.data.KeyedRow;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +37,7 @@ final class HintedHandoff {
     this.sender = sender;
     this.isWindowPersistent =
         server.config.cassandra().persistentHintWindow()
-            && server.context.semantics().isAtLeast(Semantics.V7);
+            && HINT_WINDOW_IS_PERSISTENT.appliesIn(server.context);
   }
 
   /** Stores a hint and then runs the action; returns false if the settings allow no hint. */
@@ -80,7 +82,7 @@ final class HintedHandoff {
     boolean wasDeclaredDead =
         ring.dead().equals(Optional.of(self))
             || (previous.keeps(self) && !ring.nodes().contains(self));
-    if (wasDeclaredDead && server.context.semantics().isAtLeast(Semantics.V7)) {
+    if (wasDeclaredDead && DEAD_SERVER_DISCARDS_ITS_HINTS.appliesIn(server.context)) {
       server.storage.hints().forEach(this::discard);
     } else {
       discardHintsForDeadServer();

@@ -1,9 +1,10 @@
 package dev.faultline.protocols.leaderless.server;
 
+import static dev.faultline.protocols.storage.StorageCorrection.COMMIT_LOG_LAG_BLOCKS_WRITES;
+
 import dev.faultline.disk.BackgroundSync;
 import dev.faultline.protocols.leaderless.AuditFact.WriteBlocked;
 import dev.faultline.protocols.leaderless.config.ServerSettings;
-import dev.faultline.values.Semantics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -27,7 +28,7 @@ final class PeriodicCommitLog {
     ServerSettings settings = server.config.server();
     this.server = server;
     this.blocksWrites =
-        !settings.syncsBeforeAck() && server.context.semantics().isAtLeast(Semantics.V7);
+        !settings.syncsBeforeAck() && COMMIT_LOG_LAG_BLOCKS_WRITES.appliesIn(server.context);
     this.maxLagNanos = settings.maxSyncLag().toNanos();
     this.syncedAt = server.context.nanoTime();
   }

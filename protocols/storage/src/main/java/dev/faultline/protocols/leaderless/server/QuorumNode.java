@@ -1,5 +1,7 @@
 package dev.faultline.protocols.leaderless.server;
 
+import static dev.faultline.protocols.storage.StorageCorrection.WIPED_SERVER_AWAITS_REPLACEMENT;
+
 import dev.faultline.disk.Disk;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -12,7 +14,6 @@ import dev.faultline.protocols.leaderless.QuorumMessage;
 import dev.faultline.protocols.leaderless.QuorumMessage.RingUpdate;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ public final class QuorumNode implements Node<QuorumMessage> {
   public void start() {
     try {
       storage.replayLog();
-      isBlank = context.semantics().isAtLeast(Semantics.V7) && storage.isBlank();
+      isBlank = WIPED_SERVER_AWAITS_REPLACEMENT.appliesIn(context) && storage.isBlank();
       if (isBlank) {
         context.report(new FoundDamage(0));
         context.report(new DiskLost());

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.leaderless.server;
 
+import static dev.faultline.protocols.storage.StorageCorrection.DIGEST_MISMATCH_REPEATS_THE_READ;
+import static dev.faultline.protocols.storage.StorageCorrection.READS_PREFER_THE_OWN_RACK;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.leaderless.AuditFact.ReadResolved;
@@ -23,7 +26,6 @@ import dev.faultline.protocols.leaderless.ring.Quorum;
 import dev.faultline.protocols.leaderless.ring.RegionProximityOrder;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,10 +69,10 @@ final class ReadCoordinator {
         new SpeculativeRetryDelay(
             config.cassandra().speculativeRetry(), config.server().readRequestTimeout());
     this.distance =
-        context.semantics().isAtLeast(Semantics.V7)
+        READS_PREFER_THE_OWN_RACK.appliesIn(context)
             ? RegionProximityOrder.withRacks(context.topology(), context.self())
             : new RegionProximityOrder(context.topology(), server.region);
-    this.readsDigests = !config.isDynamo() && context.semantics().isAtLeast(Semantics.V7);
+    this.readsDigests = !config.isDynamo() && DIGEST_MISMATCH_REPEATS_THE_READ.appliesIn(context);
   }
 
   private int compareProximity(NodeId one, NodeId other) {

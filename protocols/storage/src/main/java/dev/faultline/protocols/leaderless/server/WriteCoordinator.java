@@ -1,5 +1,7 @@
 package dev.faultline.protocols.leaderless.server;
 
+import static dev.faultline.protocols.storage.StorageCorrection.WRITE_AT_ANY_NEVER_TIMES_OUT;
+
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.leaderless.AuditFact.HintSkipped;
@@ -22,7 +24,6 @@ import dev.faultline.protocols.leaderless.data.Version;
 import dev.faultline.protocols.leaderless.ring.Quorum;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -227,7 +228,7 @@ final class WriteCoordinator {
     boolean neverTimesOut() {
       return query.hasLevel(ConsistencyLevel.ANY)
           && !server.config.isDynamo()
-          && context.semantics().isAtLeast(Semantics.V7);
+          && WRITE_AT_ANY_NEVER_TIMES_OUT.appliesIn(context);
     }
 
     void giveUp() {

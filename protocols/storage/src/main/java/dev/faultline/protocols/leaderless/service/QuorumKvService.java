@@ -1,5 +1,7 @@
 package dev.faultline.protocols.leaderless.service;
 
+import static dev.faultline.protocols.storage.StorageCorrection.QUORUM_KV_HAS_THE_DRIVER_TIMEOUT;
+
 import dev.faultline.check.HistoryChecker;
 import dev.faultline.check.Model;
 import dev.faultline.consistency.ConsistencyChecker;
@@ -81,7 +83,7 @@ public final class QuorumKvService implements Service, DefaultTimeout {
 
   @Override
   public Semantics defaultTimeoutSince() {
-    return Semantics.V7;
+    return QUORUM_KV_HAS_THE_DRIVER_TIMEOUT.since();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.leaderless.system;
 
+import static dev.faultline.protocols.storage.StorageCorrection.COMMIT_LOG_LAG_BLOCKS_WRITES;
+import static dev.faultline.protocols.storage.StorageCorrection.HINT_WINDOW_IS_PERSISTENT;
 import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.fault.Effect;
@@ -19,7 +21,6 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.RecordShape;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -42,9 +43,12 @@ final class QuorumConfigWarnings {
             config.isDynamo() ? inactiveInDynamo(config, run) : inactiveInCassandra(config),
             inactiveInClients(config, run),
             unless(
-                run.semantics().isAtLeast(Semantics.V7),
+                HINT_WINDOW_IS_PERSISTENT.appliesIn(run.semantics()),
                 "semantics: 7",
-                "hint_window_persistent_enabled",
+                "hint_window_persistent_enabled"),
+            unless(
+                COMMIT_LOG_LAG_BLOCKS_WRITES.appliesIn(run.semantics()),
+                "semantics: 7",
                 "periodic_commitlog_sync_lag_block"),
             unless(
                 config.server().hintedHandoffEnabled(),

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.sharded.client;
 
+import static dev.faultline.protocols.storage.StorageCorrection.SHARD_CLIENT_NOTICES_BROKEN_CONNECTIONS;
+
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -19,7 +21,6 @@ import dev.faultline.protocols.sharded.table.TableResult.Cells;
 import dev.faultline.protocols.sharded.table.TableResult.Partial;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +58,7 @@ public sealed class TableClient implements Client<ShardMessage, TableOperation, 
       ShardedConfig config,
       List<NodeId> directory,
       InitialRoutes initialShards) {
-    return context.semantics().isAtLeast(Semantics.V7)
+    return SHARD_CLIENT_NOTICES_BROKEN_CONNECTIONS.appliesIn(context)
         ? new Connected(context, config, directory, initialShards)
         : new TableClient(context, config, directory, initialShards);
   }

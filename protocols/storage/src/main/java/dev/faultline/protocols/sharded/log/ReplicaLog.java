@@ -1,5 +1,7 @@
 package dev.faultline.protocols.sharded.log;
 
+import static dev.faultline.protocols.storage.StorageCorrection.SHARD_LEADER_AWAITS_ITS_OWN_DISK;
+
 import dev.faultline.disk.NamedDisk;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -21,7 +23,6 @@ import dev.faultline.protocols.sharded.ShardMessage.Wake;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.GroupElection;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,7 +137,7 @@ public final class ReplicaLog<O, R> implements EmbeddedRaftLog.Host {
 
   /** Like {@link #submit}, but the result waits for this node's disk; see {@link ApplyGate}. */
   public void serve(O operation, boolean isWrite, Consumer<R> done, Runnable refused) {
-    if (!context.semantics().isAtLeast(Semantics.V7)) {
+    if (!SHARD_LEADER_AWAITS_ITS_OWN_DISK.appliesIn(context)) {
       submit(operation, done, refused);
       return;
     }

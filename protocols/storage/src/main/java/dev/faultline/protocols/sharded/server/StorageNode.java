@@ -1,5 +1,7 @@
 package dev.faultline.protocols.sharded.server;
 
+import static dev.faultline.protocols.storage.StorageCorrection.STOP_HANDS_OVER_SHARDS;
+
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.Stored;
 import dev.faultline.node.Context;
@@ -16,7 +18,6 @@ import dev.faultline.protocols.sharded.ShardMessage.Uploaded;
 import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.placement.Shard;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ public final class StorageNode implements Node<ShardMessage> {
    */
   @Override
   public void stop(Shutdown request) {
-    if (!context.semantics().isAtLeast(Semantics.V7) || isDrained()) {
+    if (!STOP_HANDS_OVER_SHARDS.appliesIn(context) || isDrained()) {
       request.exit();
       return;
     }

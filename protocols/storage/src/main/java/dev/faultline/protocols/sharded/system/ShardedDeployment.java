@@ -1,5 +1,7 @@
 package dev.faultline.protocols.sharded.system;
 
+import static dev.faultline.protocols.storage.StorageCorrection.SHARD_REPLICAS_ARE_SPREAD;
+
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.disk.Disk;
@@ -40,7 +42,6 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +135,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedClusterSetup 
 
   @Override
   public List<ReplicaSet> replicaSets(Topology topology, RunSettings run) {
-    if (cluster.config().changesShards() || !run.semantics().isAtLeast(Semantics.V6)) {
+    if (cluster.config().changesShards() || !SHARD_REPLICAS_ARE_SPREAD.appliesIn(run.semantics())) {
       return List.of();
     }
     return Stream.concat(Stream.of(cluster.directory()), initialPlacement(topology).stream())
