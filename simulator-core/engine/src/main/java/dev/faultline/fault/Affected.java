@@ -23,12 +23,10 @@ public record Affected(List<NodeId> nodes, boolean isolated) {
     if (CustomFaultEffect.unwrap(effect) instanceof ConnectionReset reset) {
       return between(reset.from(), reset.to());
     }
+    if (LinkTargets.ends(effect).orElse(null) instanceof LinkTargets.Ends ends) {
+      return between(ends.from(), ends.to());
+    }
     return switch (effect) {
-      case Effect.Clog clog -> between(clog.from(), clog.to());
-      case Effect.Noise noise when CustomFaultEffect.of(noise).isEmpty() ->
-          between(noise.from(), noise.to());
-      case Effect.MessageFault messages -> between(messages.from(), messages.to());
-      case Effect.Partition(Cut.OneWay cut) -> between(cut.from(), cut.to());
       case Effect.Partition(Cut.Bridge cut) -> new Affected(List.of(), true);
       case Effect.Partition partition when targets.isEmpty() ->
           new Affected(effect.named().stream().distinct().toList(), false);

@@ -52,15 +52,21 @@ public record LinkTargets(List<Target> targets) {
   /** Returns the targets at the ends of an effect's links. */
   public static List<Target> of(Effect effect) {
     Stream<List<?>> lists =
-        switch (effect) {
-          case Effect.Partition(Cut.OneWay cut) -> Stream.of(cut.from(), cut.to());
-          case Effect.Partition(Cut.Links cut) -> Stream.of(cut.links());
-          case Effect.Clog clog -> Stream.of(clog.from(), clog.to());
-          case Effect.Noise noise -> Stream.of(noise.from(), noise.to());
-          case Effect.MessageFault fault -> Stream.of(fault.from(), fault.to());
-          default -> Stream.of();
-        };
+        effect instanceof Effect.Partition(Cut.Links cut)
+            ? Stream.of(cut.links())
+            : ends(effect).stream().flatMap(ends -> Stream.of(ends.from, ends.to));
     return lists.flatMap(list -> in(list).targets.stream()).toList();
+  }
+
+  /** Returns the senders and receivers of an effect that has {@code from} and {@code to}. */
+  public static Optional<Ends> ends(Effect effect) {
+    return switch (CustomFaultEffect.unwrap(effect)) {
+      case Effect.Partition(Cut.OneWay cut) -> Optional.of(new Ends(cut.from(), cut.to()));
+      case Effect.Clog clog -> Optional.of(new Ends(clog.from(), clog.to()));
+      case Effect.Noise noise -> Optional.of(new Ends(noise.from(), noise.to()));
+      case Effect.MessageFault fault -> Optional.of(new Ends(fault.from(), fault.to()));
+      default -> Optional.empty();
+    };
   }
 
   /** Returns whether an effect has this target, as its own or at an end of its links. */
@@ -78,7 +84,7 @@ public record LinkTargets(List<Target> targets) {
   }
 
   /** The senders and the receivers of a fault, or the two ends of a link. */
-  record Ends(List<NodeId> from, List<NodeId> to) {}
+  public record Ends(List<NodeId> from, List<NodeId> to) {}
 
   /**
    * Returns an effect that {@linkplain #of has targets} with other ends.

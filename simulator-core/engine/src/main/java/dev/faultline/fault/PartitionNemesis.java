@@ -1,10 +1,12 @@
 package dev.faultline.fault;
 
 import dev.faultline.values.About;
+import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +23,29 @@ public record PartitionNemesis(
   public PartitionNemesis {
     Require.atLeast(Duration.ofMillis(1), "interval", interval);
     Require.withinADay("interval", interval);
+  }
+
+  /**
+   * Returns partitions that stand for the drawn shapes before a run. The first cuts off as many of
+   * the members as the worst shape.
+   */
+  public List<Effect> partitions(int members) {
+    // The ring of three works in one direction only, so no two of them can exchange messages.
+    Effect worst =
+        new Effect.Partition(
+            members == 3
+                ? new Cut.Isolate(new Target.RandomNodes(2))
+                : new Cut.Split(new Target.RandomNodes(Math.max(1, members / 2))));
+    return members < 3 ? List.of(worst) : List.of(worst, new Effect.Partition(new Cut.Ring()));
+  }
+
+  /** Returns how long one partition can be if the nemesis lasts for the given time. */
+  public DurationRange lengths(Optional<DurationRange> lasts) {
+    // Lengths are drawn in whole milliseconds, and the end of the nemesis cuts the last one short.
+    Duration longest = Duration.ofMillis(Math.ceilDiv(2 * interval.toNanos(), 1_000_000));
+    return new DurationRange(
+        Duration.ZERO,
+        lasts.map(DurationRange::max).filter(end -> end.compareTo(longest) < 0).orElse(longest));
   }
 
   @Override

@@ -13,7 +13,8 @@ public final class ClockSkewEstimate {
     FaultTargetMatcher servers = FaultTargetMatcher.of(run, Tier.SERVERS);
     return Stream.concat(
             Stream.of(run.clock().offset().multipliedBy(2)),
-            run.effects()
+            PlannedFaults.of(run)
+                .effects()
                 .filter(effect -> effect.aim().filter(servers::mayBeHitBy).isPresent())
                 .map(effect -> skew(effect, run.duration())))
         .anyMatch(skew -> skew.abs().compareTo(limit) > 0);

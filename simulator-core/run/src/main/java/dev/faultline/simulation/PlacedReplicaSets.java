@@ -12,7 +12,7 @@ public interface PlacedReplicaSets {
   static List<ReplicaSet> of(Deployment<?> deployment, RunSettings run) {
     return deployment
         .capability(PlacedReplicaSets.class)
-        .filter(placed -> run.effects().noneMatch(Effect.Order.class::isInstance))
+        .filter(placed -> !PlannedFaults.of(run).has(Effect.Order.class))
         .map(placed ->
             placed.replicaSets(Topology.of(run.network().geography(), run.placement()), run))
         .orElseGet(() -> ServerTraits.of(deployment).replicaSets());

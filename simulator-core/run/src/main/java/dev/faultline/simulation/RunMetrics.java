@@ -76,10 +76,7 @@ final class RunMetrics {
     List<Validation> gates = options.validations();
     this.period = new Period(settings.warmUp().toNanos(), end, Windows.of(end).length());
     this.severalOpen = settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent();
-    boolean hasFaults =
-        !settings.actions().isEmpty()
-            || !settings.rules().isEmpty()
-            || settings.network().isLossy();
+    boolean hasFaults = !PlannedFaults.of(settings).isEmpty() || settings.network().isLossy();
     this.symptoms =
         new SymptomCollector(
             period, hasFaults, system.detectsFailures(), system.lostWrites(), faults.times());

@@ -2,7 +2,7 @@ package dev.faultline.family.maelstrom;
 
 import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
 import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
-import dev.faultline.fault.Effect;
+import dev.faultline.fault.RollingRestarts;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
 import dev.faultline.random.Distribution;
@@ -44,7 +44,7 @@ public final class MaelstromShrinkRestrictions implements ShrinkRestrictionsPlug
   static List<FaultKind> kinds(Scenario scenario) {
     return scenario.faults().stream()
         .map(Fault::effect)
-        .map(effect -> effect instanceof Effect.RollingRestart rolling ? rolling.each() : effect)
+        .map(RollingRestarts::stepOf)
         .map(FaultKind::causedBy)
         .toList();
   }

@@ -4,6 +4,7 @@ import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.RollingRestarts;
 import dev.faultline.fault.Target;
 import dev.faultline.program.config.DowntimeLimits;
 import dev.faultline.program.config.ProgramConfig;
@@ -157,9 +158,9 @@ record DowntimeFaultFilter(DowntimeLimits limits, Scene scene) {
     Target target = effect.aim().orElseGet(Target.All::new);
     List<NodeId> candidates = limits.candidates(target, scene.clients());
     int atOnce =
-        effect instanceof Effect.RollingRestart rolling
-            ? rolling.batch()
-            : count(target, candidates.size());
+        RollingRestarts.in(effect)
+            .map(Effect.RollingRestart::batch)
+            .orElse(count(target, candidates.size()));
     return Math.min(atOnce, candidates.stream().filter(limit.servers()::contains).count())
         <= limit.tolerated();
   }

@@ -1,10 +1,8 @@
 package dev.faultline.program.config;
 
-import dev.faultline.fault.Effect;
-import dev.faultline.fault.FaultAction;
-import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LeaderTargetFinder;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -50,12 +48,8 @@ public final class ConfigWarnings {
               "has no effect, because programs always read damaged bytes as they are",
               false));
     }
-    Stream<Effect> effects =
-        Stream.concat(
-            run.actions().stream().map(FaultAction::effect),
-            run.rules().stream().map(FaultRule::effect));
     if (!config.facts().containsKey(ProgramConfig.LEADER)
-        && effects.anyMatch(LeaderTargetFinder::areIn)) {
+        && PlannedFaults.of(run).effects().anyMatch(LeaderTargetFinder::areIn)) {
       warnings.add(
           new Misfit(
               "facts.leader",

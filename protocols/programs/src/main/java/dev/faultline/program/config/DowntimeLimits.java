@@ -1,11 +1,10 @@
 package dev.faultline.program.config;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.FaultAction;
-import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.RollingRestarts;
 import dev.faultline.fault.Target;
 import dev.faultline.simulation.DowntimeBudget;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
@@ -13,7 +12,6 @@ import dev.faultline.simulation.StoppableServers;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,8 +24,7 @@ public record DowntimeLimits(ProgramConfig config, List<NodeId> servers)
 
   /** Returns whether an effect ends processes or damages disks, unlike a pause or a slow disk. */
   public static boolean stopsOrDamages(Effect effect) {
-    return effect.keepsDown()
-        || effect instanceof Effect.RollingRestart
+    return RollingRestarts.stepOf(effect).keepsDown()
         || effect instanceof Effect.Upgrade
         || effect instanceof Effect.FailSyncs
         || effect instanceof Effect.FullDisk
@@ -106,37 +103,13 @@ public record DowntimeLimits(ProgramConfig config, List<NodeId> servers)
 
   /** Returns the protected nodes that the faults of a run can stop or damage. */
   public List<NodeId> protectedTargets(RunSettings run) {
-    Stream<NodeId> once =
-        run.actions().stream().flatMap(action -> targets(action.effect(), reporter(action), run));
-    Stream<NodeId> repeated =
-        run.rules().stream().flatMap(rule -> targets(rule.effect(), reporter(rule), run));
-    return Stream.concat(once, repeated)
+    return PlannedFaults.of(run)
+        .targetsOf(fault -> stopsOrDamages(fault.effect()))
+        .flatMap(target -> candidates(target, run.clients()).stream())
         .filter(node -> servers.contains(node) ? isProtectedServer(node) : !mayStop(node))
         .distinct()
         .sorted()
         .toList();
-  }
-
-  private static Optional<NodeId> reporter(FaultAction action) {
-    return switch (action.anchor()) {
-      case Anchor.OnFact fact -> fact.node();
-      case Anchor.OnDisk disk -> disk.node();
-      default -> Optional.empty();
-    };
-  }
-
-  private static Optional<NodeId> reporter(FaultRule rule) {
-    return rule.schedule() instanceof FaultRule.Each each
-        ? each.trigger().node()
-        : Optional.empty();
-  }
-
-  private Stream<NodeId> targets(Effect effect, Optional<NodeId> reporter, RunSettings run) {
-    return effect.aim().filter(target -> stopsOrDamages(effect)).stream()
-        .flatMap(target ->
-            target instanceof Target.Reporter && reporter.isPresent()
-                ? reporter.stream()
-                : candidates(target, run.clients()).stream());
   }
 
   /** Returns the nodes among which a target chooses. A protected server is never the leader. */

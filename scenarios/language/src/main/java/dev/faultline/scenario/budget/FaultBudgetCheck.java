@@ -1,13 +1,13 @@
 package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.Effect.Fate;
-import dev.faultline.fault.FaultAction;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.DowntimeBudget;
 import dev.faultline.simulation.FaultBudget;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
 import java.util.ArrayList;
@@ -128,11 +128,10 @@ public final class FaultBudgetCheck {
 
   private int permanentlyDown(FaultBudgetScope scope) {
     MaxAffectedServers affected = new MaxAffectedServers(scope);
-    for (FaultAction action : settings.actions()) {
-      if (action.effect().keepsDown() && action.lasts().isEmpty()) {
-        affected.add(budgets.resolveTarget(action.effect()), false);
-      }
-    }
+    PlannedFaults.of(settings).stream()
+        .filter(fault -> fault.start() instanceof PlannedFault.Once)
+        .filter(fault -> fault.effect().keepsDown() && fault.duration().isEmpty())
+        .forEach(fault -> affected.add(budgets.resolveTarget(fault.effect()), false));
     for (FaultWindow window : windows) {
       if (window.isWipe() && window.to() >= settings.duration().toNanos()) {
         affected.add(window.effect(), window.repeats());
@@ -153,12 +152,7 @@ public final class FaultBudgetCheck {
     return settings.network().link().corrupt().isNone()
         && settings.network().classes().stream()
             .allMatch(link -> link.settings().corrupt().isNone())
-        && none(FaultBudgetCheck::corrupts);
-  }
-
-  private static boolean corrupts(Effect effect) {
-    return (effect instanceof Effect.Noise noise && noise.corrupt().isPresent())
-        || (effect instanceof Effect.MessageFault fault && fault.fate() instanceof Fate.Corrupt);
+        && windows.stream().noneMatch(window -> window.fault().corruptsMessages());
   }
 
   private boolean none(Predicate<Effect> unwanted) {

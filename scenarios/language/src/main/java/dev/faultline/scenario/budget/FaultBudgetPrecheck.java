@@ -34,7 +34,6 @@ public final class FaultBudgetPrecheck {
   private final List<NodeId> servers;
   private final List<NodeId> spares;
   private final List<FaultWindow> windows;
-  private final FaultStartFormatter startText;
   private final MembershipPredictor membership;
   private final Drift drift;
   private final List<TimingAssumptionCheck.BrokenAssumption> brokenAssumptions;
@@ -54,7 +53,6 @@ public final class FaultBudgetPrecheck {
     this.budget = budgets.whole();
     this.drift = settings.clock().drift();
     this.windows = FaultWindow.of(settings, budgets);
-    this.startText = new FaultStartFormatter(settings, budgets);
     this.membership = new MembershipPredictor(servers, windows);
     this.brokenAssumptions = TimingAssumptionCheck.brokenAssumptions(settings, budgets, windows);
   }
@@ -142,7 +140,7 @@ public final class FaultBudgetPrecheck {
    * only means that the fault can be injected at any time.
    */
   private String at(FaultWindow window) {
-    String when = window.from() == 0 ? "" : startText.of(window);
+    String when = window.from() == 0 ? "" : FaultStartFormatter.of(window);
     return when + "; " + protocol;
   }
 

@@ -1,6 +1,5 @@
 package dev.faultline.scenario.budget;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.LinkTargets;
@@ -21,14 +20,13 @@ record FaultTargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> g
     if (LinkTargets.of(effect).stream().anyMatch(this::with)) {
       return true;
     }
-    return switch (effect) {
-      case Effect.Partition partition -> with(partition);
-      case Effect.Clog(List<NodeId> from, List<NodeId> to) -> with(from, to);
-      case Effect.Noise noise when CustomFaultEffect.of(noise).isEmpty() ->
-          with(noise.from(), noise.to());
-      case Effect.MessageFault fault -> with(fault.from(), fault.to());
-      default -> effect.aim().map(this::with).orElse(true);
-    };
+    if (effect instanceof Effect.Partition partition) {
+      return with(partition);
+    }
+    return LinkTargets.ends(effect)
+        .map(ends -> with(ends.from(), ends.to()))
+        .or(() -> effect.aim().map(this::with))
+        .orElse(true);
   }
 
   /** Returns whether some links can involve the servers; an empty side means all nodes. */

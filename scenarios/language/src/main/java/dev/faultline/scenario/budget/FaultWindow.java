@@ -3,17 +3,20 @@ package dev.faultline.scenario.budget;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.GatedRollingRestart;
 import dev.faultline.fault.Target;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * An interval of virtual time in which a fault can be active. Times are in nanoseconds.
@@ -21,28 +24,20 @@ import java.util.Optional;
  * @param from inclusive
  * @param to exclusive
  * @param duration the maximum duration of one injection
- * @param repeats whether the fault can be injected repeatedly, on different nodes
+ * @param effect the largest effect of one injection, with groups replaced by their servers
  */
-record FaultWindow(long from, long to, long duration, Effect effect, boolean repeats) {
+record FaultWindow(long from, long to, long duration, Effect effect, PlannedFault fault) {
   /** The maximum number of injections of a periodic fault that are analyzed. */
   private static final int MAX_INJECTIONS = 10_000;
 
   /** Returns all fault windows of a run, sorted by start time. */
   static List<FaultWindow> of(RunSettings settings, Budgets budgets) {
     long end = settings.duration().toNanos();
-    List<FaultWindow> windows = new ArrayList<>();
-    for (FaultAction action : settings.actions()) {
-      boolean isAtTime = action.anchor() instanceof Anchor.At;
-      windows.add(
-          of(action, end)
-              .withResolvedTarget(budgets)
-              .spanningAllBatches(settings.servers(), end, isAtTime));
-    }
-    if (!settings.replayed()) {
-      settings.rules().forEach(rule -> add(rule, end, windows));
-    }
-    windows.replaceAll(window ->
-        window.withResolvedTarget(budgets).spanningAllBatches(settings.servers(), end, false));
+    List<FaultWindow> windows =
+        PlannedFaults.of(settings).stream()
+            .flatMap(fault -> of(fault, budgets.resolveTarget(fault.effect()), end))
+            .map(window -> window.spanningAllBatches(settings.servers(), end))
+            .toList();
     List<FaultWindow> commands =
         windows.stream().filter(window -> window.effect instanceof Effect.Order).toList();
     return windows.stream()
@@ -52,86 +47,49 @@ record FaultWindow(long from, long to, long duration, Effect effect, boolean rep
         .toList();
   }
 
-  private FaultWindow withResolvedTarget(Budgets budgets) {
-    return new FaultWindow(from, to, duration, budgets.resolveTarget(effect), repeats);
+  private static Stream<FaultWindow> of(PlannedFault fault, Effect effect, long end) {
+    long duration = longest(fault.duration()).orElse(end);
+    return starts(fault.start(), end)
+        .map(start -> {
+          long to = longest(fault.lasts()).map(lasts -> start.latest + lasts).orElse(end);
+          return new FaultWindow(start.earliest, Math.min(end, to), duration, effect, fault);
+        });
   }
 
-  /** Extends the window of a rolling restart to the end of its last batch. */
-  private FaultWindow spanningAllBatches(List<NodeId> servers, long end, boolean isAtTime) {
-    if (!(effect instanceof Effect.RollingRestart rolling)) {
-      return this;
-    }
-    long lastOffset =
-        rolling.turns(targets(rolling, servers), Optional.empty()).getLast().start().toNanos();
-    long lastStart = isAtTime ? Math.min(to, from + lastOffset) : to;
-    long down = rolling.down().toNanos();
-    return new FaultWindow(
-        from, Math.min(end, lastStart + down), down, anyBatch(rolling, servers), repeats);
+  private static Optional<Long> longest(Optional<DurationRange> range) {
+    return range.map(given -> given.max().toNanos());
   }
 
-  /** Returns an effect that stops any one batch of a rolling restart. */
-  static Effect anyBatch(Effect.RollingRestart rolling, List<NodeId> servers) {
-    return rolling
-        .each()
-        .aimedAt(new Target.RandomSets(1, rolling.batches(targets(rolling, servers))));
-  }
+  private record StartTimes(long earliest, long latest) {}
 
-  private static List<NodeId> targets(Effect.RollingRestart rolling, List<NodeId> servers) {
-    return rolling.aim().orElseThrow() instanceof Target.Named(List<NodeId> nodes)
-        ? nodes
-        : servers;
-  }
-
-  /**
-   * Returns the window of a one-time fault. If a fact or a disk sync triggers the fault, the window
-   * lasts to the end of the run, because the trigger can fire at any time.
-   */
-  private static FaultWindow of(FaultAction action, long end) {
-    long duration = length(action.lasts(), end);
-    return switch (action.anchor()) {
-      case Anchor.At(Duration time) ->
-          new FaultWindow(
-              time.toNanos(),
-              until(time.toNanos(), action.lasts(), end),
-              duration,
-              action.effect(),
-              false);
-      case Anchor.OnFact onFact ->
-          new FaultWindow(onFact.offset().toNanos(), end, duration, action.effect(), false);
-      case Anchor.OnDisk onDisk -> new FaultWindow(0, end, duration, action.effect(), false);
+  /** Returns when a fault can begin. A fact or a disk sync can trigger it at any time. */
+  private static Stream<StartTimes> starts(PlannedFault.Start start, long end) {
+    return switch (start) {
+      case PlannedFault.Once(Anchor.At(Duration time)) ->
+          Stream.of(new StartTimes(time.toNanos(), time.toNanos()));
+      case PlannedFault.Once(Anchor.OnFact fact) ->
+          Stream.of(new StartTimes(fact.offset().toNanos(), end));
+      case PlannedFault.Once(Anchor.OnDisk disk) -> Stream.of(new StartTimes(0, end));
+      case PlannedFault.Repeated(FaultRule.Schedule schedule) -> starts(schedule, end);
     };
   }
 
-  private static void add(FaultRule rule, long end, List<FaultWindow> windows) {
-    Optional<Duration> duration = rule.lasts().map(DurationRange::max);
-    long stop = rule.schedule().until().map(Duration::toNanos).orElse(end);
-    long from = rule.schedule().from().toNanos();
-    long each = length(duration, end);
-    switch (rule.schedule()) {
-      case FaultRule.Every every -> {
-        long period = every.period().toNanos();
-        for (int i = 0; i < MAX_INJECTIONS && from + i * period < Math.min(stop, end); i++) {
-          long injection = from + i * period;
-          windows.add(
-              new FaultWindow(
-                  injection, until(injection, duration, end), each, rule.effect(), false));
-        }
-      }
+  private static Stream<StartTimes> starts(FaultRule.Schedule schedule, long end) {
+    long from = schedule.from().toNanos();
+    long stop = schedule.until().map(Duration::toNanos).orElse(end);
+    return switch (schedule) {
+      case FaultRule.Every every ->
+          LongStream.iterate(
+                  from, time -> time < Math.min(stop, end), time -> time + every.period().toNanos())
+              .limit(MAX_INJECTIONS)
+              .mapToObj(time -> new StartTimes(time, time));
       // These injections can occur at any time, but never overlap each other.
-      case FaultRule.AtRandom random ->
-          windows.add(new FaultWindow(from, until(stop, duration, end), each, rule.effect(), true));
-      case FaultRule.Each whenever -> {
-        DurationRange after = after(whenever.trigger());
-        long latest = stop + after.max().toNanos();
-        windows.add(
-            new FaultWindow(
-                from + after.min().toNanos(),
-                until(latest, duration, end),
-                each,
-                rule.effect(),
-                true));
+      case FaultRule.AtRandom random -> Stream.of(new StartTimes(from, stop));
+      case FaultRule.Each each -> {
+        DurationRange after = after(each.trigger());
+        yield Stream.of(new StartTimes(from + after.min().toNanos(), stop + after.max().toNanos()));
       }
-    }
+    };
   }
 
   private static DurationRange after(FaultRule.Trigger trigger) {
@@ -141,13 +99,27 @@ record FaultWindow(long from, long to, long duration, Effect effect, boolean rep
     };
   }
 
-  private static long until(long from, Optional<Duration> duration, long end) {
-    return duration.map(time -> Math.min(end, from + time.toNanos())).orElse(end);
+  /** Extends the window of a rolling restart to its last batch, and aims it at any one batch. */
+  private FaultWindow spanningAllBatches(List<NodeId> servers, long end) {
+    if (fault.rollingRestart().isEmpty()) {
+      return this;
+    }
+    Effect.RollingRestart rolling = fault.rollingRestart().orElseThrow();
+    List<NodeId> targets =
+        effect.aim().orElseThrow() instanceof Target.Named(List<NodeId> nodes) ? nodes : servers;
+    long lastOffset = rolling.turns(targets, Optional.empty()).getLast().start().toNanos();
+    boolean hasFixedTimes =
+        fault.start() instanceof PlannedFault.Once(Anchor.At at)
+            && !(fault.kind() instanceof GatedRollingRestart);
+    long lastStart = hasFixedTimes ? Math.min(to, from + lastOffset) : to;
+    Effect anyBatch = effect.aimedAt(new Target.RandomSets(1, rolling.batches(targets)));
+    return new FaultWindow(from, Math.min(end, lastStart + duration), duration, anyBatch, fault);
   }
 
-  /** Returns the nanoseconds of one injection; without a duration, those of the whole run. */
-  private static long length(Optional<Duration> duration, long end) {
-    return duration.map(Duration::toNanos).orElse(end);
+  /** Returns whether the fault can be injected repeatedly in this window, on different nodes. */
+  boolean repeats() {
+    return fault.start() instanceof PlannedFault.Repeated(FaultRule.Schedule schedule)
+        && !(schedule instanceof FaultRule.Every);
   }
 
   boolean isWipe() {
@@ -172,7 +144,7 @@ record FaultWindow(long from, long to, long duration, Effect effect, boolean rep
             .mapToLong(FaultWindow::from)
             .min()
             .orElse(end);
-    return new FaultWindow(from, Math.max(to, repaired), duration, effect, repeats);
+    return new FaultWindow(from, Math.max(to, repaired), duration, effect, fault);
   }
 
   /** Returns whether this is an admin command that adds, replaces or removes these servers. */

@@ -2,16 +2,15 @@ package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.FaultAction;
-import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,48 +21,46 @@ public final class RestartTimingPrecheck {
   private RestartTimingPrecheck() {}
 
   public static List<String> warnings(RunSettings run, Budgets budgets) {
-    List<String> warnings = new ArrayList<>();
-    for (FaultAction action : run.actions()) {
-      shortenedGrace(action.effect(), action.lasts()).ifPresent(warnings::add);
-      if (action.anchor() instanceof Anchor.At(Duration start)
-          && budgets.resolveTarget(action.effect()) instanceof Effect.RollingRestart rolling) {
-        unfinished(rolling, start, action.lasts(), run).ifPresent(warnings::add);
-      }
-    }
-    for (FaultRule rule : run.rules()) {
-      shortenedGrace(rule.effect(), rule.lasts().map(DurationRange::max)).ifPresent(warnings::add);
-    }
-    return warnings.stream().distinct().toList();
-  }
-
-  private static Optional<String> shortenedGrace(Effect effect, Optional<Duration> duration) {
-    return effect instanceof Effect.RollingRestart rolling
-        ? shortenedGrace(rolling.each(), "down", rolling.down())
-        : duration.flatMap(down -> shortenedGrace(effect, "for", down));
+    PlannedFaults faults = PlannedFaults.of(run);
+    boolean membersChange =
+        faults.effects().anyMatch(effect -> FaultDescriptor.of(effect).changesMembers());
+    return faults.stream()
+        .flatMap(fault ->
+            Stream.of(
+                fault.duration().flatMap(down -> shortenedGrace(fault, down.max())),
+                unfinished(fault, knownTargets(fault, run, budgets, membersChange), run)))
+        .flatMap(Optional::stream)
+        .distinct()
+        .toList();
   }
 
   /**
    * Warns if the grace period of a {@code stop} is longer than the node's downtime. The default
    * grace period is exempt, because it outlasts most faults and the user did not choose it.
    */
-  private static Optional<String> shortenedGrace(Effect effect, String key, Duration down) {
-    return effect instanceof Effect.Stop stop
+  private static Optional<String> shortenedGrace(PlannedFault fault, Duration down) {
+    return fault.effect() instanceof Effect.Stop stop
             && !stop.grace().equals(Effect.Stop.USUAL_GRACE)
             && stop.grace().compareTo(down) > 0
         ? Optional.of(
             "'grace' ("
                 + Durations.format(stop.grace())
                 + ") is longer than '"
-                + key
+                + (fault.rollingRestart().isPresent() ? "down" : "for")
                 + "': a node that has not exited is killed after "
                 + Durations.format(down)
                 + " at the latest")
         : Optional.empty();
   }
 
+  /** Waiting for the in-sync replicas can only make the last restart end later. */
   private static Optional<String> unfinished(
-      Effect.RollingRestart rolling, Duration start, Optional<Duration> duration, RunSettings run) {
-    return rolling.turns(knownTargets(rolling, run), duration).stream()
+      PlannedFault fault, List<NodeId> targets, RunSettings run) {
+    if (!(fault.start() instanceof PlannedFault.Once(Anchor.At(Duration start)))) {
+      return Optional.empty();
+    }
+    return fault.rollingRestart().stream()
+        .flatMap(rolling -> rolling.turns(targets, fault.lasts().map(DurationRange::max)).stream())
         .map(turn -> start.plus(turn.end()))
         .max(Comparator.naturalOrder())
         .filter(end -> end.compareTo(run.duration()) > 0)
@@ -77,16 +74,12 @@ public final class RestartTimingPrecheck {
   }
 
   /** Returns the targets; empty if they are random, or admin commands may change the members. */
-  private static List<NodeId> knownTargets(Effect.RollingRestart rolling, RunSettings run) {
-    boolean membersChange =
-        Stream.concat(
-                run.actions().stream().map(FaultAction::effect),
-                run.rules().stream().map(FaultRule::effect))
-            .anyMatch(effect -> FaultDescriptor.of(effect).changesMembers());
-    return switch (rolling.aim().orElseThrow()) {
+  private static List<NodeId> knownTargets(
+      PlannedFault fault, RunSettings run, Budgets budgets, boolean membersChange) {
+    return switch (budgets.resolveTarget(fault.effect()).aim().orElse(null)) {
       case Target.Named named -> named.nodes();
       case Target.All all when !membersChange -> run.nodes();
-      default -> List.of();
+      case null, default -> List.of();
     };
   }
 }

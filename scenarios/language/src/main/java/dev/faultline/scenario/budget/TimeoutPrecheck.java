@@ -1,9 +1,6 @@
 package dev.faultline.scenario.budget;
 
-import dev.faultline.fault.Effect;
 import dev.faultline.fault.EffectKind;
-import dev.faultline.fault.FaultAction;
-import dev.faultline.fault.FaultRule;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
@@ -11,6 +8,7 @@ import dev.faultline.network.RoundTrips;
 import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.SocketDeployment;
 import dev.faultline.simulation.Timeout;
@@ -77,12 +75,9 @@ public final class TimeoutPrecheck {
   }
 
   private boolean duplicatesByFault() {
-    return Stream.concat(
-            settings.actions().stream().map(FaultAction::effect),
-            settings.rules().stream().map(FaultRule::effect))
-        .anyMatch(effect ->
-            EffectKind.of(effect.kind()) == EffectKind.DUPLICATE
-                || (effect instanceof Effect.Noise noise && noise.duplicate().isPresent()));
+    PlannedFaults faults = PlannedFaults.of(settings);
+    return faults.effects().anyMatch(effect -> EffectKind.of(effect.kind()) == EffectKind.DUPLICATE)
+        || faults.network().anyMatch(noise -> noise.duplicate().isPresent());
   }
 
   /**

@@ -5,7 +5,6 @@ import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.fault.FaultDescriptor;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.Norm;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.TimingAssumption;
@@ -24,7 +23,6 @@ final class TimingAssumptionCheck {
   private final RunSettings settings;
   private final Budgets budgets;
   private final List<FaultWindow> windows;
-  private final FaultStartFormatter startText;
   private final Norm baseline;
   private final Duration farthest;
 
@@ -32,7 +30,6 @@ final class TimingAssumptionCheck {
     this.settings = settings;
     this.budgets = budgets;
     this.windows = windows;
-    this.startText = new FaultStartFormatter(settings, budgets);
     this.farthest = settings.network().geography().farthest().plus(longestDelayByType(settings));
     this.baseline =
         new Norm(
@@ -75,7 +72,7 @@ final class TimingAssumptionCheck {
                 .apply(window, budgets.timing(window.effect()))
                 .map(broken ->
                     new BrokenAssumption(
-                        "the faults can " + broken.cause() + startText.of(window),
+                        "the faults can " + broken.cause() + FaultStartFormatter.of(window),
                         broken.reliedOn()))
                 .stream())
         .findFirst();
@@ -83,13 +80,9 @@ final class TimingAssumptionCheck {
 
   private Optional<BrokenAssumption> partition() {
     return first((window, reliedOn) ->
-        reliedOn.connected() && cutsLinks(window.effect())
+        reliedOn.connected() && window.effect() instanceof Effect.Partition
             ? Optional.of(new BrokenAssumption("cut links", "a network without partitions"))
             : Optional.empty());
-  }
-
-  private static boolean cutsLinks(Effect effect) {
-    return FaultKind.causedBy(effect) == FaultKind.PARTITION;
   }
 
   private Optional<BrokenAssumption> clockJump() {
@@ -112,7 +105,7 @@ final class TimingAssumptionCheck {
         .or(this::brokenConnection)
         .or(() ->
             first((window, reliedOn) ->
-                reliedOn.connected() && cutsLinks(window.effect())
+                reliedOn.connected() && window.effect() instanceof Effect.Partition
                     ? Optional.empty() // Already reported by partition().
                     : late(
                         FaultDescriptor.of(window.effect())

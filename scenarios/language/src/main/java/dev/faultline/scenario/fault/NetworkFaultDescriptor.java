@@ -75,8 +75,7 @@ record NetworkFaultDescriptor() implements DelayingFaultDescriptor<Noise> {
     boolean loses =
         Stream.of(noise.loss(), noise.corrupt())
             .anyMatch(share -> share.filter(given -> !given.isNone()).isPresent());
-    boolean partitions = FaultKind.causedBy(noise) == FaultKind.PARTITION;
-    return loses || partitions || noise.burst().isPresent()
+    return loses || noise.burst().isPresent()
         ? Norm.NEVER
         : noise.latency().map(Distribution::longest).orElse(Duration.ZERO);
   }

@@ -120,9 +120,8 @@ record RollingRestartFaultDescriptor() implements FaultDescriptor<Effect> {
     return 0;
   }
 
-  /** One that waits for the in-sync replicas has no times for the fault budget to check. */
   @Override
   public boolean stops(Effect effect) {
-    return effect instanceof RollingRestart;
+    return true;
   }
 }

@@ -1,8 +1,6 @@
 package dev.faultline.protocols.balancer.system;
 
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.FaultAction;
-import dev.faultline.fault.FaultRule;
 import dev.faultline.network.Locality;
 import dev.faultline.network.Placement;
 import dev.faultline.network.RoundTrips;
@@ -15,6 +13,7 @@ import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.LossRetransmission;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -175,8 +174,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
                     .count()
                 > 1
             || !config.errors().isEmpty()
-            || !run.actions().isEmpty()
-            || !run.rules().isEmpty()
+            || !PlannedFaults.of(run).isEmpty()
             || !run.network().link().loss().isNone();
     return calls
         .hedging()
@@ -222,11 +220,8 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
 
   private boolean mayGoUnanswered() {
     return (!run.network().link().loss().isNone() && !LossRetransmission.occursIn(run))
-        || Stream.concat(
-                run.actions().stream().map(FaultAction::effect),
-                run.rules().stream().map(FaultRule::effect))
-            .map(
-                effect -> effect instanceof Effect.RollingRestart rolling ? rolling.each() : effect)
+        || PlannedFaults.of(run)
+            .effects()
             .anyMatch(effect ->
                 effect instanceof Effect.Crash
                     || effect instanceof Effect.Pause

@@ -7,6 +7,7 @@ import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.Shedding;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Share;
@@ -17,7 +18,7 @@ record UnusedServerSettingsFinder(BalancerConfig config, RunSettings run) {
   Stream<InactiveSetting> all() {
     boolean hasErrors =
         config.errors().values().stream().anyMatch(share -> !share.isNone())
-            || run.effects().anyMatch(Effect.Errors.class::isInstance);
+            || PlannedFaults.of(run).has(Effect.Errors.class);
     return Stream.of(
             unless(config.coldStart().isPositive(), "coldStart above 0s", "coldSpeed"),
             unless(!config.coldSpeed().equals(Share.ALL), "coldSpeed below 100%", "coldStart"),

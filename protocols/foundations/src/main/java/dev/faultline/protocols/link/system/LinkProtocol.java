@@ -2,7 +2,6 @@ package dev.faultline.protocols.link.system;
 
 import static dev.faultline.simulation.InactiveSetting.unless;
 
-import dev.faultline.fault.Effect;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
@@ -33,6 +32,8 @@ import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunRequirements;
 import dev.faultline.simulation.RunSettings;
@@ -152,14 +153,7 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
   private static boolean corrupts(RunSettings run) {
     return !run.network().link().corrupt().isNone()
         || run.network().classes().stream().anyMatch(links -> !links.settings().corrupt().isNone())
-        || run.actions().stream().anyMatch(action -> corrupts(action.effect()))
-        || run.rules().stream().anyMatch(rule -> corrupts(rule.effect()));
-  }
-
-  private static boolean corrupts(Effect effect) {
-    return (effect instanceof Effect.Noise noise && noise.corrupt().isPresent())
-        || (effect instanceof Effect.MessageFault fault
-            && fault.fate() instanceof Effect.Fate.Corrupt);
+        || PlannedFaults.of(run).stream().anyMatch(PlannedFault::corruptsMessages);
   }
 
   @Override

@@ -9,11 +9,14 @@ import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.simulation.FaultTargetMatcher;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -71,7 +74,7 @@ final class MqttConfigWarnings {
     if (config.cleanSession() || config.qos() == 0) {
       return List.of();
     }
-    List<Effect> faults = run.effects().toList();
+    PlannedFaults faults = PlannedFaults.of(run);
     List<Misfit> misfits = new ArrayList<>();
     if (!faults.isEmpty() || run.network().isLossy()) {
       misfits.add(
@@ -82,7 +85,7 @@ final class MqttConfigWarnings {
     }
     if (run.semantics().isAtLeast(Semantics.V7)
         && config.mosquitto().persistence() == Persistence.SYNC
-        && faults.stream().anyMatch(fault -> mayStopBroker(fault, run))) {
+        && mayHitBroker(MqttConfigWarnings::restartsBroker, run)) {
       misfits.add(
           new Misfit(
               PERSISTENCE,
@@ -95,7 +98,7 @@ final class MqttConfigWarnings {
   /** Returns the differences from Mosquitto and Paho that a scenario depends on. */
   static Stream<Misfit> differences(MqttConfig config, RunSettings run) {
     boolean persists = !config.cleanSession();
-    boolean mayLosePackets = run.network().isLossy() || run.effects().findAny().isPresent();
+    boolean mayLosePackets = run.network().isLossy() || !PlannedFaults.of(run).isEmpty();
     return Stream.of(
             warningIf(
                 mayLosePackets && run.network().tcp().isEmpty(),
@@ -104,7 +107,7 @@ final class MqttConfigWarnings {
             warningIf(
                 persists
                     && config.broker(run.semantics()).persistence() == Persistence.PERIODIC
-                    && breaksBrokersDisk(run),
+                    && mayHitBroker(PlannedFault::breaksDisks, run),
                 "faults",
                 "this broker goes down if its disk is full or fails during a save; Mosquitto logs the error and keeps serving"),
             warningIf(
@@ -120,29 +123,26 @@ final class MqttConfigWarnings {
         .flatMap(Function.identity());
   }
 
-  private static boolean breaksBrokersDisk(RunSettings run) {
-    return run.effects()
-        .filter(fault -> fault instanceof Effect.FullDisk || fault instanceof Effect.FailSyncs)
-        .flatMap(fault -> fault.aim().stream())
+  private static boolean mayHitBroker(Predicate<PlannedFault> kind, RunSettings run) {
+    return PlannedFaults.of(run)
+        .targetsOf(kind)
         .anyMatch(FaultTargetMatcher.of(run, MqttProtocol.BROKERS)::mayBeHitBy);
   }
 
   private static boolean restarts(FaultTargetMatcher nodes, RunSettings run) {
-    return run.effects()
-        .filter(fault -> !(fault instanceof Effect.Crash crash && crash.wipe()))
-        .anyMatch(fault -> fault.keepsDown() && nodes.isNamedBy(fault));
+    return PlannedFaults.of(run)
+        .targetsOf(MqttConfigWarnings::restartsWithDisk)
+        .anyMatch(nodes::isNamedBy);
   }
 
-  private static boolean mayStopBroker(Effect fault, RunSettings run) {
-    Effect each = fault instanceof Effect.RollingRestart roll ? roll.each() : fault;
-    if (each instanceof Effect.Crash crash && crash.wipe()) {
-      return false;
-    }
-    boolean stops =
-        each.keepsDown() || each instanceof Effect.FailSyncs || each instanceof Effect.Upgrade;
-    return stops
-        && each.aim()
-            .filter(FaultTargetMatcher.of(run, MqttProtocol.BROKERS)::mayBeHitBy)
-            .isPresent();
+  private static boolean restartsWithDisk(PlannedFault fault) {
+    return fault.effect().keepsDown()
+        && !(fault.effect() instanceof Effect.Crash crash && crash.wipe());
+  }
+
+  private static boolean restartsBroker(PlannedFault fault) {
+    return restartsWithDisk(fault)
+        || fault.kind() instanceof Effect.FailSyncs
+        || fault.kind() instanceof Effect.Upgrade;
   }
 }

@@ -293,6 +293,7 @@ class MosquittoBehaviourTest {
       textBlock =
           """
           qos: 2                         | faults=[{ at: 1s, for: 1s, kill: { target: s1 } }] | system.config.subscriptionQos=1 | await PUBREL
+          qos: 2                         | faults=[{ at: 1s, rollingRestart: { target: s1, down: 1s, every: 1s } }] | system.config.subscriptionQos=1 | await PUBREL
           """)
   void aScenarioThatDependsOnADifferenceIsWarned(
       String config, String cause, String cure, String subject) {

@@ -14,6 +14,8 @@ import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
 import dev.faultline.simulation.FaultTargetMatcher;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -84,7 +86,7 @@ public final class BlockStoreComponents {
               false));
     }
     if (slowsTcp(run.network().link().latency(), run.network().link().loss())
-        || run.effects().anyMatch(BlockStoreComponents::slowsTcp)) {
+        || PlannedFaults.of(run).network().anyMatch(BlockStoreComponents::slowsTcp)) {
       misfits.add(
           new Misfit(
               "diskBandwidth",
@@ -92,7 +94,8 @@ public final class BlockStoreComponents {
               false));
     }
     FaultTargetMatcher nameNodes = FaultTargetMatcher.of(run, BlockStoreServerRoles.NAME_NODES);
-    if (run.effects()
+    if (PlannedFaults.of(run)
+        .effects()
         .anyMatch(fault ->
             fault instanceof Effect.FullDisk(Target target) && nameNodes.mayBeHitBy(target))) {
       misfits.add(
@@ -101,7 +104,8 @@ public final class BlockStoreComponents {
               "a name node continues with a full disk; that of HDFS enters safe mode, and accepts no writes",
               false));
     }
-    if (run.effects()
+    if (PlannedFaults.of(run)
+        .effects()
         .anyMatch(fault ->
             fault instanceof Effect.Crash(Target target, boolean wipe)
                 && wipe
@@ -115,11 +119,10 @@ public final class BlockStoreComponents {
     return misfits.stream();
   }
 
-  private static boolean slowsTcp(Effect fault) {
-    return fault instanceof Effect.Noise noise
-        && slowsTcp(
-            noise.latency().orElse(LinkSettings.CALM.latency()),
-            noise.loss().orElse(LinkSettings.CALM.loss()));
+  private static boolean slowsTcp(Effect.Noise noise) {
+    return slowsTcp(
+        noise.latency().orElse(LinkSettings.CALM.latency()),
+        noise.loss().orElse(LinkSettings.CALM.loss()));
   }
 
   /** Total loss stalls a transfer, as it does in TCP. */
@@ -131,9 +134,8 @@ public final class BlockStoreComponents {
 
   /** Returns whether a fault may fill the disk of a data node, or make it fail. */
   public static boolean mayBreakDataDisk(Tier dataNodeTier, RunSettings run) {
-    return run.effects()
-        .filter(fault -> fault instanceof Effect.FullDisk || fault instanceof Effect.FailSyncs)
-        .flatMap(fault -> fault.aim().stream())
+    return PlannedFaults.of(run)
+        .targetsOf(PlannedFault::breaksDisks)
         .filter(target -> !(target instanceof Target.Leader))
         .anyMatch(FaultTargetMatcher.of(run, dataNodeTier)::mayBeHitBy);
   }

@@ -45,6 +45,7 @@ import dev.faultline.protocols.mapreduce.metrics.JobMetricCollector;
 import dev.faultline.protocols.mapreduce.worker.WorkerNode;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.trace.Fact;
@@ -212,7 +213,8 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
   }
 
   private static Stream<Misfit> wrongClocks(RunSettings run) {
-    return run.effects()
+    return PlannedFaults.of(run)
+        .effects()
         .filter(fault ->
             fault instanceof Effect.ClockJump jump
                 && jump.by().abs().compareTo(CONTAINER_TOKEN_LIFETIME) >= 0)

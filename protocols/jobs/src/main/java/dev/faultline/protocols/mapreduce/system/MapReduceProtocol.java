@@ -18,6 +18,7 @@ import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -95,8 +96,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
                 config.hadoop().masterAttempts() > 1, "mapreduce.am.max-attempts above 1", "J01"),
             InactiveSetting.unless(
                 plan.stages().stream().anyMatch(stage -> !stage.reportsProgress())
-                    || !run.actions().isEmpty()
-                    || !run.rules().isEmpty()
+                    || !PlannedFaults.of(run).isEmpty()
                     || !run.network().link().loss().isNone(),
                 "a fault that makes a worker unresponsive, or a task with reportsProgress: false",
                 "hadoop." + HadoopConfig.TASK_TIMEOUT),

@@ -10,13 +10,14 @@ import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.connector.ConnectorConfig;
 import dev.faultline.simulation.FaultTargetMatcher;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -68,7 +69,7 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
     return Misfit.warningIf(
         config.connector().guarantee() == ConnectorConfig.DEFAULT.guarantee()
             && hasCheckpoints()
-            && !(run.actions().isEmpty() && run.rules().isEmpty()),
+            && !PlannedFaults.of(run).isEmpty(),
         "sink.delivery-guarantee",
         "the run has at-least-once, as Flink SQL does, but KafkaSink's default is none, which can lose results at a restart; state yours");
   }
@@ -92,7 +93,7 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
   /** A pause beyond the heartbeat timeout restarts the job in the model too. */
   private Stream<Misfit> leaderLease() {
     return Misfit.warningIf(
-        durations(Effect.Pause.class::isInstance, StreamConfig.JOB_MANAGERS)
+        durations(fault -> fault.kind() instanceof Effect.Pause, StreamConfig.JOB_MANAGERS)
             .anyMatch(pause ->
                 pause.compareTo(LEADER_LEASE) >= 0
                     && pause.compareTo(config.flink().heartbeatTimeout()) < 0),
@@ -101,17 +102,18 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
   }
 
   private Stream<Misfit> checkpointStorage() {
-    Predicate<Effect> breaksDisk =
-        fault -> fault instanceof Effect.FullDisk || fault instanceof Effect.FailSyncs;
     return Misfit.warningIf(
-        hasCheckpoints() && durations(breaksDisk, StreamConfig.JOB_MANAGERS).findAny().isPresent(),
+        hasCheckpoints()
+            && durations(PlannedFault::breaksDisks, StreamConfig.JOB_MANAGERS)
+                .findAny()
+                .isPresent(),
         "flink.execution.checkpointing.*",
         "a job manager stops if its disk is full or fails; Flink's only fails checkpoints, and restarts the job beyond tolerable-failed-checkpoints, so downtime can be shorter");
   }
 
   private Stream<Misfit> processingTime() {
-    Predicate<Effect> onlyMultiplies =
-        fault -> fault instanceof Effect.Slow slow && slow.by().isZero();
+    Predicate<PlannedFault> onlyMultiplies =
+        fault -> fault.kind() instanceof Effect.Slow slow && slow.by().isZero();
     return Misfit.warningIf(
         config.processingTime().isZero()
             && durations(onlyMultiplies, StreamConfig.TASK_MANAGERS).findAny().isPresent(),
@@ -169,24 +171,14 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
 
   /** Returns for how long each fault that can stop a server of a tier does so. */
   private Stream<Duration> downtimes(Tier tier) {
-    return durations(Effect::keepsDown, tier);
+    return durations(fault -> fault.effect().keepsDown(), tier);
   }
 
-  private Stream<Duration> durations(Predicate<Effect> kind, Tier tier) {
-    return Stream.concat(
-        run.actions().stream().flatMap(once -> duration(once.effect(), once.lasts(), kind, tier)),
-        run.rules().stream()
-            .flatMap(
-                rule -> duration(rule.effect(), rule.lasts().map(DurationRange::min), kind, tier)));
-  }
-
-  private Stream<Duration> duration(
-      Effect effect, Optional<Duration> lasts, Predicate<Effect> kind, Tier tier) {
-    if (effect instanceof Effect.RollingRestart roll) {
-      return duration(roll.each(), Optional.of(roll.down()), kind, tier);
-    }
-    return effect.aim().filter(target -> kind.test(effect) && includes(target, tier)).stream()
-        .map(target -> lasts.orElse(run.duration()));
+  private Stream<Duration> durations(Predicate<PlannedFault> kind, Tier tier) {
+    return PlannedFaults.of(run).stream()
+        .filter(kind)
+        .filter(fault -> fault.target().filter(target -> includes(target, tier)).isPresent())
+        .map(fault -> fault.duration().map(DurationRange::min).orElse(run.duration()));
   }
 
   /** Leaders and followers are brokers. */

@@ -5,6 +5,7 @@ import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.random.RandomValues;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -52,15 +53,11 @@ public final class RunConditions {
 
   public static RunConditions of(ResolvedClusterConfig plan, RunSettings run) {
     ScenarioCaveats caveats = new ScenarioCaveats(plan, run);
-    List<Effect> downs =
-        run.effects()
-            .map(
-                effect -> effect instanceof Effect.RollingRestart rolling ? rolling.each() : effect)
-            .filter(Effect::keepsDown)
-            .toList();
+    PlannedFaults faults = PlannedFaults.of(run);
+    List<Effect> downs = faults.effects().filter(Effect::keepsDown).toList();
     return new RunConditions(
         new RoundTrips(run.network(), run.placement()),
-        run.effects().filter(Effect.Noise.class::isInstance).map(Effect.Noise.class::cast).toList(),
+        faults.network().toList(),
         caveats.sentences(),
         caveats.unevenKeys(),
         downs.stream().anyMatch(Effect.Crash.class::isInstance),

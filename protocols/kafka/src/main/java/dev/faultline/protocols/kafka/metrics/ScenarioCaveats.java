@@ -7,6 +7,7 @@ import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.producer.Partitioner;
 import dev.faultline.simulation.FaultTargetMatcher;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NumberFormats;
@@ -47,7 +48,8 @@ record ScenarioCaveats(ResolvedClusterConfig plan, RunSettings run) {
                     atLeast(plan.config().broker().controllerQuorumFetchTimeout())),
                 "a jump of a controller's clock did not affect the quorum; in Kafka it can start or delay an election"),
             when(
-                run.effects()
+                PlannedFaults.of(run)
+                    .effects()
                     .anyMatch(effect ->
                         effect instanceof Effect.CorruptDisk corrupt
                             && matcher(ResolvedClusterConfig.BROKERS).mayBeHitBy(corrupt.target())),
@@ -71,7 +73,8 @@ record ScenarioCaveats(ResolvedClusterConfig plan, RunSettings run) {
   }
 
   private boolean jumps(FaultTargetMatcher nodes, Predicate<Duration> matters) {
-    return run.effects()
+    return PlannedFaults.of(run)
+        .effects()
         .anyMatch(effect ->
             effect instanceof Effect.ClockJump(Target target, Duration by)
                 && matters.test(by)

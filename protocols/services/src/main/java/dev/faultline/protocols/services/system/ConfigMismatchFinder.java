@@ -21,6 +21,7 @@ import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
@@ -198,10 +199,11 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
   private void addMissingPods(ResolvedService service, List<Misfit> misfits) {
     int replicas = service.spec().replicas();
     if (service.spec().autoscaler().isPresent()
-        || run.effects().anyMatch(effect -> mayReplacePods(effect, service))) {
+        || PlannedFaults.of(run).effects().anyMatch(effect -> mayReplacePods(effect, service))) {
       return;
     }
-    run.effects()
+    PlannedFaults.of(run)
+        .effects()
         .flatMap(effect -> effect.named().stream())
         .distinct()
         .filter(node -> PodNames.serviceOf(node.toString()).equals(Optional.of(service.name())))
@@ -259,7 +261,8 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
   }
 
   private boolean isRolledOut(ResolvedService service, Predicate<Release> isMatch) {
-    return run.effects()
+    return PlannedFaults.of(run)
+        .effects()
         .anyMatch(effect ->
             effect instanceof Effect.Rollout(NodeId target, Release release)
                 && target.equals(service.id())

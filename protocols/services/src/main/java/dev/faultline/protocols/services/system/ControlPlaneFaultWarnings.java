@@ -7,6 +7,7 @@ import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.config.PodSpec;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -28,7 +29,8 @@ record ControlPlaneFaultWarnings(ResolvedCallGraph plan, RunSettings run) {
       return Optional.empty();
     }
     boolean movesPods =
-        run.effects()
+        PlannedFaults.of(run)
+            .effects()
             .anyMatch(
                 effect -> EffectKind.of(effect.kind()) == EffectKind.DRAIN || stopsHost(effect));
     return plan.services().stream()
@@ -49,7 +51,9 @@ record ControlPlaneFaultWarnings(ResolvedCallGraph plan, RunSettings run) {
     return plan.services().stream()
         .filter(service -> service.spec().database().isPresent() && service.spec().replicas() > 1)
         .filter(service ->
-            run.effects().anyMatch(effect -> stopsHost(effect) || hits(effect, service.name())))
+            PlannedFaults.of(run)
+                .effects()
+                .anyMatch(effect -> stopsHost(effect) || hits(effect, service.name())))
         .findFirst()
         .map(service ->
             service.name()
@@ -63,7 +67,9 @@ record ControlPlaneFaultWarnings(ResolvedCallGraph plan, RunSettings run) {
   }
 
   private boolean isDown(NodeId node) {
-    return run.effects().anyMatch(effect -> effect.keepsDown() && effect.named().contains(node));
+    return PlannedFaults.of(run)
+        .effects()
+        .anyMatch(effect -> effect.keepsDown() && effect.named().contains(node));
   }
 
   private boolean stopsHost(Effect effect) {

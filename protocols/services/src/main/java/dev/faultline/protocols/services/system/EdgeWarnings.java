@@ -13,6 +13,7 @@ import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NumberFormats;
@@ -77,7 +78,8 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
   }
 
   private boolean canHang() {
-    return run.effects()
+    return PlannedFaults.of(run)
+        .effects()
         .anyMatch(effect ->
             effect instanceof Effect.Pause
                 || effect instanceof Effect.Slow
@@ -145,7 +147,8 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
     int replicas = spec.maxReplicas();
     boolean surges =
         spec.statefulSet().isEmpty()
-            && run.effects()
+            && PlannedFaults.of(run)
+                .effects()
                 .anyMatch(effect ->
                     effect instanceof Effect.Rollout rollout
                         && rollout.service().equals(caller.id()));

@@ -4,6 +4,8 @@ import dev.faultline.fault.Effect;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
@@ -16,9 +18,10 @@ import java.util.stream.Stream;
 record HostFaultWarnings(ResolvedCallGraph plan, RunSettings run, InitialClusterState initial) {
 
   List<Misfit> all() {
-    return run.effects()
-        .flatMap(
-            effect -> Stream.of(gracefulShutdown(effect), absentHosts(effect), failedZone(effect)))
+    return PlannedFaults.of(run).stream()
+        .flatMap(fault ->
+            Stream.of(
+                gracefulShutdown(fault.effect()), absentHosts(fault.effect()), failedZone(fault)))
         .flatMap(Optional::stream)
         .distinct()
         .map(problem -> new Misfit("cluster", problem, false))
@@ -46,20 +49,24 @@ record HostFaultWarnings(ResolvedCallGraph plan, RunSettings run, InitialCluster
   }
 
   /** The wait is the real autoscaler's {@code max-node-provision-time}. */
-  private Optional<String> failedZone(Effect effect) {
+  private Optional<String> failedZone(PlannedFault fault) {
+    Effect effect = fault.effect();
     if (plan.config().cluster().autoscaler().isEmpty()
         || !(effect instanceof Effect.Crash
             || effect instanceof Effect.Stop
             || effect instanceof Effect.Partition)) {
       return Optional.empty();
     }
+    List<NodeId> named = effect.named();
+    List<List<NodeId>> downTogether =
+        fault.rollingRestart().map(rolling -> rolling.batches(named)).orElse(List.of(named));
     return Optional.of(
             "the autoscaler never requests a host of a zone that is down; the real one may, and then waits 15 minutes before it tries another zone")
-        .filter(any -> hitsZone(effect));
+        .filter(any -> downTogether.stream().anyMatch(this::coversZone));
   }
 
-  private boolean hitsZone(Effect effect) {
-    Set<NodeId> hit = new HashSet<>(effect.named());
+  private boolean coversZone(List<NodeId> nodes) {
+    Set<NodeId> hit = new HashSet<>(nodes);
     return run.placement().sites().stream()
         .anyMatch(site -> !site.servers().isEmpty() && hit.containsAll(site.servers()));
   }

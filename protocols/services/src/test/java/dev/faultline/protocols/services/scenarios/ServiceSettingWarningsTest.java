@@ -84,6 +84,8 @@ class ServiceSettingWarningsTest {
           .services.db={ statefulSet: true, progressDeadlineSeconds: 9 } | services.db.progressDeadlineSeconds has no effect: it needs a Deployment
           .cluster.autoscaler.minNodes=3 | cluster.autoscaler.minNodes has no effect: it needs system.nodes
           faults=[{ at: 1s, stop: { target: h1 } }] | cluster: stop terminates a host's pods gracefully
+          faults=[{ at: 1s, rollingRestart: { target: h1, down: 1s, every: 1s } }] | cluster: stop terminates a host's pods gracefully
+          .cluster.autoscaler=true; network.zones=[a, b]; faults=[{ at: 1s, rollingRestart: { target: a, batch: 99, by: crash, down: 1s, every: 1s } }] | cluster: the autoscaler never requests a host
           .cluster.autoscaler=true; faults=[{ at: 1s, crash: { target: h3 } }] | cluster: a fault hits h3, which has no pods until the autoscaler adds it
           .services.db.cache=true | services.db.cache has no effect: it needs wait or calls in an endpoint of this service
           .services.api.cache={ hitRate: 0%, ttl: 1s } | services.api.cache.ttl has no effect: it needs a hitRate above 0%
@@ -135,6 +137,7 @@ class ServiceSettingWarningsTest {
         ".services.db={ cache: true, endpoints: { get: { wait: 5ms } } }",
         ".ingress.edges.api.timeout=10m; workload.timeout=5m",
         "network.zones=[a, b]; faults=[{ at: 1s, crash: { target: a } }]",
+        ".cluster.autoscaler=true; network.zones=[a, b]; faults=[{ at: 1s, rollingRestart: { target: a, by: crash, down: 1s, every: 1s } }]",
         ".ingress.edges.api.retries=true; network.zones=[a, b]; faults=[{ at: 1s, crash: { target: h1 } }]",
         ".services.api.topologySpreadConstraints=[{ maxSkew: 1 }]; network.zones=[a, b]",
         ".services.api.podAntiAffinity=topology.kubernetes.io/zone; network.zones=[a, b]",

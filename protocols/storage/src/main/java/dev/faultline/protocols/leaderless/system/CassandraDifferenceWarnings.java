@@ -9,9 +9,12 @@ import dev.faultline.protocols.leaderless.invariants.ConfiguredQuorumGuarantees;
 import dev.faultline.protocols.leaderless.service.QuorumKvService;
 import dev.faultline.simulation.ClockSkewEstimate;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.DurationRange;
+import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -64,11 +67,12 @@ final class CassandraDifferenceWarnings {
   }
 
   private static Stream<Misfit> ofFaults(QuorumConfig config, RunSettings run) {
+    PlannedFaults faults = PlannedFaults.of(run);
     return Stream.of(
             warningIf(
                 reads(config, run)
                     && new ConfiguredQuorumGuarantees(config).readResponses() < config.replicas()
-                    && run.effects().anyMatch(CassandraDifferenceWarnings::slowsSomeServers),
+                    && slowsSomeServers(faults),
                 "dynamic_snitch",
                 "not simulated, so coordinators keep reading from a slow replica that Cassandra would avoid"),
             warningIf(
@@ -76,17 +80,15 @@ final class CassandraDifferenceWarnings {
                 "internode_timeout",
                 "not simulated; Cassandra drops writes from a server whose clock is behind by more than write_request_timeout, so more of them time out"),
             warningIf(
-                run.effects().anyMatch(SlowSyncs::isSlowDisk),
+                faults.effects().anyMatch(SlowSyncs::isSlowDisk),
                 "faults",
                 "a slow disk delays only the commit log; Cassandra's reads, flushes and compactions would be slower too"),
             warningIf(
-                run.effects().anyMatch(Effect.CorruptDisk.class::isInstance),
+                faults.has(Effect.CorruptDisk.class),
                 "faults",
                 "corruption is found only at a restart; Cassandra's reads of a corrupt SSTable fail at once"),
             warningIf(
-                run.effects()
-                    .anyMatch(effect ->
-                        effect instanceof Effect.FullDisk || effect instanceof Effect.FailSyncs),
+                faults.stream().anyMatch(PlannedFault::breaksDisks),
                 "commit_failure_policy",
                 "not simulated, so a server returns when its disk works again; Cassandra stays out until an operator restarts it"),
             warningIf(
@@ -106,16 +108,13 @@ final class CassandraDifferenceWarnings {
 
   /** TCP repairs losses, and partitions that end before the requests time out. */
   private static boolean needsRetransmission(QuorumConfig config, RunSettings run) {
+    PlannedFaults faults = PlannedFaults.of(run);
     Stream<Duration> partitions =
-        Stream.concat(
-            run.actions().stream()
-                .filter(action -> action.effect() instanceof Effect.Partition)
-                .flatMap(action -> action.lasts().stream()),
-            run.rules().stream()
-                .filter(rule -> rule.effect() instanceof Effect.Partition)
-                .flatMap(rule -> rule.lasts().map(DurationRange::min).stream()));
+        faults.stream()
+            .filter(fault -> fault.effect() instanceof Effect.Partition)
+            .flatMap(fault -> fault.duration().map(DurationRange::min).stream());
     return !run.network().link().loss().isNone()
-        || run.effects().anyMatch(CassandraDifferenceWarnings::losesMessages)
+        || faults.network().anyMatch(noise -> !noise.loss().orElse(Share.NONE).isNone())
         || partitions.anyMatch(time -> time.compareTo(config.server().writeRequestTimeout()) < 0);
   }
 
@@ -143,15 +142,11 @@ final class CassandraDifferenceWarnings {
         .count();
   }
 
-  private static boolean slowsSomeServers(Effect effect) {
-    return effect instanceof Effect.Slow
-        || (effect instanceof Effect.Noise noise
-            && noise.latency().isPresent()
-            && !(noise.from().isEmpty() && noise.to().isEmpty()));
-  }
-
-  private static boolean losesMessages(Effect effect) {
-    return effect instanceof Effect.Noise noise
-        && noise.loss().filter(loss -> !loss.isNone()).isPresent();
+  private static boolean slowsSomeServers(PlannedFaults faults) {
+    return faults.has(Effect.Slow.class)
+        || faults
+            .network()
+            .anyMatch(noise ->
+                noise.latency().isPresent() && !(noise.from().isEmpty() && noise.to().isEmpty()));
   }
 }

@@ -4,6 +4,7 @@ import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.simulation.InactiveSetting;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,6 @@ public final class UnusedSettingsFinder {
   }
 
   private static boolean mayMove(ShardedConfig config, RunSettings run) {
-    return config.changesShards() || run.effects().anyMatch(Effect.Order.class::isInstance);
+    return config.changesShards() || PlannedFaults.of(run).has(Effect.Order.class);
   }
 }

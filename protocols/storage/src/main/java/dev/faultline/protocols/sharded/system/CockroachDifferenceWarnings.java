@@ -15,6 +15,8 @@ import dev.faultline.random.RandomValues;
 import dev.faultline.simulation.ClockSkewEstimate;
 import dev.faultline.simulation.FaultTargetMatcher;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFault;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -77,11 +79,11 @@ record CockroachDifferenceWarnings(ShardedConfig config, RunSettings run) {
                 "max-offset",
                 "not simulated, so the offset of a clock does no harm; CockroachDB ends a node whose clock is 400 ms off, and may serve stale reads until then"),
             warningIf(
-                run.effects().anyMatch(this::isPartialPartition),
+                PlannedFaults.of(run).effects().anyMatch(this::isPartialPartition),
                 "faults",
                 "shards follow their Raft leader here; CockroachDB before 25.2 can lose a range for as long as a partial or one-way partition lasts"),
             warningIf(
-                run.effects().anyMatch(effect -> impairs(effect, run)),
+                PlannedFaults.of(run).stream().anyMatch(fault -> impairs(fault, run)),
                 "faults",
                 "requests with a cached route do not need the directory; in TiDB all transactions stall while PD's leader is slow or unreachable"),
             warningIf(
@@ -107,7 +109,8 @@ record CockroachDifferenceWarnings(ShardedConfig config, RunSettings run) {
   }
 
   private boolean hitsServers(Class<? extends Effect> kind) {
-    return run.effects()
+    return PlannedFaults.of(run)
+        .effects()
         .anyMatch(effect -> kind.isInstance(effect) && aimsAt(effect, Tier.SERVERS, run));
   }
 
@@ -137,9 +140,7 @@ record CockroachDifferenceWarnings(ShardedConfig config, RunSettings run) {
   private boolean hasDistantQuorums() {
     return quorumRoundTrip().compareTo(DEFAULT_ROUND_TRIP) > 0
         || run.network().geography().farthest().isPositive()
-        || run.effects()
-            .anyMatch(
-                effect -> effect instanceof Effect.Noise noise && noise.latency().isPresent());
+        || PlannedFaults.of(run).network().anyMatch(noise -> noise.latency().isPresent());
   }
 
   /** Estimates how many operations on the most popular key begin within one commit. */
@@ -168,16 +169,16 @@ record CockroachDifferenceWarnings(ShardedConfig config, RunSettings run) {
   }
 
   /** A directory server that goes down gets a note instead. */
-  private static boolean impairs(Effect effect, RunSettings run) {
+  private static boolean impairs(PlannedFault fault, RunSettings run) {
+    Effect effect = fault.effect();
     boolean delays =
         effect instanceof Effect.Pause
             || effect instanceof Effect.Slow
             || SlowSyncs.isSlowDisk(effect)
-            || effect instanceof Effect.FullDisk
-            || effect instanceof Effect.FailSyncs
+            || fault.breaksDisks()
             || effect instanceof Effect.Partition
             || effect instanceof Effect.Clog
-            || effect instanceof Effect.Noise;
+            || fault.network().isPresent();
     return delays
         && (effect.isAimedAt(new Target.Leader())
             || aimsAt(effect, ShardedClusterSetup.DIRECTORY, run));

@@ -150,6 +150,7 @@ class CassandraRulesTest {
           """
           network.loss=1%                                            | network.tcp=true                         | network.tcp
           faults=[{ at: 1s, for: 1s, partition: { isolate: n1 } }]   | system.config.write_request_timeout=1s   | network.tcp
+          faults=[{ at: 1s, partitionNemesis: { interval: 1s } }]    | network.tcp=true                         | network.tcp
           faults=[{ at: 1s, disk: { target: n1, full: true } }]      | system.config.mode=dynamo                | commit_failure_policy
           faults=[{ at: 1s, slow: { target: n1, factor: 9x } }]      | workload.mix={ put: 100% }               | dynamic_snitch
           faults=[{ at: 1s, disk: { target: n1, sync: 9x } }]        | system.config.mode=dynamo                | a slow disk
