@@ -112,7 +112,7 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
               + "; ask for them with --nemesis, or with fuzz.faults in a scenario");
     }
     judged.ifPresent(checks -> plan.put("judged", checks));
-    if (MaelstromScenarioGenerator.hasGates(pinned)) {
+    if (pinned.keepsGates()) {
       plan.put(
           "gates",
           "judged in one seed in "

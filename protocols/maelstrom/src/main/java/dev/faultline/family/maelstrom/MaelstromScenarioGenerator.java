@@ -1,11 +1,9 @@
 package dev.faultline.family.maelstrom;
 
-import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.DefaultFuzzRanges;
 import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
-import dev.faultline.campaign.swarm.SimulatedEnvironmentGenerator;
-import dev.faultline.campaign.swarm.SystemConfigGenerator;
+import dev.faultline.campaign.swarm.UnpinnedSectionGenerator;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
@@ -14,15 +12,14 @@ import dev.faultline.maelstrom.workload.OperationStatsCheck;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Check;
-import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
+import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.simulation.Healing;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Rate;
@@ -60,10 +57,6 @@ record MaelstromScenarioGenerator(
   /** A correct node may fail all operations of some kind in a short run with dense faults. */
   private static final Check STATS = new Check.Rule(OperationStatsCheck.NAME);
 
-  static boolean hasGates(PinnedScenarioSections pinned) {
-    return pinned.includes(Kept.CHECKS) && !pinned.base().thresholds().isEmpty();
-  }
-
   /** A gate on an average needs a run of the full length, which costs as much as several others. */
   static int seedsPerGatedSeed(PinnedScenarioSections pinned) {
     return pinned.base().thresholds().stream().allMatch(Gates::holdsForEachOperation) ? 2 : 10;
@@ -75,23 +68,11 @@ record MaelstromScenarioGenerator(
   }
 
   Scenario scenario(long seed) {
+    boolean judgesGates =
+        pinned.keepsGates() && random.at("judgesGates").chance(1.0 / seedsPerGatedSeed(pinned));
     return pinned
-        .base()
-        .edited(draft -> {
-          draft.seed = seed;
-          draft.recorded = Optional.empty();
-          draft.found = Optional.empty();
-          draft.fuzz = Optional.empty();
-          draft.expect = new Expectation.Pass();
-          draft.recovery = beyondBudget ? Healing.NONE : draft.recovery;
-          draft.checks = BaseScenarioSeedSelector.checks(pinned.base());
-          if (hasGates(pinned)
-              && random.at("judgesGates").chance(1.0 / seedsPerGatedSeed(pinned))) {
-            fillForGates(draft);
-          } else {
-            fill(draft);
-          }
-        });
+        .asWritten(seed, beyondBudget)
+        .edited(judgesGates ? this::fillForGates : this::fill);
   }
 
   /**
@@ -100,53 +81,39 @@ record MaelstromScenarioGenerator(
    */
   private void fillForGates(ScenarioDraft draft) {
     if (pinned.base().thresholds().stream().allMatch(Gates::holdsForEachOperation)) {
-      drawDuration(draft, statedRate().or(this::writtenRate));
+      new UnpinnedSectionGenerator(pinned, random, draft)
+          .duration(() -> duration(statedRate().or(this::writtenRate)));
       draft.faults =
           new MaelstromFaultGenerator(protocols, pinned, draft).withoutDelays(random.at("faults"));
     }
   }
 
   private void fill(ScenarioDraft draft) {
-    FuzzSection fuzz = pinned.fuzz();
     removeChecks(draft, check -> check instanceof Check.Limit || check.equals(STATS));
     Optional<Rate> stated = pinned.includes(Kept.WORKLOAD) ? writtenRate() : statedRate();
-    drawDuration(draft, stated);
+    UnpinnedSectionGenerator sections = new UnpinnedSectionGenerator(pinned, random, draft);
+    sections.duration(() -> duration(stated));
     Rate rate = stated.orElseGet(() -> drawRate(draft.duration));
-    if (!pinned.includes(Kept.SYSTEM)) {
-      draft.system =
-          new SystemConfigGenerator(protocols, fuzz)
-              .drawStated(withPreemption(draft.system, rate), pinned.nodes(), random.at("system"));
-    }
+    sections.system(protocols, () -> withPreemption(draft.system, rate));
+    sections.workload(
+        () -> draft.workload.map(written -> workload(written, draft.system.nodes().size())));
     if (!pinned.includes(Kept.WORKLOAD)) {
-      draft.workload =
-          draft.workload.map(written -> workload(written, draft.system.nodes().size()));
-      draft.operations = List.of();
       int burst = random.at("burst").pick(List.of(1, 2, 4, 8));
       draft.extensions =
           draft.extensions.with(new Pacing(rate, Optional.of(burst).filter(size -> size > 1)));
     }
-    SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, ENVIRONMENT);
-    if (!pinned.includes(Kept.NETWORK)) {
-      if (draft
-          .network
-          .latency()
-          .equals(new Distribution.Constant(MaelstromDeployment.MIN_LATENCY))) {
-        draft.network =
-            ExplicitFuzzSettings.with(
-                draft.network, "latency", latency(draft.system.nodes().size()));
-      }
-      draft.network =
-          ExplicitFuzzSettings.of(fuzz, Kept.NETWORK)
-              .copy(world.network(draft.system.servers(), random.at("network")), draft.network);
-    }
-    if (!pinned.includes(Kept.CLOCKS)) {
-      draft.clocks =
-          ExplicitFuzzSettings.of(fuzz, Kept.CLOCKS)
-              .copy(world.clocks(random.at("clocks")), draft.clocks);
-    }
+    sections.environment(
+        ENVIRONMENT, (keys, drawn) -> keys.copy(drawn, network(draft)), drawn -> draft.disk);
     draft.faults =
         new MaelstromFaultGenerator(protocols, pinned, draft)
             .all(beyondBudget, random.at("faults"));
+  }
+
+  private NetworkSection network(ScenarioDraft draft) {
+    Distribution unstated = new Distribution.Constant(MaelstromDeployment.MIN_LATENCY);
+    return draft.network.latency().equals(unstated)
+        ? ExplicitFuzzSettings.with(draft.network, "latency", latency(draft.system.nodes().size()))
+        : draft.network;
   }
 
   private static void removeChecks(ScenarioDraft draft, Predicate<Check> isUnfit) {
@@ -184,15 +151,10 @@ record MaelstromScenarioGenerator(
     return protocols.service(pinned.base()).map(MaelstromWorkload.class::cast);
   }
 
-  private void drawDuration(ScenarioDraft draft, Optional<Rate> rate) {
-    if (pinned.duration()) {
-      return;
-    }
-    draft.measure = Optional.empty();
+  private Duration duration(Optional<Rate> rate) {
     Optional<Possible<Duration>> stated = pinned.fuzz().duration();
     if (stated.isPresent()) {
-      draft.duration = ValueRangeSampler.draw(stated.get(), random.at("duration"));
-      return;
+      return ValueRangeSampler.draw(stated.get(), random.at("duration"));
     }
     double seconds =
         random
@@ -203,7 +165,7 @@ record MaelstromScenarioGenerator(
     double affordable = rate.map(each -> operations / each.perSecond()).orElse(seconds);
     double shortest = Math.max(1, seconds / 3);
     Duration drawn = ValueRangeSampler.duration(1e9 * Math.clamp(affordable, shortest, seconds));
-    draft.duration = Collections.min(List.of(drawn, draft.duration));
+    return Collections.min(List.of(drawn, pinned.base().duration()));
   }
 
   private SystemSection withPreemption(SystemSection system, Rate rate) {

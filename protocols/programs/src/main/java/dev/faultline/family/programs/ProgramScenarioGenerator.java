@@ -1,6 +1,5 @@
 package dev.faultline.family.programs;
 
-import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.DefaultFuzzRanges;
 import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
 import dev.faultline.campaign.swarm.FaultGenerator;
@@ -8,7 +7,7 @@ import dev.faultline.campaign.swarm.FaultParameterGenerator;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGenerator;
 import dev.faultline.campaign.swarm.SimulatedEnvironmentGenerator;
-import dev.faultline.campaign.swarm.SystemConfigGenerator;
+import dev.faultline.campaign.swarm.UnpinnedSectionGenerator;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.campaign.swarm.WorkloadGenerator;
 import dev.faultline.disk.DiskSettings;
@@ -16,7 +15,6 @@ import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
@@ -29,7 +27,6 @@ import dev.faultline.scenario.budget.FaultIntervalFinder;
 import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
 import dev.faultline.workload.WorkloadSettings;
@@ -108,45 +105,24 @@ record ProgramScenarioGenerator(
   }
 
   private Scenario fresh(long seed) {
-    Scenario drawn =
-        pinned
-            .base()
-            .edited(draft -> {
-              draft.seed = seed;
-              draft.recorded = Optional.empty();
-              draft.found = Optional.empty();
-              draft.fuzz = Optional.empty();
-              draft.expect = new Expectation.Pass();
-              fill(draft, pinned.fuzz());
-            });
+    Scenario drawn = pinned.asWritten(seed, beyondBudget).edited(this::fill);
     return drawn.edited(draft ->
         draft.network =
             drawn.network().asRequiredBy(protocols.deploy(drawn.system()), drawn.semantics()));
   }
 
-  private void fill(ScenarioDraft draft, FuzzSection fuzz) {
-    Scenario base = pinned.base();
-    if (!pinned.duration()) {
-      draft.duration =
-          ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), random.at("duration"))
-              .multipliedBy(isLong() ? LONG_RUN_FACTOR : 1)
-              .plus(fuzz.duration().isPresent() ? Duration.ZERO : settings.startsWithin());
-      draft.measure = Optional.empty();
-    }
-    if (!pinned.includes(Kept.SYSTEM)) {
-      Record varied = vary(fuzz);
-      draft.system =
-          new SystemConfigGenerator(protocols, fuzz)
-              .drawStated(base.system().withConfig(varied), pinned.nodes(), random.at("system"));
-    }
-    if (!pinned.includes(Kept.WORKLOAD)) {
-      draft.workload = base.workload().map(written -> workload(written, fuzz, draft));
-      draft.operations = List.of();
-    }
-    fillEnvironment(draft, fuzz);
-    draft.checks = BaseScenarioSeedSelector.checks(base);
-    draft.recovery = beyondBudget ? Healing.NONE : base.recovery();
-    draft.faults = pinned.includes(Kept.FAULTS) ? base.faults() : List.of();
+  private void fill(ScenarioDraft draft) {
+    FuzzSection fuzz = pinned.fuzz();
+    UnpinnedSectionGenerator sections = new UnpinnedSectionGenerator(pinned, random, draft);
+    sections.duration(() ->
+        ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), random.at("duration"))
+            .multipliedBy(isLong() ? LONG_RUN_FACTOR : 1)
+            .plus(fuzz.duration().isPresent() ? Duration.ZERO : settings.startsWithin()));
+    sections.system(protocols, () -> draft.system.withConfig(vary(fuzz)));
+    sections.workload(() -> draft.workload.map(written -> workload(written, fuzz, draft)));
+    sections.environment(
+        ENVIRONMENT, (stated, drawn) -> network(draft, stated, drawn), drawn -> disk(draft, drawn));
+    draft.faults = pinned.keptFaults();
     draft.faults = faults(draft, fuzz);
   }
 
@@ -202,41 +178,26 @@ record ProgramScenarioGenerator(
         : mixed;
   }
 
-  private void fillEnvironment(ScenarioDraft draft, FuzzSection fuzz) {
-    SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, ENVIRONMENT);
-    if (!pinned.includes(Kept.NETWORK)) {
-      ExplicitFuzzSettings keys = ExplicitFuzzSettings.of(fuzz, Kept.NETWORK);
-      boolean isDefault = draft.network.latency().equals(NetworkSection.CALM.latency());
-      draft.network =
-          (isDefault ? keys.and("latency") : keys)
-              .copy(world.network(draft.system.servers(), random.at("network")), draft.network);
-      if (isDefault && fuzz.latency().isEmpty() && seeksRaces(draft.system.config())) {
-        draft.network = ExplicitFuzzSettings.with(draft.network, "latency", FAST);
-      }
-    }
-    if (!pinned.includes(Kept.DISK)) {
-      ExplicitFuzzSettings keys = ExplicitFuzzSettings.of(fuzz, Kept.DISK);
-      boolean isDefault = draft.disk.sync().equals(DiskSettings.DEFAULT.sync());
-      DiskSettings drawn = world.disk(random.at("disk"));
-      Distribution sync = seeksRaces(draft.system.config()) ? FAST : drawn.sync();
-      // Only a write that crosses a sector boundary can tear, and few small records do.
-      boolean tears =
-          draft.disk.damage().equals(DiskSettings.DEFAULT.damage())
-              && random.at("tears").chance(0.75);
-      draft.disk =
-          keys.copy(
-              drawn,
-              new DiskSettings(
-                  isDefault ? sync : draft.disk.sync(),
-                  tears ? new Share(1) : draft.disk.damage(),
-                  draft.disk.holes(),
-                  draft.disk.checksums()));
-    }
-    if (!pinned.includes(Kept.CLOCKS)) {
-      draft.clocks =
-          ExplicitFuzzSettings.of(fuzz, Kept.CLOCKS)
-              .copy(world.clocks(random.at("clocks")), draft.clocks);
-    }
+  private NetworkSection network(
+      ScenarioDraft draft, ExplicitFuzzSettings stated, NetworkSection drawn) {
+    boolean isDefault = draft.network.latency().equals(NetworkSection.CALM.latency());
+    NetworkSection mixed = (isDefault ? stated.and("latency") : stated).copy(drawn, draft.network);
+    return isDefault && pinned.fuzz().latency().isEmpty() && seeksRaces(draft.system.config())
+        ? ExplicitFuzzSettings.with(mixed, "latency", FAST)
+        : mixed;
+  }
+
+  private DiskSettings disk(ScenarioDraft draft, DiskSettings drawn) {
+    DiskSettings written = draft.disk;
+    Distribution sync = seeksRaces(draft.system.config()) ? FAST : drawn.sync();
+    // Only a write that crosses a sector boundary can tear, and few small records do.
+    boolean tears =
+        written.damage().equals(DiskSettings.DEFAULT.damage()) && random.at("tears").chance(0.75);
+    return new DiskSettings(
+        written.sync().equals(DiskSettings.DEFAULT.sync()) ? sync : written.sync(),
+        tears ? new Share(1) : written.damage(),
+        written.holes(),
+        written.checksums());
   }
 
   private ProgramEpisodeGenerator episodes(ScenarioDraft draft, SiteEnumerator sites) {

@@ -1,12 +1,7 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.scenario.Check;
-import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Healing;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Selects the seeds of a campaign that run the user's scenario as written instead of a random one.
@@ -38,30 +33,5 @@ public final class BaseScenarioSeedSelector {
   /** Returns whether this seed runs the scenario unchanged. */
   public static boolean includes(Scenario base, long seed) {
     return next(seed) == seed && applies(base);
-  }
-
-  /**
-   * Returns the scenario as written, with this seed. Its gates are dropped unless {@code fuzz.keep}
-   * lists the checks: a gate may hold only for the original seed, and missing one is not a protocol
-   * bug.
-   */
-  static Scenario of(Scenario base, long seed, boolean beyondBudget) {
-    return base.edited(draft -> {
-      draft.seed = seed;
-      draft.recorded = Optional.empty();
-      draft.fuzz = Optional.empty();
-      draft.expect = new Expectation.Pass();
-      draft.recovery = beyondBudget ? Healing.NONE : base.recovery();
-      draft.checks = checks(base);
-    });
-  }
-
-  public static List<Check> checks(Scenario base) {
-    if (PinnedScenarioSections.of(base).includes(Kept.CHECKS)) {
-      return base.checks();
-    }
-    List<Check> rules =
-        base.checks().stream().filter(check -> !(check instanceof Check.Limit)).toList();
-    return rules.isEmpty() ? List.of(new Check.Rules(base.system().protocol())) : rules;
   }
 }

@@ -137,7 +137,7 @@ public final class CampaignPlanDescriber {
             .map(offset -> first + offset)
             .mapToObj(seed ->
                 BaseScenarioSeedSelector.includes(base, seed)
-                    ? BaseScenarioSeedSelector.of(base, seed, false)
+                    ? pinned.asWritten(seed, false)
                     : swarm.draw(base, seed))
             .map(scenario -> scenario.checks().stream().map(check -> name(check, base)).toList())
             .toList();

@@ -3,11 +3,15 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.network.Geography;
+import dev.faultline.scenario.Check;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.simulation.Healing;
 import dev.faultline.values.BuiltInCode;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +97,38 @@ public record PinnedScenarioSections(
 
   boolean keepsOperationMix() {
     return generator.filter(ScenarioGeneratorPlugin::keepsOperationMix).isPresent();
+  }
+
+  /**
+   * Returns the base with another seed, and without what holds only for its own run. Generators
+   * start from this. Gates are dropped unless the checks are kept: a gate may hold only for the
+   * original seed, and missing one is not a protocol bug.
+   */
+  public Scenario asWritten(long seed, boolean beyondBudget) {
+    return base.edited(draft -> {
+      draft.seed = seed;
+      draft.recorded = Optional.empty();
+      draft.found = Optional.empty();
+      draft.fuzz = Optional.empty();
+      draft.expect = new Expectation.Pass();
+      draft.recovery = beyondBudget ? Healing.NONE : base.recovery();
+      draft.checks = includes(Kept.CHECKS) ? base.checks() : checksWithoutGates();
+    });
+  }
+
+  private List<Check> checksWithoutGates() {
+    List<Check> rules =
+        base.checks().stream().filter(check -> !(check instanceof Check.Limit)).toList();
+    return rules.isEmpty() ? List.of(new Check.Rules(base.system().protocol())) : rules;
+  }
+
+  /** Returns the faults of the base that every seed has. */
+  public List<Fault> keptFaults() {
+    return includes(Kept.FAULTS) ? base.faults() : List.of();
+  }
+
+  public boolean keepsGates() {
+    return includes(Kept.CHECKS) && !base.thresholds().isEmpty();
   }
 
   public FuzzSection fuzz() {

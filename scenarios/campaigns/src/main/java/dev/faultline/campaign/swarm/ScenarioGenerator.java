@@ -7,7 +7,6 @@ import dev.faultline.fault.Effect;
 import dev.faultline.network.Placement;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.AvailableChecks;
-import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
@@ -88,13 +87,7 @@ public final class ScenarioGenerator {
   }
 
   Scenario scenario(long seed) {
-    return base.edited(draft -> {
-      draft.seed = seed;
-      draft.recorded = Optional.empty();
-      draft.fuzz = Optional.empty();
-      draft.expect = new Expectation.Pass();
-      fill(draft);
-    });
+    return pinned.asWritten(seed, beyondBudget).edited(this::fill);
   }
 
   private void fill(ScenarioDraft draft) {
@@ -131,13 +124,13 @@ public final class ScenarioGenerator {
       draft.system = limiter.system(draft.system);
     }
     fillEnvironment(draft, world, deployment, limiter);
-    draft.recovery = recovery(draft.system);
+    draft.recovery = recovery(draft);
     if (!pinned.includes(Kept.CHECKS)) {
       Optional<Service> used = draft.workload.flatMap(clients -> service);
       draft.checks =
           AvailableChecks.of(draft.system.protocol(), deployment, used).usual(draft.recovery);
     }
-    draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
+    draft.faults = new ArrayList<>(pinned.keptFaults());
     draft.faults.addAll(limiter.faults(faults(draft, world, deployment)));
   }
 
@@ -145,14 +138,14 @@ public final class ScenarioGenerator {
    * Chooses what is healed in the recovery phase: nothing, everything, or only a core of the
    * servers. Where a core is enough for progress, half of the seeds heal only that.
    */
-  private Healing recovery(SystemSection system) {
-    if (beyondBudget || base.recovery() == Healing.NONE) {
+  private Healing recovery(ScenarioDraft draft) {
+    if (draft.recovery == Healing.NONE) {
       return Healing.NONE;
     }
     boolean alone = base.recovery() == Healing.CORE || random.at("core").chance(0.5);
     boolean uncertain =
         pinned.includes(Kept.FAULTS) && QuorumOnlyRecoveryValidator.isUncertain(base.faults());
-    return alone && !uncertain && QuorumOnlyRecoveryValidator.suffices(system, protocols)
+    return alone && !uncertain && QuorumOnlyRecoveryValidator.suffices(draft.system, protocols)
         ? Healing.CORE
         : Healing.ALL;
   }
@@ -215,8 +208,7 @@ public final class ScenarioGenerator {
   }
 
   private boolean keepsTraitors() {
-    return pinned.includes(Kept.FAULTS)
-        && base.faults().stream().anyMatch(fault -> fault.effect() instanceof Effect.Traitor);
+    return pinned.keptFaults().stream().anyMatch(fault -> fault.effect() instanceof Effect.Traitor);
   }
 
   /** Kept traitors would raise false alarms in a drawn system that tolerates fewer. */
@@ -459,10 +451,9 @@ public final class ScenarioGenerator {
 
   /** Returns whether kept faults may leave too few members to tolerate a lost disk. */
   private boolean keepsFaultsThatRemoveMembers() {
-    return pinned.includes(Kept.FAULTS)
-        && base.faults().stream()
-            .anyMatch(fault ->
-                fault.effect() instanceof Effect.Order order
-                    && (order.ask() instanceof Ask.Remove || order.ask() instanceof Ask.Members));
+    return pinned.keptFaults().stream()
+        .anyMatch(fault ->
+            fault.effect() instanceof Effect.Order order
+                && (order.ask() instanceof Ask.Remove || order.ask() instanceof Ask.Members));
   }
 }

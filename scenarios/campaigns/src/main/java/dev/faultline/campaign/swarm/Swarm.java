@@ -162,7 +162,7 @@ public final class Swarm {
     return seed -> {
       Scenario scenario =
           BaseScenarioSeedSelector.includes(base, seed)
-              ? BaseScenarioSeedSelector.of(base, seed, beyondBudget)
+              ? pinned.asWritten(seed, beyondBudget)
               : withStatedFaults(stated, pinned, seed, generator(stated, pinned, seed))
                   .map(drawn -> simulates ? targeted.withoutAbsentLeader(drawn, pinned) : drawn)
                   .orElseGet(() -> draw.apply(pinned, seed));
@@ -261,9 +261,7 @@ public final class Swarm {
 
   private Scenario drawOrKeep(PinnedScenarioSections pinned, long seed) {
     return validDraw(pinned, seed)
-        .or(() ->
-            Optional.of(BaseScenarioSeedSelector.of(pinned.base(), seed, beyondBudget))
-                .filter(validator::accepts))
+        .or(() -> Optional.of(pinned.asWritten(seed, beyondBudget)).filter(validator::accepts))
         // A scenario that is built in code may be invalid on purpose.
         .orElseGet(() -> generate(pinned, seed));
   }

@@ -108,9 +108,8 @@ final class TargetedSeeds {
 
   /** Returns whether some seeds are targeted. Gates would not survive their many faults. */
   private static boolean applies(PinnedScenarioSections pinned) {
-    boolean keepsGates = pinned.includes(Kept.CHECKS) && !pinned.base().thresholds().isEmpty();
     return pinned.generator().isEmpty()
-        && !keepsGates
+        && !pinned.keepsGates()
         && !pinned.fuzz().faults().equals(Optional.of(List.of()));
   }
 

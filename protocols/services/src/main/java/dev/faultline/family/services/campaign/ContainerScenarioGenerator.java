@@ -6,15 +6,13 @@ import dev.faultline.campaign.swarm.FaultParameterGenerator;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGenerator;
 import dev.faultline.campaign.swarm.SimulatedEnvironmentGenerator;
-import dev.faultline.campaign.swarm.SystemConfigGenerator;
+import dev.faultline.campaign.swarm.UnpinnedSectionGenerator;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.campaign.swarm.WorkloadGenerator;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.AvailableChecks;
-import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Possible.Between;
 import dev.faultline.scenario.Protocols;
@@ -30,7 +28,6 @@ import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -53,41 +50,27 @@ record ContainerScenarioGenerator(
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(15);
 
   Scenario scenario(long seed) {
-    return pinned
-        .base()
-        .edited(draft -> {
-          draft.seed = seed;
-          draft.recorded = Optional.empty();
-          draft.fuzz = Optional.empty();
-          draft.expect = new Expectation.Pass();
-          fill(draft, pinned.fuzz());
-        });
+    return pinned.asWritten(seed, beyondBudget).edited(this::fill);
   }
 
-  private void fill(ScenarioDraft draft, FuzzSection fuzz) {
+  private void fill(ScenarioDraft draft) {
     Scenario base = pinned.base();
-    if (!pinned.duration()) {
-      draft.duration =
-          ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), random.at("duration"));
-      draft.measure = Optional.empty();
-    }
-    if (!pinned.includes(Kept.SYSTEM)) {
-      draft.system =
-          new SystemConfigGenerator(protocols, fuzz)
-              .drawStated(base.system(), pinned.nodes(), random.at("system"));
-    }
+    FuzzSection fuzz = pinned.fuzz();
     Service service =
         protocols.service(
             base.workload()
                 .map(WorkloadSettings::service)
                 .orElseGet(
                     () -> protocols.guarded(base.system().protocol()).services().getFirst()));
-    if (!pinned.includes(Kept.WORKLOAD)) {
-      draft.workload = Optional.of(workload(service, fuzz, draft.duration));
-      draft.operations = List.of();
-    }
-    SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, USUAL);
-    fillEnvironment(draft, world, fuzz);
+    UnpinnedSectionGenerator sections = new UnpinnedSectionGenerator(pinned, random, draft);
+    sections.duration(
+        () -> ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), random.at("duration")));
+    sections.system(protocols, base::system);
+    sections.workload(() -> Optional.of(workload(service, fuzz, draft.duration)));
+    sections.environment(
+        USUAL,
+        (stated, drawn) -> stated.copy(drawn.withTopologyOf(draft.network), draft.network),
+        drawn -> draft.disk);
     Deployment<?> deployment = protocols.deploy(draft.system);
     if (!pinned.includes(Kept.CHECKS)) {
       draft.checks =
@@ -95,10 +78,11 @@ record ContainerScenarioGenerator(
                   draft.system.protocol(), deployment, draft.workload.map(used -> service))
               .usual();
     }
-    draft.recovery = beyondBudget || base.recovery() == Healing.NONE ? Healing.NONE : Healing.ALL;
-    draft.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? base.faults() : List.of());
+    draft.recovery = draft.recovery == Healing.NONE ? Healing.NONE : Healing.ALL;
+    draft.faults = new ArrayList<>(pinned.keptFaults());
     OrchestrationSpec system = OrchestrationSpec.of(deployment).orElseThrow();
     Scene scene = ScenarioGenerator.scene(draft, deployment).withServices(system.services());
+    SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, USUAL);
     ContainerFaultGenerator faults =
         new ContainerFaultGenerator(
             new FaultParameterGenerator(scene, world, USUAL, false), system);
@@ -129,23 +113,5 @@ record ContainerScenarioGenerator(
                     .withOpen(Capacity.UNLIMITED));
     WorkloadSettings mixed = ExplicitFuzzSettings.of(fuzz, Kept.WORKLOAD).copy(drawn, written);
     return pinned.clients() ? mixed.withClients(written.clients()) : mixed;
-  }
-
-  private void fillEnvironment(
-      ScenarioDraft draft, SimulatedEnvironmentGenerator world, FuzzSection fuzz) {
-    if (!pinned.includes(Kept.NETWORK)) {
-      NetworkSection drawn =
-          world.network(draft.system.servers(), random.at("network")).withTopologyOf(draft.network);
-      draft.network = ExplicitFuzzSettings.of(fuzz, Kept.NETWORK).copy(drawn, draft.network);
-    }
-    if (!pinned.includes(Kept.DISK)) {
-      draft.disk =
-          ExplicitFuzzSettings.of(fuzz, Kept.DISK).copy(world.disk(random.at("disk")), draft.disk);
-    }
-    if (!pinned.includes(Kept.CLOCKS)) {
-      draft.clocks =
-          ExplicitFuzzSettings.of(fuzz, Kept.CLOCKS)
-              .copy(world.clocks(random.at("clocks")), draft.clocks);
-    }
   }
 }

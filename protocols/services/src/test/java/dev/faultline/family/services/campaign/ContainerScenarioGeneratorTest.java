@@ -3,13 +3,16 @@ package dev.faultline.family.services.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.swarm.CampaignPlanDescriber;
+import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.campaign.tolerance.FaultToleranceTester;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.order.Release;
+import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -114,6 +117,20 @@ class ContainerScenarioGeneratorTest {
     assertThat(drawn.system().config()).isEqualTo(base.system().config());
     assertThat(drawn.network().links()).hasSize(1);
     assertThat(drawn.workload().orElseThrow().clients()).isEqualTo(3);
+  }
+
+  /** The witness of a stored failure would leave the run of any other seed undecided. */
+  @Test
+  void aGeneratedScenarioIsNoRegressionTest() {
+    Found found = new Found("liveness", "1.0", List.of());
+    Scenario stored = load(SCENARIO).edited(draft -> draft.found = Optional.of(found));
+    PinnedScenarioSections pinned = new PinnedScenarioSections(stored, List.of(), Optional.empty());
+
+    Scenario drawn =
+        new ContainerScenarioGenerator(PROTOCOLS, false, pinned, SeededRandom.of("swarm", 2))
+            .scenario(2);
+
+    assertThat(drawn.found()).isEmpty();
   }
 
   @Test
