@@ -1,8 +1,8 @@
 package dev.faultline.histories;
 
-import dev.faultline.graph.IntList;
 import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Operation;
+import dev.faultline.values.IntList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

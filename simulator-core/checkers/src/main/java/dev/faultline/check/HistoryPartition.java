@@ -3,6 +3,7 @@ package dev.faultline.check;
 import dev.faultline.check.Model.Effect;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.values.LongIntMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,5 +1,7 @@
 package dev.faultline.graph;
 
+import dev.faultline.values.IntList;
+
 /**
  * A directed multigraph that can grow. Vertices and edges are numbered from 0, in the order in
  * which they are added, and each edge has an {@code int} label.

@@ -1,6 +1,7 @@
 package dev.faultline.graph;
 
 import dev.faultline.values.BinarySearch;
+import dev.faultline.values.IntList;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;

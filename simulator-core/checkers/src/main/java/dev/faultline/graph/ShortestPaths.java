@@ -1,5 +1,6 @@
 package dev.faultline.graph;
 
+import dev.faultline.values.IntList;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 

@@ -1,9 +1,9 @@
 package dev.faultline.isolation;
 
 import dev.faultline.graph.Digraph;
-import dev.faultline.graph.IntList;
 import dev.faultline.graph.ShortestPaths;
 import dev.faultline.graph.StronglyConnectedComponents;
+import dev.faultline.values.IntList;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;

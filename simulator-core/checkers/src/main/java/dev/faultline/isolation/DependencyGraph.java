@@ -1,10 +1,10 @@
 package dev.faultline.isolation;
 
 import dev.faultline.graph.Digraph;
-import dev.faultline.graph.IntList;
 import dev.faultline.isolation.KeyVersion.Evidence;
 import dev.faultline.isolation.KeyVersion.Successor;
 import dev.faultline.values.BinarySearch;
+import dev.faultline.values.IntList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

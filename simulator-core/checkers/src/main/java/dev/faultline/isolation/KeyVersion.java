@@ -1,7 +1,7 @@
 package dev.faultline.isolation;
 
 import dev.faultline.graph.Digraph;
-import dev.faultline.graph.IntList;
+import dev.faultline.values.IntList;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.faultline.isolation;
 
 import dev.faultline.graph.Digraph;
-import dev.faultline.graph.IntList;
 import dev.faultline.graph.ShortestPaths;
 import dev.faultline.graph.StronglyConnectedComponents;
 import dev.faultline.isolation.AnomalyCollector.Kind;
+import dev.faultline.values.IntList;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;

@@ -3,8 +3,8 @@ package dev.faultline.isolation;
 import static java.util.Objects.requireNonNull;
 
 import dev.faultline.graph.Digraph;
-import dev.faultline.graph.IntList;
 import dev.faultline.graph.StronglyConnectedComponents;
+import dev.faultline.values.IntList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.faultline.explore.search;
 
 import dev.faultline.explore.model.NodeStep;
 import dev.faultline.schedule.Action;
+import dev.faultline.values.IntList;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package dev.faultline.explore.search;
 
 import dev.faultline.explore.search.SearchResult.End;
+import dev.faultline.values.IntList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -6,6 +6,7 @@ import dev.faultline.explore.monitor.Monitor;
 import dev.faultline.explore.monitor.SearchCoverage;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Hash;
+import dev.faultline.values.LongIntMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;

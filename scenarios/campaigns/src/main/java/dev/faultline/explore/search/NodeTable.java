@@ -9,6 +9,8 @@ import dev.faultline.explore.model.SentMessage;
 import dev.faultline.schedule.Action;
 import dev.faultline.schedule.ScheduledClock;
 import dev.faultline.values.Hash;
+import dev.faultline.values.IntList;
+import dev.faultline.values.LongIntMap;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;

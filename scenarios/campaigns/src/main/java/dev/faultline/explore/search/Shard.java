@@ -1,5 +1,6 @@
 package dev.faultline.explore.search;
 
+import dev.faultline.values.IntList;
 import java.util.ArrayList;
 import java.util.List;
 

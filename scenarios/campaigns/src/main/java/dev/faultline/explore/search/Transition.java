@@ -1,6 +1,7 @@
 package dev.faultline.explore.search;
 
 import dev.faultline.explore.model.NodeStep;
+import dev.faultline.values.IntList;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.blocks.namespace;
 
-import dev.faultline.graph.IntList;
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.NameNodeCallResult.Allocated;
+import dev.faultline.values.IntList;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
