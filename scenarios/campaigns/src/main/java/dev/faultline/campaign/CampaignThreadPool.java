@@ -1,7 +1,10 @@
 package dev.faultline.campaign;
 
 import dev.faultline.execution.SimulationStartListener;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
@@ -10,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A worker pool. Tasks start in the order of submission. The workers are daemon threads, so one
@@ -49,6 +53,30 @@ public final class CampaignThreadPool implements AutoCloseable {
       Function<SimulationStartListener, T> work, BooleanSupplier cancelled) {
     return new WatchdogFuture<>(
         work, () -> dismissed || cancelled.getAsBoolean(), threads, running);
+  }
+
+  /**
+   * Runs tasks without hang detection.
+   *
+   * @param onResult is called on this thread for each result
+   * @return their results in order, up to the first task that was skipped or threw {@link
+   *     CancellationException}
+   */
+  public <T> List<T> runAll(List<Supplier<T>> work, BooleanSupplier cancelled, Runnable onResult) {
+    List<WatchdogFuture<T>> futures =
+        work.stream().map(task -> submit(listener -> task.get(), cancelled)).toList();
+    List<T> results = new ArrayList<>();
+    for (WatchdogFuture<T> future : futures) {
+      WatchdogFuture.End<T> end = future.await();
+      if (end instanceof WatchdogFuture.End.Skipped<T>
+          || (end instanceof WatchdogFuture.End.Threw<T>(Throwable thrown)
+              && thrown instanceof CancellationException)) {
+        break;
+      }
+      results.add(WatchdogTaskRunner.result(end));
+      onResult.run();
+    }
+    return results;
   }
 
   /** Adds a thread to replace one that was abandoned with a hung task. */

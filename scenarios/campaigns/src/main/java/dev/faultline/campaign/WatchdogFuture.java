@@ -112,6 +112,15 @@ public final class WatchdogFuture<T> {
     }
   }
 
+  /** Waits until the task ends. */
+  End<T> await() {
+    Optional<End<T>> end = poll();
+    while (end.isEmpty()) {
+      end = poll();
+    }
+    return end.get();
+  }
+
   private Optional<End<T>> poll() {
     try {
       return Optional.of(

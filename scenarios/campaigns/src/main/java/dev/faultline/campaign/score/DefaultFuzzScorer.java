@@ -1,5 +1,6 @@
 package dev.faultline.campaign.score;
 
+import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
@@ -67,13 +68,13 @@ public class DefaultFuzzScorer {
    */
   public DefaultScore score(Progress progress) {
     int batches = (plan.seeds() + BATCH_SIZE - 1) / BATCH_SIZE;
-    int tasks = plan.campaigns() * (batches + plan.flaws().size());
-    try (TaskPool workers = new TaskPool(plan.jobs(), tasks, progress, interruption)) {
-      List<FlawlessBaselineRuns> done = workers.all(batches());
+    Runnable step = progress.inSteps(plan.campaigns() * (batches + plan.flaws().size()));
+    try (CampaignThreadPool pool = new CampaignThreadPool(plan.jobs())) {
+      List<FlawlessBaselineRuns> done = pool.runAll(batches(), interruption, step);
       List<Encounter> encounters =
           done.size() < plan.campaigns() * batches
               ? List.of()
-              : workers.all(encounters(baselines(done, batches)));
+              : pool.runAll(encounters(baselines(done, batches)), interruption, step);
       FlawlessBaselineRuns all = FlawlessBaselineRuns.merge(done);
       return new DefaultScore(plan, tallies(encounters), all.counts(), all.alarms());
     }

@@ -1,5 +1,6 @@
 package dev.faultline.campaign.score;
 
+import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
@@ -62,10 +63,12 @@ public class FlawDetectionScorer {
   public Score score(Progress progress) {
     List<Supplier<Patrol>> patrols = patrols();
     int hunts = plan.flaws().size() * plan.searches().size() * plan.campaigns();
-    int pieces = hunts + patrols.size() + plan.flaws().size() * plan.campaigns();
-    try (TaskPool workers = new TaskPool(plan.jobs(), pieces, progress, interruption)) {
-      List<Tally> tallies = tallies(workers.all(hunts()));
-      return new Score(plan, tallies, merged(workers.all(patrols)), shrunk(tallies, workers));
+    Runnable step =
+        progress.inSteps(hunts + patrols.size() + plan.flaws().size() * plan.campaigns());
+    try (CampaignThreadPool pool = new CampaignThreadPool(plan.jobs())) {
+      List<Tally> tallies = tallies(pool.runAll(hunts(), interruption, step));
+      List<Patrol> done = pool.runAll(patrols, interruption, step);
+      return new Score(plan, tallies, merged(done), shrunk(tallies, pool, step));
     }
   }
 
@@ -143,7 +146,8 @@ public class FlawDetectionScorer {
   }
 
   /** Shrinks the failures that the first strategy found, in campaign order. */
-  private SortedMap<String, List<Shrunk>> shrunk(List<Tally> tallies, TaskPool workers) {
+  private SortedMap<String, List<Shrunk>> shrunk(
+      List<Tally> tallies, CampaignThreadPool pool, Runnable step) {
     List<String> flaws = new ArrayList<>();
     List<Supplier<Optional<Shrunk>>> work = new ArrayList<>();
     for (Tally tally : tallies) {
@@ -154,7 +158,7 @@ public class FlawDetectionScorer {
         }
       }
     }
-    List<Optional<Shrunk>> all = workers.all(work);
+    List<Optional<Shrunk>> all = pool.runAll(work, interruption, step);
     SortedMap<String, List<Shrunk>> shrunk = new TreeMap<>();
     for (int i = 0; i < all.size(); i++) {
       List<Shrunk> ofFlaw = shrunk.computeIfAbsent(flaws.get(i), flaw -> new ArrayList<>());
