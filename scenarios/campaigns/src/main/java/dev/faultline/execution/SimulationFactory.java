@@ -9,6 +9,7 @@ import dev.faultline.simulation.SetUpProgress;
 import dev.faultline.simulation.Simulation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Turns a scenario into a simulation. Single runs, campaigns, the shrinker and the debugger all
@@ -27,10 +28,22 @@ public final class SimulationFactory {
    */
   public SimulationFactory(
       Scenario scenario, Protocols protocols, SimulationStartListener listener) {
+    this(scenario, listener, () -> scenario.prepare(protocols));
+  }
+
+  private SimulationFactory(
+      Scenario scenario, SimulationStartListener listener, Supplier<PreparedRun> preparation) {
     this.scenario = scenario;
     this.listener = listener;
     listener.onProgress(scenario, Optional.empty());
-    this.prepared = scenario.prepare(protocols);
+    this.prepared = preparation.get();
+  }
+
+  /** Like the constructor, for a run that checks nothing. */
+  public static SimulationFactory withoutChecks(
+      Scenario scenario, Protocols protocols, SimulationStartListener listener) {
+    return new SimulationFactory(
+        scenario, listener, () -> scenario.prepareWithoutChecks(protocols));
   }
 
   public PreparedRun prepared() {

@@ -1,18 +1,19 @@
 package dev.faultline.explore;
 
+import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.explore.model.NotExplorableException;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.ExploreSection;
-import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScheduleOverrides;
 import dev.faultline.schedule.Schedule;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.Capacity;
@@ -186,21 +187,21 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
             Optional.empty(),
             Optional.empty(),
             load.work());
-    PreparedRun run =
-        written
-            .edited(draft -> {
-              draft.workload = Optional.of(oneKey);
-              draft.faults = List.of();
-              draft.recorded = Optional.empty();
-              draft.duration = MAX_DRAWING_TIME;
-              draft.extensions = RecordExtensions.NONE;
-              draft.history = Optional.empty();
-            })
-            .prepareWithoutChecks(protocols);
+    Scenario drawing =
+        written.edited(draft -> {
+          draft.workload = Optional.of(oneKey);
+          draft.faults = List.of();
+          draft.recorded = Optional.empty();
+          draft.duration = MAX_DRAWING_TIME;
+          draft.extensions = RecordExtensions.NONE;
+          draft.history = Optional.empty();
+        });
+    // A hang is reported with the scenario that the user knows.
+    SimulationStartListener listener = (any, run) -> watchdog.onProgress(written, run);
     // An exception in a handler is left for the search to report.
     Simulation simulation =
-        new Simulation(run.deployment(), run.settings(), run.options().keepGoing(true));
-    watchdog.onProgress(written, Optional.of(simulation));
+        SimulationFactory.withoutChecks(drawing, protocols, listener)
+            .start(Options.DEFAULT.keepGoing(true));
     simulation.runFaultPhaseWhile(() -> simulation.scheduledOperations() < count);
     List<PlannedOperation> drawn = simulation.finish().operations();
     if (drawn.size() < count) {

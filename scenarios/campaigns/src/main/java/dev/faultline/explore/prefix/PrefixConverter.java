@@ -12,7 +12,6 @@ import dev.faultline.explore.prefix.RunOutline.Event;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.ExploreSection;
-import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.schedule.Schedule;
@@ -226,11 +225,10 @@ public final class PrefixConverter {
   }
 
   private void verify(Scenario scenario, List<Event> original) {
-    PreparedRun run = scenario.prepareWithoutChecks(protocols);
     RunOutline outline = new RunOutline(Long.MAX_VALUE, -1);
-    Options options = Options.DEFAULT.checking(Optional.of(List.of()), List.of()).taping(outline);
-    Simulation simulation = new Simulation(run.deployment(), run.settings(), options);
-    listener.onProgress(scenario, Optional.of(simulation));
+    Simulation simulation =
+        SimulationFactory.withoutChecks(scenario, protocols, listener)
+            .start(Options.DEFAULT.taping(outline));
     simulation.runFaultPhaseWhile(() -> true);
     simulation.abandon();
     List<Event> expected = original.stream().filter(Event::isHandler).toList();
