@@ -6,7 +6,6 @@ import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A hang: code of the system under test that never returned.
@@ -23,14 +22,6 @@ public record Hang(
     Scenario scenario, Code code, Cause cause, long event, Duration time, String stack) {
   /** The option that sets the timeout after which code counts as hanging. */
   public static final String TIMEOUT_OPTION = "--hang-after";
-
-  private static final String NODES = "dev.faultline.node.";
-  private static final String SIMULATION = "dev.faultline.simulation.";
-  private static final String SET_UP = "dev.faultline.simulation.Guarded";
-
-  private static final String SEARCH = "dev.faultline.explore.search.";
-  private static final String SEARCH_NODES = "dev.faultline.explore.model.";
-  private static final String SEARCH_CHECKS = "dev.faultline.explore.monitor.";
 
   /** The event of a hang in an exhaustive search, whose events have no numbers. */
   private static final long IN_SEARCH = -1;
@@ -96,17 +87,16 @@ public record Hang(
       Scenario scenario, Cause cause, long event, Duration time, List<StackTraceElement> stack) {
     Code code =
         stack.stream()
-            .filter(Hang::isEngine)
+            .flatMap(frame -> SimulatorFrames.codeCalledBy(frame).stream())
             .findFirst()
-            .map(Hang::codeCalledBy)
             .orElse(Code.OTHER);
     String frames =
         withoutLoopCheck(stack).stream()
-            .takeWhile(frame -> !isEngine(frame))
+            .takeWhile(frame -> !SimulatorFrames.callsSystem(frame))
             .dropWhile(frame -> cause == Cause.EXITS && !SystemExitDetector.isExit(frame))
             .map(frame -> "at " + frame)
             .collect(Collectors.joining("\n"));
-    boolean isInSearch = stack.stream().anyMatch(frame -> frame.getClassName().startsWith(SEARCH));
+    boolean isInSearch = stack.stream().anyMatch(SimulatorFrames::isOfSearch);
     return new Hang(scenario, code, cause, isInSearch ? IN_SEARCH : event, time, frames);
   }
 
@@ -114,17 +104,5 @@ public record Hang(
   private static List<StackTraceElement> withoutLoopCheck(List<StackTraceElement> stack) {
     List<String> classes = stack.stream().map(StackTraceElement::getClassName).toList();
     return stack.subList(classes.indexOf(DisposableClassLoader.class.getName()) + 1, stack.size());
-  }
-
-  private static Code codeCalledBy(StackTraceElement frame) {
-    if (Stream.of(NODES, SEARCH_NODES).anyMatch(frame.getClassName()::startsWith)) {
-      return Code.HANDLER;
-    }
-    return frame.getClassName().startsWith(SET_UP) ? Code.OTHER : Code.CHECK;
-  }
-
-  static boolean isEngine(StackTraceElement frame) {
-    return Stream.of(NODES, SIMULATION, SEARCH_NODES, SEARCH_CHECKS)
-        .anyMatch(frame.getClassName()::startsWith);
   }
 }

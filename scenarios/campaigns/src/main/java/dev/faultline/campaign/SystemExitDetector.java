@@ -45,7 +45,7 @@ public class SystemExitDetector {
 
   private static boolean isFromSimulation(StackTraceElement[] stack) {
     return Arrays.stream(stack).anyMatch(SystemExitDetector::isExit)
-        && Arrays.stream(stack).anyMatch(Hang::isEngine);
+        && Arrays.stream(stack).anyMatch(SimulatorFrames::callsSystem);
   }
 
   static boolean isExit(StackTraceElement frame) {
