@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +19,11 @@ public final class FaultLabels {
   private static final Pattern NUMBERED = Pattern.compile("([a-z]+)([1-9][0-9]{0,8})");
 
   private FaultLabels() {}
+
+  /** Returns the phrase that names a fault in a sentence, with a format for its start. */
+  public static String phrase(FaultSpan fault, LongFunction<String> time) {
+    return "the " + fault.kind() + " fault at " + time.apply(fault.from());
+  }
 
   /** Returns a label, including the kind, for a fault whose target is not yet resolved. */
   static String label(Effect effect) {

@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.fault.FaultLabels;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.servicelevel.RecoveryRange;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -78,10 +79,6 @@ public record FaultImpact(
   /** Returns the phrase that names the fault in messages. */
   @API(status = API.Status.INTERNAL)
   public String inWords() {
-    return inWords(fault);
-  }
-
-  static String inWords(FaultSpan fault) {
-    return "the " + fault.kind() + " fault at " + ThresholdResultBuilder.time(fault.from());
+    return FaultLabels.phrase(fault, ThresholdResultBuilder::time);
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import static dev.faultline.cli.terminal.MetricTable.GAP;
 import static dev.faultline.cli.terminal.MetricTable.NONE;
 
+import dev.faultline.fault.FaultLabels;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
@@ -76,10 +77,7 @@ public final class FaultImpactTable {
         .findFirst()
         .filter(first -> first.from() >= Math.max(fault.settled(), fault.from() + LATE_NANOS))
         .map(first ->
-            "the "
-                + fault.kind()
-                + " fault at "
-                + NumberFormats.since(fault.from())
+            FaultLabels.phrase(fault, NumberFormats::since)
                 + " was over when the outage began, at "
                 + NumberFormats.since(first.from()));
   }
