@@ -6,7 +6,7 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.MetricSubject;
-import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricUnitNames;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.reports.ChartPanelPreparer;
@@ -59,7 +59,7 @@ public record StoredMeasurements(
     }
 
     private Metric restore() {
-      Metric metric = new Metric(key, description, MetricUnit.named(unit));
+      Metric metric = new Metric(key, description, MetricUnitNames.parse(unit));
       if (!subject.isEmpty()) {
         String[] names = subject.stream().skip(1).toArray(String[]::new);
         metric = metric.about(MetricSubject.of(subject.getFirst(), names));
@@ -99,7 +99,7 @@ public record StoredMeasurements(
 
     private Panel restore() {
       return new Panel.Curve(
-          title, xLabel, MetricUnit.named(xUnit), MetricUnit.named(unit), points);
+          title, xLabel, MetricUnitNames.parse(xUnit), MetricUnitNames.parse(unit), points);
     }
   }
 

@@ -19,60 +19,36 @@ import org.apiguardian.api.API;
 public final class MetricUnit {
   public static final MetricUnit COUNT =
       new MetricUnit(
-          "COUNT",
-          "count",
-          "",
-          MetricUnit::plain,
-          text -> number(text, text, "a number such as 100"));
+          "COUNT", MetricUnit::plain, text -> number(text, text, "a number such as 100"));
 
   public static final MetricUnit BYTES =
-      new MetricUnit(
-          "BYTES",
-          "bytes",
-          "_bytes",
-          MetricUnit::size,
-          text -> (double) DataSize.parse(text).bytes());
+      new MetricUnit("BYTES", MetricUnit::size, text -> (double) DataSize.parse(text).bytes());
 
   public static final MetricUnit NANOSECONDS =
-      new MetricUnit(
-          "NANOSECONDS",
-          "millis",
-          "_ms",
-          MetricUnit::time,
-          text -> (double) Durations.parseNanos(text));
+      new MetricUnit("NANOSECONDS", MetricUnit::time, text -> (double) Durations.parseNanos(text));
 
   /** From 0 to 1; shown as a percentage. */
   public static final MetricUnit SHARE =
-      new MetricUnit(
-          "SHARE", "share", "_percent", MetricUnit::percent, text -> Share.parse(text).value());
+      new MetricUnit("SHARE", MetricUnit::percent, text -> Share.parse(text).value());
 
   public static final MetricUnit RATIO =
       new MetricUnit(
           "RATIO",
-          "ratio",
-          "",
           MetricUnit::plain,
           text -> number(text.replaceFirst(" *x$", ""), text, "a ratio such as 1.5 or 1.5x"));
 
   public static final MetricUnit PER_SECOND =
       new MetricUnit(
           "PER_SECOND",
-          "perSecond",
-          "_per_s",
           (amount, precision) -> plain(amount, precision) + "/s",
           text -> isZeroRate(text) ? 0 : Rate.parse(text).perSecond());
 
   public static final MetricUnit BYTES_PER_SECOND =
       new MetricUnit(
           "BYTES_PER_SECOND",
-          "bytesPerSecond",
-          "_bytes_per_s",
           (amount, precision) -> size(amount, precision) + "/s",
           text ->
               isZeroRate(text) ? 0 : (double) Bandwidth.parse(text).bitsPerSecond() / Byte.SIZE);
-
-  private static final List<MetricUnit> ALL =
-      List.of(COUNT, BYTES, NANOSECONDS, SHARE, RATIO, PER_SECOND, BYTES_PER_SECOND);
 
   static final int DIGITS = 3;
   private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
@@ -83,43 +59,16 @@ public final class MetricUnit {
   private static final Pattern ZERO_RATE = Pattern.compile("0 *([kKMGT]?i?(B|bit))?/s");
 
   private final String name;
-  private final String jsonName;
-  private final String columnSuffix;
   private final BiFunction<Double, MathContext, String> formatter;
   private final ToDoubleFunction<String> parser;
 
   private MetricUnit(
       String name,
-      String jsonName,
-      String columnSuffix,
       BiFunction<Double, MathContext, String> formatter,
       ToDoubleFunction<String> parser) {
     this.name = name;
-    this.jsonName = jsonName;
-    this.columnSuffix = columnSuffix;
     this.formatter = formatter;
     this.parser = parser;
-  }
-
-  /** Returns the unit whose {@link #toString} is this name. */
-  @API(status = API.Status.INTERNAL)
-  public static MetricUnit named(String name) {
-    return ALL.stream()
-        .filter(unit -> unit.name.equals(name))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("unknown unit '" + name + "'"));
-  }
-
-  /** Returns the name in JSON files, where durations are milliseconds. */
-  @API(status = API.Status.INTERNAL)
-  public String jsonName() {
-    return jsonName;
-  }
-
-  /** Returns the end of the heading of a column in {@code sweep.csv}. */
-  @API(status = API.Status.INTERNAL)
-  public String columnSuffix() {
-    return columnSuffix;
   }
 
   /**

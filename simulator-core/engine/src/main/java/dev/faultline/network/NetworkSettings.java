@@ -92,34 +92,4 @@ public record NetworkSettings(
   public static NetworkSettings of(LinkSettings link) {
     return new NetworkSettings(link, List.of(), true);
   }
-
-  /** Returns a copy whose links keep the order of messages. With TCP they do so already. */
-  @API(status = API.Status.INTERNAL)
-  public NetworkSettings withFifoLinks() {
-    if (tcp.isPresent()) {
-      return this;
-    }
-    return new NetworkSettings(
-        fifo(link),
-        classes.stream()
-            .map(each -> new LinkClass(each.from(), each.to(), fifo(each.settings())))
-            .toList(),
-        checksums,
-        geography,
-        tcp,
-        delays,
-        nodeBandwidth,
-        rackBandwidth);
-  }
-
-  private static LinkSettings fifo(LinkSettings link) {
-    return new LinkSettings(
-        link.latency(),
-        link.loss(),
-        link.duplicate(),
-        link.corrupt(),
-        link.burst(),
-        true,
-        link.bandwidth());
-  }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.simulation;
 
+import dev.faultline.network.LinkClass;
+import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.TcpSettings;
 import dev.faultline.values.Semantics;
@@ -22,20 +24,35 @@ public record RequiredSimulatorFeatures(
         ask(system, "needsProbesLikeLoad", RunRequirements::needsProbesLikeLoad));
   }
 
-  /** Returns the network with TCP or ordered links, if the system needs them. */
+  /** Returns the network with TCP or ordered links, if the system needs them. TCP keeps order. */
   NetworkSettings applyTo(NetworkSettings network) {
-    if (!tcp || network.tcp().isPresent()) {
-      return fifo ? network.withFifoLinks() : network;
+    if (network.tcp().isPresent() || !(tcp || fifo)) {
+      return network;
     }
     return new NetworkSettings(
-        network.link(),
-        network.classes(),
+        tcp ? network.link() : ordered(network.link()),
+        tcp
+            ? network.classes()
+            : network.classes().stream()
+                .map(each -> new LinkClass(each.from(), each.to(), ordered(each.settings())))
+                .toList(),
         network.checksums(),
         network.geography(),
-        Optional.of(TcpSettings.DEFAULT),
+        tcp ? Optional.of(TcpSettings.DEFAULT) : Optional.empty(),
         network.delays(),
         network.nodeBandwidth(),
         network.rackBandwidth());
+  }
+
+  private static LinkSettings ordered(LinkSettings link) {
+    return new LinkSettings(
+        link.latency(),
+        link.loss(),
+        link.duplicate(),
+        link.corrupt(),
+        link.burst(),
+        true,
+        link.bandwidth());
   }
 
   private static boolean ask(

@@ -4,6 +4,7 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricUnitNames;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.reports.ChartPanelPreparer;
@@ -61,7 +62,7 @@ public final class MeasurementsJson {
       json.writeStringProperty("subjectKind", figure.subject().kind());
       json.writeStringProperty("subject", figure.subject().toString());
     }
-    json.writeStringProperty("unit", figure.unit().jsonName());
+    json.writeStringProperty("unit", MetricUnitNames.of(figure.unit()).json());
     if (value.isExact()) {
       json.writeNumberProperty("value", number(value.amount(), figure.unit()));
     } else {
@@ -82,7 +83,7 @@ public final class MeasurementsJson {
   }
 
   private void coordinates(String axis, MetricUnit unit, Stream<Double> amounts) {
-    json.writeStringProperty(axis + "Unit", unit.jsonName());
+    json.writeStringProperty(axis + "Unit", MetricUnitNames.of(unit).json());
     json.writeArrayPropertyStart(axis);
     amounts.forEach(amount -> json.writeNumber(number(amount, unit)));
     json.writeEndArray();

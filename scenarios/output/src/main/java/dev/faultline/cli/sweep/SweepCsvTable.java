@@ -7,6 +7,7 @@ import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricUnitNames;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.MetricSpreadOverSeeds;
@@ -123,9 +124,9 @@ final class SweepCsvTable {
   /** Numbers a heading that is taken, as those of the subjects {@code a.b} and {@code a_b} are. */
   static String heading(Metric figure, Set<String> taken) {
     String name = "figure_" + figure.name().replace('.', '_');
-    String heading = name + figure.unit().columnSuffix();
+    String heading = name + MetricUnitNames.of(figure.unit()).columnSuffix();
     for (int number = 2; taken.contains(heading) || taken.contains(heading + AT_LEAST); number++) {
-      heading = name + "_" + number + figure.unit().columnSuffix();
+      heading = name + "_" + number + MetricUnitNames.of(figure.unit()).columnSuffix();
     }
     return heading;
   }

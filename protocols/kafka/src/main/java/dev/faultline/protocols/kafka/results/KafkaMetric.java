@@ -10,6 +10,7 @@ import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricAlias.Listing;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricUnitNames;
 import dev.faultline.figures.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,7 @@ public enum KafkaMetric {
   }
 
   private Metric ofSystem() {
-    String suffix = isRate() ? "_per_s" : unit.columnSuffix();
+    String suffix = isRate() ? "_per_s" : MetricUnitNames.of(unit).columnSuffix();
     String column = "log_" + name().toLowerCase(Locale.ROOT) + suffix;
     return named(
         MetricAlias.of(KafkaThresholdAlias.KEY)
