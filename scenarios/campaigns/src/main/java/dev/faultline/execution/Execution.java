@@ -11,6 +11,7 @@ import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
+import dev.faultline.simulation.StallDiagnosis;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
 import java.time.Duration;
@@ -276,9 +277,8 @@ public final class Execution {
       simulation.abandon();
       throw thrown;
     }
-    RunResult unfiltered = simulation.run();
-    RunResult result =
-        unfiltered.withDiagnosis(protocols.secrets().redacted(unfiltered.diagnosis()));
+    RunResult result = simulation.run();
+    StallDiagnosis.redact(result, protocols.secrets()::redacted);
     checkpoints.add(new Checkpoint(result.end(), result.events(), result.fingerprint()));
     PreparedRun prepared = setup.prepared();
     CompletedRun run =

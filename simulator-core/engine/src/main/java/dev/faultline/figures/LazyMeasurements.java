@@ -1,5 +1,6 @@
 package dev.faultline.figures;
 
+import dev.faultline.values.RecordExtensions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ public final class LazyMeasurements {
   private final List<Part> parts;
   private final Optional<WriteMetrics> writes;
   private @Nullable Measurements all;
+  private RecordExtensions attachments = RecordExtensions.NONE;
 
   /** Never iterated. */
   private final Map<Class<?>, Analysis> analyses = new HashMap<>();
@@ -90,6 +92,18 @@ public final class LazyMeasurements {
       analyses.put(type, last);
     }
     return type.cast(last.result());
+  }
+
+  /**
+   * Keeps a value with the run, in place of any other of its class, before the result is shared. It
+   * is no measurement, so equality ignores it.
+   */
+  public void attach(Record value) {
+    attachments = attachments.with(value);
+  }
+
+  public <T extends Record> Optional<T> attached(Class<T> type) {
+    return attachments.get(type);
   }
 
   @Override

@@ -28,7 +28,8 @@ import org.apiguardian.api.API;
  * @param callGraph the figures of each service and edge, if the system consists of services; runs
  *     pass them in {@code figures}
  * @param log always empty; it remains because record patterns name all components
- * @param figures what the run's collectors measured; internal
+ * @param figures what the run's collectors measured, and what else a result has no component for;
+ *     internal
  */
 @API(status = API.Status.STABLE)
 public record Readings(

@@ -7,6 +7,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.history.Operation;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.service.ConvergenceValidation;
@@ -107,17 +108,17 @@ final class RunPhaseDriver {
       undecided.add("nothing happened: the run has no clients, and nothing else is checked");
     }
     long planned = settings.duration().toNanos();
-    RunResult result =
-        RunResult.builder(settings.seed(), verdict(), ending)
-            .findings(invariantRunner.violations(), checks, undecided)
-            .duration(planned)
-            .events(simulation.recorder().events(), simulation.recorder().fingerprint())
-            .recording(recording, operationsToReplay(workload))
-            .idleFaults(now < planned ? List.of() : simulation.faults().idle())
-            .leaders(simulation.faults().leaders(spans, now))
-            .build()
-            .withDiagnosis(diagnosis);
-    return simulation.schedule().map(runner -> result.with(runner.progress())).orElse(result);
+    LazyMeasurements figures = ending.readings().figures().orElseThrow();
+    figures.attach(new StallDiagnosis(diagnosis));
+    simulation.schedule().ifPresent(runner -> figures.attach(runner.progress()));
+    return RunResult.builder(settings.seed(), verdict(), ending)
+        .findings(invariantRunner.violations(), checks, undecided)
+        .duration(planned)
+        .events(simulation.recorder().events(), simulation.recorder().fingerprint())
+        .recording(recording, operationsToReplay(workload))
+        .idleFaults(now < planned ? List.of() : simulation.faults().idle())
+        .leaders(simulation.faults().leaders(spans, now))
+        .build();
   }
 
   /** Whoever selects no checks on purpose, as for a program that checks itself, gets a pass. */

@@ -23,7 +23,6 @@ import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.schedule.ScheduleProgress;
-import dev.faultline.values.RecordExtensions;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
@@ -277,19 +276,7 @@ public record RunResult(
    */
   @API(status = API.Status.INTERNAL)
   public String diagnosis() {
-    return RecordExtensions.in(undecided)
-        .get(StallDiagnosis.class)
-        .map(StallDiagnosis::text)
-        .orElse("");
-  }
-
-  /** Returns a copy with another {@link #diagnosis}. */
-  @API(status = API.Status.INTERNAL)
-  public RunResult withDiagnosis(String text) {
-    if (text.equals(diagnosis())) {
-      return this;
-    }
-    return with(new StallDiagnosis(text));
+    return attached(StallDiagnosis.class).map(StallDiagnosis::text).orElse("");
   }
 
   /**
@@ -297,31 +284,11 @@ public record RunResult(
    */
   @API(status = API.Status.INTERNAL)
   public Optional<ScheduleProgress> schedule() {
-    return RecordExtensions.in(undecided).get(ScheduleProgress.class);
+    return attached(ScheduleProgress.class);
   }
 
-  RunResult with(Record extension) {
-    List<String> carrier = RecordExtensions.in(undecided).with(extension).storedIn(undecided);
-    return new RunResult(
-        seed,
-        verdict,
-        violations,
-        checks,
-        carrier,
-        history,
-        faults,
-        fingerprint,
-        duration,
-        end,
-        events,
-        messages,
-        syncs,
-        actions,
-        operations,
-        idleFaults,
-        leaders,
-        levels,
-        readings);
+  private <T extends Record> Optional<T> attached(Class<T> type) {
+    return readings.figures().flatMap(figures -> figures.attached(type));
   }
 
   /** Returns the maximum of a gauge and its longest time above zero. */

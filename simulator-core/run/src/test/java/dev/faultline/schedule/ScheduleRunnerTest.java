@@ -17,6 +17,7 @@ import dev.faultline.schedule.Action.Fate;
 import dev.faultline.service.KvOperation;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.StallDiagnosis;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
@@ -63,6 +64,18 @@ class ScheduleRunnerTest {
         .contains(
             new ScheduleProgress(
                 4, 4, Optional.empty(), List.of(new ScheduleProgress.Message("Note", N1, N2))));
+  }
+
+  @Test
+  void aRedactionReplacesTheDiagnosisAndKeepsTheProgress() {
+    sending("a");
+    RunResult result = run(note(Fate.DELIVER, 1));
+    result.readings().figures().orElseThrow().attach(new StallDiagnosis("password abc"));
+
+    StallDiagnosis.redact(result, text -> text.replace("abc", "***"));
+
+    assertThat(result.diagnosis()).isEqualTo("password ***");
+    assertThat(result.schedule().orElseThrow().taken()).isEqualTo(1);
   }
 
   @Test
