@@ -221,6 +221,25 @@ class ArchitectureTest {
     Rules.onlyDeprecatedCodeUsesCompatTypes().check(CLASSES);
   }
 
+  /**
+   * These keep data in a subclass of {@code List}, which a copy of that list loses. Do not add one:
+   * a new stable type that may grow is a final class with a builder and private fields.
+   */
+  @Test
+  void noFurtherRecordHasHiddenState() {
+    assertThat(HiddenState.carriers(CLASSES))
+        .containsExactly(
+            "Chance",
+            "Cut",
+            "Effect",
+            "FaultSpan",
+            "NetworkSection",
+            "RunSettings",
+            "Scenario",
+            "Tally",
+            "Violation");
+  }
+
   /** {@link Shape} derives the default signature; {@link FaultKind} reads the key of a fault. */
   @Test
   void messagesAndLabelsAreNotParsed() {

@@ -204,7 +204,7 @@ final class Rules {
             });
   }
 
-  private static JavaClass topLevel(JavaClass type) {
+  static JavaClass topLevel(JavaClass type) {
     return type.getEnclosingClass().map(Rules::topLevel).orElse(type);
   }
 

@@ -266,6 +266,17 @@ class ExtensionsTest {
   }
 
   @Test
+  void recordsThatDifferOnlyInAnExtensionPrintDifferently() {
+    RunSettings settings = load().prepare(PROTOCOLS).settings();
+
+    assertThat(load().toString())
+        .startsWith("Scenario[name=extended, about=, ")
+        .endsWith("found=Optional.empty, extensions=[LateTerms[from=2]]]");
+    assertThat(settings.toString()).contains("LateTerms[from=2]");
+    assertThat(settings.with(RecordExtensions.NONE).toString()).doesNotContain("extensions");
+  }
+
+  @Test
   void aPatternSeesANetworkFaultThatOverridesNothing() {
     Fault fault = load().faults().getFirst();
 

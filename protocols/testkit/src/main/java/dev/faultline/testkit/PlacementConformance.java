@@ -1,7 +1,5 @@
 package dev.faultline.testkit;
 
-import dev.faultline.clock.ClockSettings;
-import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.Domain;
 import dev.faultline.network.Domain.Extent;
 import dev.faultline.network.Domains;
@@ -11,9 +9,7 @@ import dev.faultline.network.Locality;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.Placement;
 import dev.faultline.network.Topology;
-import dev.faultline.random.Chance;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
@@ -151,23 +147,6 @@ final class PlacementConformance {
             List.of(),
             Optional.empty(),
             Optional.empty());
-    return new RunSettings(
-        1,
-        Chance.PLAIN,
-        Duration.ofMinutes(1),
-        nodes,
-        List.of(),
-        Optional.empty(),
-        network,
-        DiskSettings.DEFAULT,
-        ClockSettings.TRUE,
-        Optional.empty(),
-        List.of(),
-        List.of(),
-        Optional.empty(),
-        List.of(),
-        false,
-        Healing.ALL,
-        RunSettings.Bounds.DEFAULT);
+    return RunSettings.calm(1, Duration.ofMinutes(1), nodes).with(network);
   }
 }

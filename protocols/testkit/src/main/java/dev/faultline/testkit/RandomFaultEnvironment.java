@@ -14,11 +14,9 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
-import dev.faultline.random.Chance;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
@@ -86,24 +84,13 @@ public record RandomFaultEnvironment(
     LinkSettings link = new LinkSettings(latency, loss, loss, Share.NONE, Optional.empty(), false);
     DiskSettings disk = new DiskSettings(DiskSettings.DEFAULT.sync(), new Share(0.3), holes, true);
     RunSettings settings =
-        new RunSettings(
-            seed,
-            Chance.PLAIN,
-            duration,
-            servers,
-            named(nodes + 1, nodes + spares),
-            Optional.empty(),
-            NetworkSettings.of(link),
-            disk,
-            new ClockSettings(Drift.parse("1%"), Duration.ofSeconds(10)),
-            Optional.empty(),
-            faults.actions(),
-            faults.rules(),
-            Optional.of(workload()),
-            List.of(),
-            false,
-            Healing.ALL,
-            RunSettings.Bounds.DEFAULT);
+        RunSettings.calm(seed, duration, servers)
+            .withSpares(named(nodes + 1, nodes + spares))
+            .with(NetworkSettings.of(link))
+            .with(disk)
+            .with(new ClockSettings(Drift.parse("1%"), Duration.ofSeconds(10)))
+            .with(workload())
+            .withFaults(faults.actions(), faults.rules());
     LinearizabilityValidation linearizable =
         new LinearizabilityValidation(ServiceRegistry.named(service).model().orElseThrow());
     Options checks = Options.DEFAULT.checking(Optional.empty(), List.of(linearizable));

@@ -3,7 +3,6 @@ package dev.faultline.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Violation;
-import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Ask;
@@ -13,8 +12,6 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.Target;
 import dev.faultline.history.Operation;
-import dev.faultline.network.NetworkSettings;
-import dev.faultline.random.Chance;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Flight;
@@ -152,24 +149,12 @@ public abstract class SteppedSimulationFixture<S extends SteppedSimulationFixtur
             new WorkloadSettings.Keys(1, WorkloadSettings.Popularity.UNIFORM),
             new TreeMap<>(),
             Duration.ofSeconds(30));
-    return new RunSettings(
-        1,
-        Chance.PLAIN,
-        Duration.ofSeconds(100),
-        servers,
-        named(servers.size() + 1, servers.size() + spares),
-        Optional.empty(),
-        NetworkSettings.CALM,
-        disk,
-        ClockSettings.TRUE,
-        Optional.empty(),
-        planned,
-        List.of(),
-        Optional.of(workload),
-        operations,
-        true,
-        Healing.NONE,
-        RunSettings.Bounds.DEFAULT);
+    return RunSettings.calm(1, Duration.ofSeconds(100), servers)
+        .withSpares(named(servers.size() + 1, servers.size() + spares))
+        .with(disk)
+        .with(workload)
+        .replaying(planned, operations)
+        .with(Healing.NONE);
   }
 
   private static Duration duration(double millis) {

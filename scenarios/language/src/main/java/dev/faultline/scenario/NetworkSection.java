@@ -448,6 +448,11 @@ public record NetworkSection(
     return RecordExtensions.hash(this);
   }
 
+  @Override
+  public final String toString() {
+    return RecordExtensions.describe(this, delays);
+  }
+
   /** Returns this network, with TCP if the system needs it. */
   @API(status = API.Status.INTERNAL)
   public NetworkSection asRequiredBy(Deployment<?> system, Semantics semantics) {

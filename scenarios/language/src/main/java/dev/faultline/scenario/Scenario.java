@@ -69,6 +69,14 @@ public record Scenario(
             "The settings that a campaign may randomize for each seed; a single run ignores this section.")
         Optional<FuzzSection> fuzz,
     @About("The bug that the scenario reproduces.") Optional<Found> found) {
+  /**
+   * Creates a scenario from all components.
+   *
+   * @deprecated Load or parse a scenario, and change it with {@link #edited}. Sections such as
+   *     {@code slo} are no components, but are stored in the list object {@link #operations}. A
+   *     scenario that is constructed with another list loses them.
+   */
+  @Deprecated
   public Scenario {
     operations = RecordExtensions.copyOf(operations);
     faults = List.copyOf(faults);
@@ -77,7 +85,13 @@ public record Scenario(
     network = network.among(system, workload);
   }
 
-  /** Creates a scenario with the default semantics version. */
+  /**
+   * Creates a scenario with the default semantics version.
+   *
+   * @deprecated Load or parse a scenario, and change it with {@link #edited}. The canonical
+   *     constructor says why.
+   */
+  @Deprecated
   public Scenario(
       String name,
       String about,
@@ -125,7 +139,13 @@ public record Scenario(
         found);
   }
 
-  /** Creates a scenario without the {@code measure} and {@code history} keys. */
+  /**
+   * Creates a scenario without the {@code measure} and {@code history} keys.
+   *
+   * @deprecated Load or parse a scenario, and change it with {@link #edited}. The canonical
+   *     constructor says why.
+   */
+  @Deprecated
   public Scenario(
       String name,
       String about,
@@ -210,6 +230,11 @@ public record Scenario(
   @Override
   public final int hashCode() {
     return RecordExtensions.hash(this);
+  }
+
+  @Override
+  public final String toString() {
+    return RecordExtensions.describe(this, operations);
   }
 
   /** Returns whether Faultline wrote this scenario, as a recording or a stored failure. */

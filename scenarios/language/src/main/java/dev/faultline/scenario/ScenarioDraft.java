@@ -70,6 +70,7 @@ public final class ScenarioDraft {
     extensions = from.extensions();
   }
 
+  @SuppressWarnings("deprecation") // The operations carry the extensions.
   Scenario scenario() {
     return new Scenario(
         name,

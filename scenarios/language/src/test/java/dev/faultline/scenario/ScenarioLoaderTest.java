@@ -43,6 +43,7 @@ class ScenarioLoaderTest {
   @TempDir private Path folder;
 
   @Test
+  @SuppressWarnings("deprecation") // The expected value must not come from the loader.
   void aScenarioInFull() throws IOException {
     Scenario scenario =
         load(

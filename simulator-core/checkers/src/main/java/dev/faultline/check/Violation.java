@@ -232,4 +232,9 @@ public record Violation(
   public final int hashCode() {
     return RecordExtensions.hash(this);
   }
+
+  @Override
+  public final String toString() {
+    return RecordExtensions.describe(this, evidence);
+  }
 }

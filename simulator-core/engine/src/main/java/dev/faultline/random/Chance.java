@@ -38,6 +38,11 @@ public record Chance(
     return RecordExtensions.hash(this);
   }
 
+  @Override
+  public final String toString() {
+    return RecordExtensions.describe(this, salts);
+  }
+
   /**
    * A fork of a run: changes all random draws from a given time on; see {@link ForkedRandomSource}.
    */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,22 @@ public record RecordExtensions(List<Record> values) {
   /** Returns the {@code hashCode} that goes with {@link #areEqual}. */
   public static int hash(Record extended) {
     return components(extended).hashCode();
+  }
+
+  /**
+   * Returns the {@code toString} that goes with {@link #areEqual}: the components, and then the
+   * extensions. The list itself does not print them, because labels and fingerprints may read it.
+   */
+  public static String describe(Record extended, List<?> carrier) {
+    RecordShape shape = RecordShape.of(extended.getClass());
+    StringJoiner text = new StringJoiner(", ", extended.getClass().getSimpleName() + "[", "]");
+    for (int i = 0; i < shape.size(); i++) {
+      text.add(shape.name(i) + "=" + shape.read(extended, i));
+    }
+    if (!in(carrier).values.isEmpty()) {
+      text.add("extensions=" + in(carrier).values);
+    }
+    return text.toString();
   }
 
   private static List<@Nullable Object> components(Record record) {

@@ -77,6 +77,14 @@ public record RunSettings(
     Duration warmUp,
     Retention history,
     Semantics semantics) {
+  /**
+   * Creates settings from all components.
+   *
+   * @deprecated Start from {@link #calm} or a prepared scenario, and use the {@code with} methods.
+   *     The scenario's sections such as {@code slo} are no components, but are stored in the list
+   *     object {@link #operations}. Settings that are constructed with another list lose them.
+   */
+  @Deprecated
   public RunSettings {
     nodes = List.copyOf(nodes);
     spares = List.copyOf(spares);
@@ -85,7 +93,13 @@ public record RunSettings(
     operations = RecordExtensions.copyOf(operations);
   }
 
-  /** Creates settings with the current semantics version. */
+  /**
+   * Creates settings with the current semantics version.
+   *
+   * @deprecated Start from {@link #calm} or a prepared scenario, and use the {@code with} methods.
+   *     The canonical constructor says why.
+   */
+  @Deprecated
   public RunSettings(
       long seed,
       Chance chance,
@@ -129,7 +143,13 @@ public record RunSettings(
         Semantics.CURRENT);
   }
 
-  /** Creates settings that have no warm-up and keep the full history. */
+  /**
+   * Creates settings that have no warm-up and keep the full history.
+   *
+   * @deprecated Start from {@link #calm} or a prepared scenario, and use the {@code with} methods.
+   *     The canonical constructor says why.
+   */
+  @Deprecated
   public RunSettings(
       long seed,
       Chance chance,
@@ -363,6 +383,11 @@ public record RunSettings(
   @Override
   public final int hashCode() {
     return RecordExtensions.hash(this);
+  }
+
+  @Override
+  public final String toString() {
+    return RecordExtensions.describe(this, operations);
   }
 
   private RunSettings edited(Consumer<Draft> edit) {

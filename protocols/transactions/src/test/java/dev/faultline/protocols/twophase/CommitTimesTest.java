@@ -2,15 +2,11 @@ package dev.faultline.protocols.twophase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.clock.ClockSettings;
-import dev.faultline.disk.DiskSettings;
-import dev.faultline.network.NetworkSettings;
 import dev.faultline.protocols.transactions.TxnOperation.Update;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.twophase.system.TwoPhaseProtocol;
-import dev.faultline.random.Chance;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunSettings;
@@ -46,31 +42,19 @@ class CommitTimesTest {
         IntStream.rangeClosed(1, 1 + PARTICIPANTS).mapToObj(i -> NodeId.of("n" + i)).toList();
     Update update = new Update(List.of(), List.of("k1", "k2", "k3"), "v1");
     RunSettings settings =
-        new RunSettings(
-            1,
-            Chance.PLAIN,
-            Duration.ofSeconds(1),
-            servers,
-            List.of(),
-            Optional.empty(),
-            NetworkSettings.CALM,
-            DiskSettings.DEFAULT,
-            ClockSettings.TRUE,
-            Optional.empty(),
-            List.of(),
-            List.of(),
-            Optional.of(
+        RunSettings.calm(1, Duration.ofSeconds(1), servers)
+            .with(
                 new WorkloadSettings(
                     "txn",
                     1,
                     Optional.empty(),
                     new WorkloadSettings.Keys(1, WorkloadSettings.Popularity.UNIFORM),
                     new TreeMap<>(),
-                    Duration.ofSeconds(1))),
-            List.of(new PlannedOperation(Duration.ofMillis(10), NodeId.of("c1"), update)),
-            true,
-            Healing.NONE,
-            RunSettings.Bounds.DEFAULT);
+                    Duration.ofSeconds(1)))
+            .replaying(
+                List.of(),
+                List.of(new PlannedOperation(Duration.ofMillis(10), NodeId.of("c1"), update)))
+            .with(Healing.NONE);
     new Simulation(
             new TwoPhaseProtocol().deploy(TwoPhaseConfig.DEFAULT, servers, Optional.empty()),
             settings,

@@ -109,6 +109,7 @@ class FaultBudgetPrecheckTest {
             effect));
   }
 
+  @SuppressWarnings("deprecation") // No copying method keeps the rules of a recording.
   private List<String> warnings(FaultBudget budget) {
     LinkSettings link =
         new LinkSettings(

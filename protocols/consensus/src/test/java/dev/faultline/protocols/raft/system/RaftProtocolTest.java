@@ -5,18 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdict;
-import dev.faultline.clock.ClockSettings;
-import dev.faultline.disk.DiskSettings;
-import dev.faultline.network.NetworkSettings;
 import dev.faultline.protocols.raft.RaftConfig;
-import dev.faultline.random.Chance;
 import dev.faultline.service.RegisterOperation;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunResult;
@@ -119,25 +114,7 @@ class RaftProtocolTest {
   }
 
   private RunResult run(WorkloadSettings workload) {
-    RunSettings settings =
-        new RunSettings(
-            1,
-            Chance.PLAIN,
-            Duration.ofSeconds(3),
-            servers(3),
-            List.of(),
-            Optional.empty(),
-            NetworkSettings.CALM,
-            DiskSettings.DEFAULT,
-            ClockSettings.TRUE,
-            Optional.empty(),
-            List.of(),
-            List.of(),
-            Optional.of(workload),
-            List.of(),
-            false,
-            Healing.ALL,
-            RunSettings.Bounds.DEFAULT);
+    RunSettings settings = RunSettings.calm(1, Duration.ofSeconds(3), servers(3)).with(workload);
     return new Simulation(deploy(3), settings, Options.DEFAULT).run();
   }
 

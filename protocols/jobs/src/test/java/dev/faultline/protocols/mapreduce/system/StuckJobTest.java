@@ -3,17 +3,12 @@ package dev.faultline.protocols.mapreduce.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Violation;
-import dev.faultline.clock.ClockSettings;
-import dev.faultline.disk.DiskSettings;
 import dev.faultline.flow.FlowHandle;
-import dev.faultline.network.NetworkSettings;
 import dev.faultline.protocols.blocks.FileOperationStatus;
 import dev.faultline.protocols.blocks.client.FileSystemClient;
 import dev.faultline.protocols.mapreduce.MapReduceRules;
 import dev.faultline.protocols.mapreduce.client.JobsService;
 import dev.faultline.protocols.mapreduce.config.MapReduceConfig;
-import dev.faultline.random.Chance;
-import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
@@ -48,25 +43,7 @@ class StuckJobTest {
             new WorkloadSettings.Keys(1, WorkloadSettings.Popularity.UNIFORM),
             new JobsService().defaultMix(),
             Duration.ofDays(1));
-    RunSettings settings =
-        new RunSettings(
-            1,
-            Chance.PLAIN,
-            Duration.ofSeconds(1),
-            servers,
-            List.of(),
-            Optional.empty(),
-            NetworkSettings.CALM,
-            DiskSettings.DEFAULT,
-            ClockSettings.TRUE,
-            Optional.empty(),
-            List.of(),
-            List.of(),
-            Optional.of(workload),
-            List.of(),
-            false,
-            Healing.ALL,
-            RunSettings.Bounds.DEFAULT);
+    RunSettings settings = RunSettings.calm(1, Duration.ofSeconds(1), servers).with(workload);
     RunResult result =
         new Simulation(
                 new MapReduceProtocol().deploy(MapReduceConfig.DEFAULT, servers, neverCommits),
