@@ -157,11 +157,7 @@ class ArchitectureTest {
             // The version of a stored file that states none.
             "Scenario V1",
             // Real Kafka is comparable only with a model that has all corrections of that version.
-            "RealKafkaScenario V7",
-            // These have constants that they do not use yet.
-            "BalancerConfigWarnings V4",
-            "KafkaDeployment V7",
-            "MqttConfigWarnings V7");
+            "RealKafkaScenario V7");
   }
 
   @Test
@@ -172,9 +168,7 @@ class ArchitectureTest {
 
   @Test
   void everyCorrectionIsUsed() {
-    assertThat(VersionUses.unusedCorrections(CLASSES))
-        .as("only the one that KafkaDeployment tests by number")
-        .containsExactly("RECOVERY_BOUND_IGNORES_IMPOSSIBLE_SENDS");
+    assertThat(VersionUses.unusedCorrections(CLASSES)).isEmpty();
   }
 
   /** The manual's list of corrections would miss any other. */

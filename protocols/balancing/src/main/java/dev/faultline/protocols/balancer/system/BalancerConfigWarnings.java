@@ -1,5 +1,6 @@
 package dev.faultline.protocols.balancer.system;
 
+import static dev.faultline.protocols.balancer.health.BalancingCorrection.PROBE_INTERVAL_FOLLOWS_THE_PROBE;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Locality;
 import dev.faultline.network.Placement;
@@ -17,7 +18,6 @@ import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
@@ -96,7 +96,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
   }
 
   private Optional<Misfit> checkLegacyTiming(CheckSettings check) {
-    return run.semantics().isAtLeast(Semantics.V4)
+    return PROBE_INTERVAL_FOLLOWS_THE_PROBE.appliesIn(run.semantics())
             || check.patience().compareTo(check.interval()) <= 0
         ? Optional.empty()
         : Optional.of(

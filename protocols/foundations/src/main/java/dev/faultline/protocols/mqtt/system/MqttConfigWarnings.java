@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mqtt.system;
 
+import static dev.faultline.protocols.mqtt.FoundationsCorrection.BROKER_APPLIES_MOSQUITTO_SETTINGS;
 import static dev.faultline.simulation.Misfit.warningIf;
 
 import dev.faultline.fault.Effect;
@@ -12,7 +13,6 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -41,7 +41,7 @@ final class MqttConfigWarnings {
                 resends && (config.qos() == 1 || config.deliveryQos() == 1),
                 "a hop at QoS 1 and cleanSession: false",
                 "Q02"),
-            run.semantics().isAtLeast(Semantics.V7)
+            BROKER_APPLIES_MOSQUITTO_SETTINGS.appliesIn(run.semantics())
                 ? inactiveAtBroker(config)
                 : InactiveSetting.unless(false, "semantics: 7", BROKER))
         .flatMap(Function.identity())
@@ -83,7 +83,7 @@ final class MqttConfigWarnings {
               "it is false here, but true by default in Paho's and Mosquitto's clients, which then lose messages when a connection breaks; state the value that yours use",
               false));
     }
-    if (run.semantics().isAtLeast(Semantics.V7)
+    if (BROKER_APPLIES_MOSQUITTO_SETTINGS.appliesIn(run.semantics())
         && config.mosquitto().persistence() == Persistence.SYNC
         && mayHitBroker(MqttConfigWarnings::restartsBroker, run)) {
       misfits.add(

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.system;
 
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECOVERY_BOUND_IGNORES_IMPOSSIBLE_SENDS;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.KAFKA_ALWAYS_USES_TCP;
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.Disk;
 import dev.faultline.fault.AddPartitions;
@@ -276,7 +278,7 @@ public final class KafkaDeployment
 
   @Override
   public Semantics needsTcpSince() {
-    return Semantics.V7;
+    return KAFKA_ALWAYS_USES_TCP.since();
   }
 
   @Override
@@ -324,7 +326,7 @@ public final class KafkaDeployment
   private Duration writeBound(Semantics semantics) {
     Duration election = quorum.system().recovery().bound();
     Duration timeouts = total(writeTimeouts()).multipliedBy(RECOVERY_ROUNDS);
-    if (!semantics.isAtLeast(Semantics.V7)) {
+    if (!RECOVERY_BOUND_IGNORES_IMPOSSIBLE_SENDS.appliesIn(semantics)) {
       return election.plus(timeouts);
     }
     Duration bound = areRecordsTooLarge() ? election : election.plus(timeouts);

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.leaderless.system;
 
+import dev.faultline.simulation.PlannedFaults;
 import static dev.faultline.protocols.storage.StorageCorrection.COMMIT_LOG_LAG_BLOCKS_WRITES;
 import static dev.faultline.protocols.storage.StorageCorrection.HINT_WINDOW_IS_PERSISTENT;
 import static dev.faultline.simulation.InactiveSetting.unless;
@@ -38,7 +39,7 @@ final class QuorumConfigWarnings {
   private QuorumConfigWarnings() {}
 
   static List<InactiveSetting> inactiveSettings(QuorumConfig config, RunSettings run) {
-    boolean movesRanges = run.effects().anyMatch(Effect.Order.class::isInstance);
+    boolean movesRanges = PlannedFaults.of(run).has(Effect.Order.class);
     return Stream.of(
             config.isDynamo() ? inactiveInDynamo(config, run) : inactiveInCassandra(config),
             inactiveInClients(config, run),
