@@ -44,6 +44,19 @@ export interface ProblemsData {
   yaml: string;
 }
 
+export interface DiagnosticData {
+  severity: 'error' | 'warning' | 'note';
+  id: string;
+  text: string;
+}
+
+/** What the model of a real system covers. */
+export interface ScopeData {
+  system: string;
+  modelled: string[];
+  notModelled: string[];
+}
+
 export interface RunData {
   /** The run's name in the run selector. */
   label: string;
@@ -55,6 +68,9 @@ export interface RunData {
   expected: string;
   /** Null unless something went wrong that no check covers. */
   problems?: ProblemsData | null;
+  /** The most severe first, without those that `problems` has. */
+  diagnostics?: DiagnosticData[];
+  scope?: ScopeData | null;
   /** The name of the failed check; empty if none failed. */
   check: string;
   headline: string;
@@ -119,7 +135,7 @@ export interface RunData {
 export interface SummaryData {
   /** The rows below the verdict. */
   text: string;
-  /** The rows that the first screen repeats, such as warnings. */
+  /** The rows that the first screen repeats, such as the warm-up. */
   highlights: { name: string; text: string }[];
 }
 

@@ -1,4 +1,5 @@
 import type { RunData } from './data.ts';
+import { Diagnostics } from './diagnostics.tsx';
 import { FaultList } from './fault-list.tsx';
 import { MeasuredRows } from './measurements/rows.tsx';
 import { MeasuredValues } from './measurements/values.tsx';
@@ -28,6 +29,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
       {data.opening === 'faults' ? (
         <>
           <Rows of={[...(data.serviceLevels?.summary ?? []), ...highlights]} />
+          <Diagnostics run={data} />
           {data.measurements && <MeasuredRows of={data.measurements} />}
           {data.measurements && <MeasuredValues of={data.measurements} />}
           <FaultList data={data} view={view} />
@@ -41,6 +43,7 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
         </p>
       )}
       {(data.opening === 'load' || data.opening === 'outage') && <Rows of={highlights} />}
+      {data.opening !== 'faults' && <Diagnostics run={data} />}
       {data.stack &&
         (data.nodeLogs ? <Stacks text={data.stack} /> : <pre class="stack">{data.stack}</pre>)}
       {data.notes.map((note) => (

@@ -15,7 +15,6 @@ const measurements: MeasurementsData = {
     { name: 'move time', text: '>= 2 s', caveat: 'unfinished' },
     { name: 'skew', text: '-', caveat: 'one shard' },
   ],
-  notes: ['<b>no markup</b>'],
   series: [
     {
       title: 'copy rate',
@@ -55,7 +54,7 @@ test("a system's own figures are listed, and their charts describe what is point
   );
   assert.match(
     await page.locator('.measured').innerText(),
-    />= 2 s \(unfinished\)\s+Not measured: skew \(one shard\)\s+<b>no markup/,
+    />= 2 s \(unfinished\)\s+Not measured: skew \(one shard\)/,
   );
   for (const [title, readout] of [
     ['copy rate', 'n1 5 MB/s'],
@@ -69,3 +68,21 @@ test("a system's own figures are listed, and their charts describe what is point
   }
   assert.deepEqual(errors, []);
 });
+
+for (const opening of ['faults', 'exception'] as const) {
+  test(`diagnostics and the scope are shown as text in a story of ${opening}`, async (t) => {
+    const browser = await launch();
+    t.after(() => browser.close());
+    const run = samplePage(20, {
+      opening,
+      diagnostics: [{ severity: 'warning', id: 'store/clock', text: '<b>no markup</b>' }],
+      scope: { system: 'Store 2', modelled: ['reads'], notModelled: ['memory', 'TLS'] },
+    });
+    const { page, errors } = await open(browser, write(run), DESK);
+    assert.match(
+      await page.locator('.diagnostics').innerText(),
+      /Warning\s+<b>no markup<\/b> store\/clock\s+Modelled\s+Store 2: reads\s+Not modelled\s+memory; TLS/,
+    );
+    assert.deepEqual(errors, []);
+  });
+}

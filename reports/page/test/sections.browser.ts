@@ -24,7 +24,6 @@ const measurements: MeasurementsData = {
     { name: 'records lost', items: ['3 of 100 acknowledged'], hasSentences: false },
   ],
   values: [],
-  notes: [],
   series: [
     {
       title: 'lag of 2 groups',

@@ -9,7 +9,6 @@ export interface MeasurementsData {
   rows: { name: string; items: string[]; hasSentences: boolean }[];
   /** `caveat` says why a value is a lower bound or missing; it is empty for an exact one. */
   values: { name: string; text: string; caveat: string }[];
-  notes: string[];
   series: SeriesData[];
   timelines: TimelineData[];
   plots: PlotData[];

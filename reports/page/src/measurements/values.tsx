@@ -1,9 +1,9 @@
 import { Fragment } from 'preact';
 import type { MeasurementsData } from './data.ts';
 
-/** A system's own figures and notes. */
+/** A system's own figures. */
 export function MeasuredValues({ of }: { of: MeasurementsData }) {
-  if (of.values.length + of.notes.length === 0) return null;
+  if (of.values.length === 0) return null;
   const zeros = of.values.filter(({ text }) => /^0(?![.\d])/.test(text));
   const zero = zeros.length > 0 ? [`Zero: ${zeros.map(({ name }) => name).join(', ')}`] : [];
   return (
@@ -19,7 +19,7 @@ export function MeasuredValues({ of }: { of: MeasurementsData }) {
             </dd>
           </Fragment>
         ))}
-      {[...zero, ...unmeasured(of), ...of.notes].map((note, index) => (
+      {[...zero, ...unmeasured(of)].map((note, index) => (
         <dd key={index} class="remark">
           {note}
         </dd>

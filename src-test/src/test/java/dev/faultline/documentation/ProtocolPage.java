@@ -1,6 +1,8 @@
 package dev.faultline.documentation;
 
 import dev.faultline.check.ConsistencyModel;
+import dev.faultline.diagnostic.ModelScope;
+import dev.faultline.execution.ModelScopes;
 import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.simulation.ClassPathAwareProtocol;
@@ -45,11 +47,17 @@ final class ProtocolPage {
                     protocol.about(),
                     "../../systems/" + SystemPages.of(protocol).getFileName(),
                     code(protocol.services()))
+            + ModelScopes.of(protocol).map(ProtocolPage::scope).orElse("")
             + settings(protocol);
     // Such a protocol cannot be deployed without a user's classes.
     return protocol instanceof ClassPathAwareProtocol
         ? page
         : page + guarantees(protocol) + invariants(protocol) + flaws(protocol) + score(protocol);
+  }
+
+  private static String scope(ModelScope scope) {
+    return "\n## Scope\n\n**Modelled:** %s.\n\n**Not modelled:** %s.\n"
+        .formatted(scope.modelledInWords(), scope.notModelledInWords());
   }
 
   private static String settings(Protocol<?> protocol) {

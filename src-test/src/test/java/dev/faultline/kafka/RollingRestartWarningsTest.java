@@ -2,7 +2,8 @@ package dev.faultline.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,10 @@ class RollingRestartWarningsTest {
   }
 
   private static List<String> warnings(String faults) {
-    return ScenarioWarnings.of(
-        Scenarios.parse(CLUSTER, "faults=[" + faults + "]"), Scenarios.PROTOCOLS);
+    return ScenarioDiagnostics.of(
+            Scenarios.parse(CLUSTER, "faults=[" + faults + "]"), Scenarios.PROTOCOLS)
+        .stream()
+        .map(Diagnostic::sentence)
+        .toList();
   }
 }

@@ -2,7 +2,8 @@ package dev.faultline.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,9 @@ class ZoneLossWarningsTest {
   }
 
   private static List<String> warnings(String override) {
-    return ScenarioWarnings.of(Scenarios.load("kafka/zone-loss", override), Scenarios.PROTOCOLS);
+    return ScenarioDiagnostics.of(Scenarios.load("kafka/zone-loss", override), Scenarios.PROTOCOLS)
+        .stream()
+        .map(Diagnostic::sentence)
+        .toList();
   }
 }

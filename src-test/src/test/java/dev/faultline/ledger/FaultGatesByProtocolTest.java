@@ -6,10 +6,11 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -200,7 +201,11 @@ class FaultGatesByProtocolTest {
   }
 
   private static String warnings(Scenario scenario) {
-    return String.join("\n", ScenarioWarnings.of(scenario, Run.PROTOCOLS));
+    return String.join(
+        "\n",
+        ScenarioDiagnostics.of(scenario, Run.PROTOCOLS).stream()
+            .map(Diagnostic::sentence)
+            .toList());
   }
 
   private static CompletedRun run(Scenario scenario) {

@@ -245,7 +245,8 @@ class RecoveryBoundsTest {
   private static boolean canWork(Subject subject, List<String> overrides) {
     try {
       PreparedRun run = load(subject, overrides).prepare(PROTOCOLS);
-      return TimeoutPrecheck.warnings(run.settings(), run.deployment()).isEmpty();
+      return TimeoutPrecheck.of(run.settings(), run.deployment()).isEmpty()
+          && run.deployment().misfits(run.settings()).isEmpty();
     } catch (ScenarioException refused) {
       return false;
     }

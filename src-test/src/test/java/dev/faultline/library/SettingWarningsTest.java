@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.SettingWarnings;
+import dev.faultline.scenario.SettingDiagnostics;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,7 +91,10 @@ class SettingWarningsTest {
         .hasSize(1);
     for (int seed = 1; seed <= 10; seed++) {
       Scenario drawn = new Swarm(PROTOCOLS).draw(scenario, seed);
-      assertThat(SettingWarnings.of(drawn, drawn.prepare(PROTOCOLS).settings(), PROTOCOLS))
+      assertThat(
+              SettingDiagnostics.of(drawn, drawn.prepare(PROTOCOLS), PROTOCOLS).stream()
+                  .map(Diagnostic::sentence)
+                  .toList())
           .isEmpty();
     }
   }

@@ -2,7 +2,8 @@ package dev.faultline.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.testkit.scenario.Scenarios;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,8 +38,11 @@ class StoreDomainLossWarningsTest {
   void onlyALossThatCanCostAQuorumHasAWarning(
       String protocol, String config, String target, boolean warns) {
     assertThat(
-            ScenarioWarnings.of(
+            ScenarioDiagnostics.of(
                     Scenarios.parse(YAML.formatted(protocol, config, target)), Scenarios.PROTOCOLS)
+                .stream()
+                .map(Diagnostic::sentence)
+                .toList()
                 .stream()
                 .anyMatch(warning -> warning.startsWith("the faults can stop")))
         .isEqualTo(warns);

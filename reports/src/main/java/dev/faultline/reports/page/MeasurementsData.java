@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 record MeasurementsData(
     List<MetricReportSection.Row> rows,
     List<Value> values,
-    List<String> notes,
     List<Series> series,
     List<Timeline> timelines,
     List<Plot> plots,
@@ -77,7 +76,6 @@ record MeasurementsData(
             .map(
                 value -> new Value(value.metric().label(), value.text(), value.caveat().orElse("")))
             .toList(),
-        measured.notes(),
         panels.series().stream().map(MeasurementsData::series).toList(),
         panels.timelines().stream().map(MeasurementsData::timeline).toList(),
         Stream.concat(

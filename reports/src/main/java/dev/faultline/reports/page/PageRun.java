@@ -1,5 +1,7 @@
 package dev.faultline.reports.page;
 
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
@@ -7,6 +9,7 @@ import dev.faultline.reports.story.Story;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +25,8 @@ import java.util.function.Supplier;
  * @param names the display names of its nodes
  * @param tiers the tier of each server, in a system that has several
  * @param problems what went wrong although no check was violated
+ * @param diagnostics all of the run
+ * @param scope what the protocol models, if it is the model of a real system
  * @param summary lazy, because it may need a second simulation
  */
 public record PageRun(
@@ -37,6 +42,8 @@ public record PageRun(
     NodeNames names,
     Map<NodeId, String> tiers,
     UncheckedProblems problems,
+    Diagnostics diagnostics,
+    Optional<ModelScope> scope,
     Supplier<TerminalSummary> summary) {
   /** Creates a run without threshold lines, display names of nodes, server tiers and summary. */
   public PageRun(
@@ -61,6 +68,8 @@ public record PageRun(
         NodeNames.NONE,
         Map.of(),
         UncheckedProblems.NONE,
+        Diagnostics.NONE,
+        Optional.empty(),
         () -> TerminalSummary.NONE);
   }
 
@@ -79,6 +88,8 @@ public record PageRun(
         names,
         tiers,
         problems,
+        diagnostics,
+        scope,
         summary);
   }
 }

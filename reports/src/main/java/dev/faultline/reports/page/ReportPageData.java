@@ -1,5 +1,6 @@
 package dev.faultline.reports.page;
 
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.reports.anomaly.HistoryCheckView;
 import dev.faultline.reports.anomaly.HistoryReportView;
 import java.util.List;
@@ -26,6 +27,8 @@ public record ReportPageData(int format, String program, String title) {
       String verdict,
       String expected,
       Optional<Problems> problems,
+      List<ShownDiagnostic> diagnostics,
+      Optional<ModelScope> scope,
       String check,
       String headline,
       String replay,
@@ -60,6 +63,8 @@ public record ReportPageData(int format, String program, String title) {
       String details) {}
 
   record Problems(String headline, List<String> details, String instruction, String yaml) {}
+
+  record ShownDiagnostic(String severity, String id, String text) {}
 
   record Figures(long due, long succeeded, long warmUp, long startUp) {}
 

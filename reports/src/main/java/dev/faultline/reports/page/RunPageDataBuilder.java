@@ -5,6 +5,8 @@ import static dev.faultline.reports.page.ReportPageData.micros;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.Severity;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
@@ -99,6 +101,8 @@ final class RunPageDataBuilder {
         Optional.of(run.problems())
             .filter(found -> !found.isEmpty())
             .map(RunPageDataBuilder::problems),
+        diagnostics(run.diagnostics()),
+        run.scope(),
         account.violation().map(Violation::check).orElse(""),
         story.headline(),
         run.replay(),
@@ -131,6 +135,17 @@ final class RunPageDataBuilder {
         operations.get(),
         states.get(),
         details.get());
+  }
+
+  private static List<ReportPageData.ShownDiagnostic> diagnostics(Diagnostics all) {
+    Diagnostics shown = all.except(UncheckedProblem::hasOwnRows);
+    return Stream.of(Severity.ERROR, Severity.WARNING, Severity.NOTE)
+        .flatMap(severity ->
+            shown.with(severity).stream()
+                .map(each ->
+                    new ReportPageData.ShownDiagnostic(
+                        severity.word(), each.id(), each.sentence())))
+        .toList();
   }
 
   private static ReportPageData.Problems problems(UncheckedProblems found) {

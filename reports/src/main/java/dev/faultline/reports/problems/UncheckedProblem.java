@@ -1,6 +1,9 @@
 package dev.faultline.reports.problems;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Something that went wrong in a run, but that no check of its scenario covers.
@@ -31,6 +34,31 @@ public record UncheckedProblem(
 
   UncheckedProblem(String kind, String summary, Optional<String> cause, Optional<String> gate) {
     this(kind, summary, cause, Optional.empty(), gate);
+  }
+
+  /**
+   * Returns whether a diagnostic is that of a problem with a place of its own in summaries: the
+   * headline, and the rows on gates, faults or the start-up.
+   */
+  public static boolean hasOwnRows(Diagnostic diagnostic) {
+    return Stream.of(
+            CommonDiagnostics.UNCHECKED,
+            CommonDiagnostics.FAULT_NO_EFFECT,
+            CommonDiagnostics.COMMAND_FAILED,
+            CommonDiagnostics.LONG_START_UP)
+        .anyMatch(type -> type.matches(diagnostic));
+  }
+
+  public Diagnostic diagnostic() {
+    Diagnostic found =
+        switch (kind) {
+          case IDLE_FAULTS -> CommonDiagnostics.FAULT_NO_EFFECT.of(sentence());
+          case FAILED_COMMANDS -> CommonDiagnostics.COMMAND_FAILED.of(sentence());
+          case WEAK_EVIDENCE -> CommonDiagnostics.WEAK_EVIDENCE.of(sentence());
+          case LONG_START_UP -> CommonDiagnostics.LONG_START_UP.of(sentence());
+          default -> CommonDiagnostics.UNCHECKED.of(sentence()).withSubject(kind);
+        };
+    return gate.map(check -> found.withRemedy("check it with " + check)).orElse(found);
   }
 
   /** Returns the cause, or else the preceding fault. */

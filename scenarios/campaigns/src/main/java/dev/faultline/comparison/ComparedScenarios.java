@@ -1,5 +1,7 @@
 package dev.faultline.comparison;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.ForeignSections;
 import dev.faultline.scenario.ProtocolSwitchOverrides;
 import dev.faultline.scenario.Protocols;
@@ -17,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Loads the scenarios of a comparison, and names them for tables and charts. Each is the scenario
- * that {@code run} loads from the same settings, and a warning names any other change to it.
+ * that {@code run} loads from the same settings, and a diagnostic names any other change to it.
  */
 public final class ComparedScenarios {
   /** Matches the whitespace between two {@code path=value} settings of one option. */
@@ -35,25 +36,20 @@ public final class ComparedScenarios {
   private final Function<String, Path> finder;
   private final ScenarioLoader loader;
   private final Protocols protocols;
-  private final Consumer<String> warn;
 
   /**
    * Creates a loader for the scenarios of a comparison.
    *
    * @param finder returns the file of a scenario, given its name as the user typed it
-   * @param remarks receives the loader's notes on data files
-   * @param warn receives warnings
    */
-  public ComparedScenarios(
-      Function<String, Path> finder,
-      Protocols protocols,
-      Consumer<String> remarks,
-      Consumer<String> warn) {
+  public ComparedScenarios(Function<String, Path> finder, Protocols protocols) {
     this.finder = finder;
-    this.loader = new ScenarioLoader(protocols, remarks);
+    this.loader = new ScenarioLoader(protocols);
     this.protocols = protocols;
-    this.warn = warn;
   }
+
+  /** A scenario, with the diagnostics of its files and of the changes that the comparison made. */
+  public record Loaded(Scenario scenario, List<Diagnostic> diagnostics) {}
 
   /**
    * Loads the named scenarios, and then one modified copy of the first for each {@code --with}
@@ -65,17 +61,21 @@ public final class ComparedScenarios {
    * @param seed replaces the seed of the first scenario
    * @throws ScenarioException when a scenario cannot be used
    */
-  public SequencedMap<String, Scenario> load(
+  public SequencedMap<String, Loaded> load(
       List<String> names, List<String> settings, List<String> variants, Optional<Long> seed) {
     UnaryOperator<Scenario> seeded = scenario -> seed.map(scenario::withSeed).orElse(scenario);
     List<Path> files = names.stream().map(finder).toList();
-    List<Scenario> loaded = files.stream().map(file -> loader.load(file, settings)).toList();
+    List<Scenario> loaded = new ArrayList<>();
+    List<List<Diagnostic>> ofFiles = new ArrayList<>();
+    for (Path file : files) {
+      ofFiles.add(new ArrayList<>());
+      loaded.add(loader.reportingTo(ofFiles.getLast()::add).load(file, settings));
+    }
     boolean distinct = loaded.stream().map(Scenario::name).distinct().count() == loaded.size();
     List<String> labels = distinct ? loaded.stream().map(Scenario::name).toList() : names;
     Scenario first = loaded.getFirst();
-    SequencedMap<String, Scenario> scenarios = new LinkedHashMap<>();
-    List<String> warnings = new ArrayList<>();
-    put(labels.getFirst(), seeded.apply(first), scenarios);
+    SequencedMap<String, Loaded> scenarios = new LinkedHashMap<>();
+    put(labels.getFirst(), seeded.apply(first), ofFiles.getFirst(), scenarios);
     for (int i = 1; i < loaded.size(); i++) {
       String label = labels.get(i);
       ScheduleSupport.refuseToMeasure(loaded.get(i), "compare");
@@ -85,22 +85,24 @@ public final class ComparedScenarios {
               underConditionsOf(first, files.getFirst(), own, files.get(i), settings, label));
       List<String> replaced = SharedComparisonConditions.differences(own, shared);
       if (!replaced.isEmpty()) {
-        warnings.add(
-            label
-                + ": runs with the "
-                + String.join(", ", replaced)
-                + " of "
-                + labels.getFirst()
-                + " instead of its own");
+        ofFiles
+            .get(i)
+            .add(
+                CommonDiagnostics.REPLACED.of(
+                    "runs with the "
+                        + String.join(", ", replaced)
+                        + " of "
+                        + labels.getFirst()
+                        + " instead of its own"));
       }
-      put(label, replaced.isEmpty() ? own : shared, scenarios);
+      put(label, replaced.isEmpty() ? own : shared, ofFiles.get(i), scenarios);
     }
     for (String variant : variants) {
-      Scenario changed = variant(files.getFirst(), settings, variant, first, warnings);
+      List<Diagnostic> diagnostics = new ArrayList<>();
+      Scenario changed = variant(files.getFirst(), settings, variant, first, diagnostics);
       requireSameConditions(first, changed, variant);
-      put(shortened(variant), seeded.apply(changed), scenarios);
+      put(shortened(variant), seeded.apply(changed), diagnostics, scenarios);
     }
-    warnings.forEach(warn);
     return scenarios;
   }
 
@@ -138,9 +140,13 @@ public final class ComparedScenarios {
         : shared.edited(draft -> draft.system = own.system());
   }
 
-  private static void put(String name, Scenario scenario, SequencedMap<String, Scenario> all) {
+  private static void put(
+      String name,
+      Scenario scenario,
+      List<Diagnostic> diagnostics,
+      SequencedMap<String, Loaded> all) {
     ScheduleSupport.refuseToMeasure(scenario, "compare");
-    if (all.put(name, scenario) != null) {
+    if (all.put(name, new Loaded(scenario, diagnostics)) != null) {
       throw new ScenarioException("'" + name + "' is given twice, so there is nothing to compare");
     }
   }
@@ -155,7 +161,11 @@ public final class ComparedScenarios {
   }
 
   private Scenario variant(
-      Path file, List<String> settings, String variant, Scenario original, List<String> warnings) {
+      Path file,
+      List<String> settings,
+      String variant,
+      Scenario original,
+      List<Diagnostic> diagnostics) {
     List<String> own = settingsOf(variant);
     List<String> added = new ArrayList<>(own);
     try {
@@ -163,23 +173,26 @@ public final class ComparedScenarios {
           ProtocolSwitchOverrides.of(file, settings, original, own, protocols);
       added.addAll(0, change.overrides());
       Scenario loaded =
-          loader.load(file, Stream.concat(settings.stream(), added.stream()).toList());
+          loader
+              .reportingTo(diagnostics::add)
+              .load(file, Stream.concat(settings.stream(), added.stream()).toList());
       BaselineCheckInheritor checks = BaselineCheckInheritor.of(change.checks(), loaded, protocols);
       List<String> dropped = new ArrayList<>(change.dropped());
       checks.dropped().forEach(name -> dropped.add("the check " + name));
       if (!dropped.isEmpty()) {
-        warnings.add(
-            shortened(variant)
-                + ": runs without "
-                + String.join(", ", dropped)
-                + " of the first scenario; set replacements in its --with");
+        diagnostics.add(
+            CommonDiagnostics.REPLACED
+                .of("runs without " + String.join(", ", dropped) + " of the first scenario")
+                .withRemedy("set replacements in its --with"));
       }
       if (changesDefaultService(file, settings, own, original, loaded)) {
-        warnings.add(
-            shortened(variant)
-                + ": runs with workload.service="
-                + service(original)
-                + ", as the first scenario does");
+        diagnostics.add(
+            CommonDiagnostics.REPLACED
+                .of(
+                    "runs with workload.service="
+                        + service(original)
+                        + ", as the first scenario does")
+                .withSubject("workload.service"));
       }
       return checks.scenario();
     } catch (ScenarioException e) {

@@ -4,6 +4,12 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticPolicy;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.ModelScope;
+import dev.faultline.diagnostic.Severity;
+import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblemFinder;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Check;
@@ -13,6 +19,7 @@ import dev.faultline.values.NodeNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * A scenario and the result of running it.
@@ -25,6 +32,8 @@ import java.util.Set;
  * @param timeoutWarning says so if {@code workload.timeout} ended operations too early
  * @param invariants the names of the checks that are invariants
  * @param retransmits whether the network retransmits the messages that its links lose
+ * @param scope what the protocol models, if it is the model of a real system
+ * @param ofScenario the diagnostics that were known before the run
  */
 public record CompletedRun(
     Scenario scenario,
@@ -36,7 +45,9 @@ public record CompletedRun(
     Optional<String> guaranteeShortfall,
     Optional<String> timeoutWarning,
     Set<String> invariants,
-    boolean retransmits) {
+    boolean retransmits,
+    Optional<ModelScope> scope,
+    Supplier<Diagnostics> ofScenario) {
   public CompletedRun {
     checkpoints = List.copyOf(checkpoints);
     invariants = Set.copyOf(invariants);
@@ -59,12 +70,45 @@ public record CompletedRun(
         Optional.empty(),
         Optional.empty(),
         Set.of(),
-        scenario.network().tcp().isPresent());
+        scenario.network().tcp().isPresent(),
+        Optional.empty(),
+        () -> new Diagnostics(List.of(), DiagnosticPolicy.in(scenario.extensions())));
   }
 
-  /** Returns whether the run ended as the scenario expects. */
+  /** Returns a copy with other diagnostics of its scenario. */
+  public CompletedRun withScenarioDiagnostics(Diagnostics other) {
+    return new CompletedRun(
+        scenario,
+        result,
+        checkpoints,
+        keepGoing,
+        wallNanos,
+        names,
+        guaranteeShortfall,
+        timeoutWarning,
+        invariants,
+        retransmits,
+        scope,
+        () -> other);
+  }
+
+  /** Returns every warning and note about the scenario and this run. */
+  public Diagnostics diagnostics() {
+    return ofScenario.get().and(RunDiagnosticFinder.all(this));
+  }
+
+  /** Returns the diagnostics that the scenario lists as errors. */
+  public List<Diagnostic> errors() {
+    return policy().error().isEmpty() ? List.of() : diagnostics().with(Severity.ERROR);
+  }
+
+  private DiagnosticPolicy policy() {
+    return DiagnosticPolicy.in(scenario.extensions());
+  }
+
+  /** Returns whether the run has the verdict that the scenario expects, and no {@link #errors}. */
   public boolean asExpected() {
-    return scenario.expect().metBy(result);
+    return scenario.expect().metBy(result) && errors().isEmpty();
   }
 
   /** Returns why an invariant that passed was not checked in full; empty for any other check. */
@@ -75,14 +119,19 @@ public record CompletedRun(
   }
 
   /** Finds what went wrong in the run although no check of the scenario covers it. */
+  public List<UncheckedProblem> problems() {
+    return scenario.schedule().isPresent()
+        ? List.of()
+        : UncheckedProblemFinder.find(result, scenario.thresholds(), names);
+  }
+
+  /** Returns the {@link #problems} that the scenario does not ignore, worded for a summary. */
   public UncheckedProblems uncheckedProblems() {
-    if (scenario.schedule().isPresent()) {
-      return UncheckedProblems.NONE;
-    }
-    List<Validation> gates = scenario.thresholds();
     return new UncheckedProblems(
-        UncheckedProblemFinder.find(result, gates, names),
-        gates.isEmpty()
+        problems().stream()
+            .filter(problem -> policy().severity(problem.diagnostic()) != Severity.IGNORED)
+            .toList(),
+        scenario.thresholds().isEmpty()
             ? Optional.of(scenario.checks().stream().map(CompletedRun::name).toList())
             : Optional.empty(),
         scenario.checks().stream().anyMatch(check -> check.consistencyModel().isPresent()));

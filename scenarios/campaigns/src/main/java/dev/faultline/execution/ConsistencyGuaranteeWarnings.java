@@ -1,6 +1,8 @@
 package dev.faultline.execution;
 
 import dev.faultline.check.ConsistencyModel;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
@@ -39,37 +41,44 @@ record ConsistencyGuaranteeWarnings(
    * Warns of demands beyond the guarantees, unless a violation is expected, of guarantees without a
    * checker, and of final reads that show little.
    */
-  List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
+  List<Diagnostic> diagnostics() {
+    List<Diagnostic> found = new ArrayList<>();
     String protocol = scenario.system().protocol();
     if (!unpromised().isEmpty() && !(scenario.expect() instanceof Expectation.Broken)) {
-      warnings.add(
-          "the checks demand "
-              + unpromisedNames(" and ")
-              + ", but with these settings "
-              + protocol
-              + " guarantees "
-              + guaranteed.inWords());
+      found.add(
+          CommonDiagnostics.GUARANTEES.of(
+              "the checks demand "
+                  + unpromisedNames(" and ")
+                  + ", but with these settings "
+                  + protocol
+                  + " guarantees "
+                  + guaranteed.inWords()));
     }
     if (!guaranteed.isLinearizable()) {
       List<ConsistencyModel> supported = ConsistencyCheckLookup.models(service);
       guaranteed.declared().stream()
           .filter(model -> !supported.contains(model))
           .forEach(model ->
-              warnings.add(
-                  protocol
-                      + " guarantees "
-                      + model.key()
-                      + ", but "
-                      + ConsistencyCheckLookup.unsupported(service, model)));
+              found.add(
+                  CommonDiagnostics.GUARANTEES
+                      .of(
+                          protocol
+                              + " guarantees "
+                              + model.key()
+                              + ", but "
+                              + ConsistencyCheckLookup.unsupported(service, model))
+                      .withSubject(model.key())));
     }
     if (scenario.checks().contains(Check.of(ConsistencyModel.EVENTUAL)) && !hasKeys()) {
-      warnings.add(
-          "the check eventual may miss the effects of faults: the service "
-              + service.name()
-              + " has no keys, so the probe writes of the recovery phase change its only value");
+      found.add(
+          CommonDiagnostics.WEAK_EVIDENCE
+              .of(
+                  "the check eventual may miss the effects of faults: the service "
+                      + service.name()
+                      + " has no keys, so the probe writes of the recovery phase change its only value")
+              .withSubject(ConsistencyModel.EVENTUAL.key()));
     }
-    return warnings;
+    return found;
   }
 
   private boolean hasKeys() {

@@ -2,6 +2,7 @@ package dev.faultline.execution;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.recording.Recording;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -14,12 +15,14 @@ import dev.faultline.simulation.Simulation;
 import dev.faultline.simulation.StallDiagnosis;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.values.Lazy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,7 @@ public final class Execution {
   private final boolean keepGoing;
   private final SimulationStartListener listener;
   private final Mode mode;
+  private final Supplier<Diagnostics> diagnostics;
 
   private enum Mode {
     /** Users' code may have static state, on which two threads would race. */
@@ -61,7 +65,13 @@ public final class Execution {
    * @param keepGoing whether the run continues after a violation
    */
   public Execution(Scenario scenario, Protocols protocols, boolean keepGoing) {
-    this(scenario, protocols, keepGoing, SimulationStartListener.NONE, Mode.ANY_CODE);
+    this(
+        scenario,
+        protocols,
+        keepGoing,
+        SimulationStartListener.NONE,
+        Mode.ANY_CODE,
+        new Lazy<>(() -> ScenarioDiagnostics.of(scenario, protocols, List.of())));
   }
 
   private Execution(
@@ -69,17 +79,24 @@ public final class Execution {
       Protocols protocols,
       boolean keepGoing,
       SimulationStartListener listener,
-      Mode mode) {
+      Mode mode,
+      Supplier<Diagnostics> diagnostics) {
     this.scenario = scenario;
     this.protocols = protocols;
     this.keepGoing = keepGoing;
     this.listener = listener;
     this.mode = mode;
+    this.diagnostics = diagnostics;
+  }
+
+  /** Returns a copy whose runs have these diagnostics in place of those of the scenario alone. */
+  public Execution withDiagnostics(Diagnostics known) {
+    return new Execution(scenario, protocols, keepGoing, listener, mode, () -> known);
   }
 
   /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
   public Execution withListener(SimulationStartListener other) {
-    return new Execution(scenario, protocols, keepGoing, other, mode);
+    return new Execution(scenario, protocols, keepGoing, other, mode, diagnostics);
   }
 
   /**
@@ -87,7 +104,7 @@ public final class Execution {
    * tested: its {@link FirstRun} can record itself and simulate its baseline in parallel.
    */
   public Execution ofBuiltInCode() {
-    return new Execution(scenario, protocols, keepGoing, listener, Mode.BUILT_IN);
+    return new Execution(scenario, protocols, keepGoing, listener, Mode.BUILT_IN, diagnostics);
   }
 
   /** Returns a copy that also passes each run to {@code action}, once it has been set up. */
@@ -104,7 +121,12 @@ public final class Execution {
     return isBuiltIn() && ParallelBaseline.isUseful(scenario)
         ? Optional.of(
             new Execution(
-                scenario, protocols, keepGoing, listener, Mode.BUILT_IN_WITH_PARALLEL_BASELINE))
+                scenario,
+                protocols,
+                keepGoing,
+                listener,
+                Mode.BUILT_IN_WITH_PARALLEL_BASELINE,
+                diagnostics))
         : Optional.empty();
   }
 
@@ -282,19 +304,35 @@ public final class Execution {
     checkpoints.add(new Checkpoint(result.end(), result.events(), result.fingerprint()));
     PreparedRun prepared = setup.prepared();
     CompletedRun run =
-        new CompletedRun(
-            scenario,
-            result,
-            checkpoints,
-            continues,
-            System.nanoTime() - began,
-            prepared.deployment().names(),
-            ConsistencyGuaranteeWarnings.of(scenario, prepared.deployment(), protocols)
-                .flatMap(ConsistencyGuaranteeWarnings::shortfall),
-            WorkloadTimeoutWarning.of(scenario, prepared.deployment(), protocols, result),
-            prepared.invariants().stream().map(Invariant::name).collect(Collectors.toSet()),
-            LossRetransmission.occursIn(prepared.settings()));
+        completed(result, prepared, checkpoints, continues, System.nanoTime() - began);
     return Optional.of(new PreparedResult(run, prepared));
+  }
+
+  /** Describes a result that was obtained elsewhere, as in a campaign. */
+  public CompletedRun completed(RunResult result) {
+    return completed(result, scenario.prepare(protocols), List.of(), keepGoing, 0);
+  }
+
+  private CompletedRun completed(
+      RunResult result,
+      PreparedRun prepared,
+      List<Checkpoint> checkpoints,
+      boolean continued,
+      long wallNanos) {
+    return new CompletedRun(
+        scenario,
+        result,
+        checkpoints,
+        continued,
+        wallNanos,
+        prepared.deployment().names(),
+        ConsistencyGuaranteeWarnings.of(scenario, prepared.deployment(), protocols)
+            .flatMap(ConsistencyGuaranteeWarnings::shortfall),
+        WorkloadTimeoutWarning.of(scenario, prepared.deployment(), protocols, result),
+        prepared.invariants().stream().map(Invariant::name).collect(Collectors.toSet()),
+        LossRetransmission.occursIn(prepared.settings()),
+        ModelScopes.of(scenario, protocols),
+        diagnostics);
   }
 
   private static final class WitnessAdapter implements Consumer<TraceEntry> {

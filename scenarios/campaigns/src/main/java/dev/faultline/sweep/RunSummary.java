@@ -1,8 +1,11 @@
 package dev.faultline.sweep;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.StoredDiagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FaultTime;
+import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
 import dev.faultline.history.Latencies;
@@ -47,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param outageShare the mean share of the load that the outages affected; empty without any
  * @param errorBudget what the worst fault used of it, if that was measured
  * @param faultTimes the worst of each time that the system's family adds
+ * @param diagnostics those that the result showed; the others follow from the scenario
  */
 public record RunSummary(
     long seed,
@@ -74,7 +78,8 @@ public record RunSummary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UncheckedProblem> problems,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Double> outageShare,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ErrorBudget.Usage> errorBudget,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultTime> faultTimes) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultTime> faultTimes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StoredDiagnostic> diagnostics) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -123,6 +128,7 @@ public record RunSummary(
     outageShare = Objects.requireNonNullElse(outageShare, Optional.empty());
     errorBudget = Objects.requireNonNullElse(errorBudget, Optional.empty());
     faultTimes = List.copyOf(Objects.requireNonNullElse(faultTimes, List.of()));
+    diagnostics = List.copyOf(Objects.requireNonNullElse(diagnostics, List.of()));
     log = sorted(log);
     staleness = sorted(staleness);
   }
@@ -176,6 +182,7 @@ public record RunSummary(
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        List.of(),
         List.of());
   }
 
@@ -255,7 +262,15 @@ public record RunSummary(
             .filter(extent -> extent.nanos() > 0)
             .map(OutageExtent::share),
         ErrorBudget.of(result.ending()).flatMap(ErrorBudget::worst),
-        FaultTime.of(result));
+        FaultTime.of(result),
+        RunDiagnosticFinder.all(run).stream().map(StoredDiagnostic::of).toList());
+  }
+
+  /** Returns the diagnostics. The journals of earlier versions have only the notes on figures. */
+  List<Diagnostic> restoredDiagnostics() {
+    return diagnostics.isEmpty()
+        ? measurements().diagnostics()
+        : diagnostics.stream().map(StoredDiagnostic::restore).toList();
   }
 
   public boolean measuresOutages() {

@@ -1,5 +1,6 @@
 package dev.faultline.sweep;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.ExploreSection;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -34,27 +35,23 @@ public class SweepPointLoader {
   /** Lets grid points share equal workloads, each of which may list a million arrival times. */
   private final Map<WorkloadSettings, WorkloadSettings> workloads = new HashMap<>();
 
-  /** Creates a loader that ignores the notes on data files. */
-  public SweepPointLoader(Protocols protocols, String code) {
-    this(protocols, code, remark -> {});
-  }
-
   /**
-   * Creates a loader of grid points.
+   * Creates a loader that ignores the diagnostics of data files.
    *
    * @param code a hash of the program and of the user's classes
-   * @param remarks receives the notes of {@link ScenarioLoader} on data files
    */
-  public SweepPointLoader(Protocols protocols, String code, Consumer<String> remarks) {
-    this(protocols, scenario -> code, remarks);
+  public SweepPointLoader(Protocols protocols, String code) {
+    this(protocols, scenario -> code, diagnostic -> {});
   }
 
   /**
    * Creates a loader for scenarios that may name code themselves, so that its hash depends on them.
+   *
+   * @param listener receives the diagnostics of {@link ScenarioLoader}, for each point
    */
   public SweepPointLoader(
-      Protocols protocols, Function<Scenario, String> code, Consumer<String> remarks) {
-    this.loader = new ScenarioLoader(protocols, remarks);
+      Protocols protocols, Function<Scenario, String> code, Consumer<Diagnostic> listener) {
+    this.loader = new ScenarioLoader(protocols).reportingTo(listener);
     this.protocols = protocols;
     this.code = code;
   }

@@ -3,7 +3,8 @@ package dev.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultSpan;
@@ -63,9 +64,16 @@ class JepsenScheduleTest {
 
   @Test
   void anOpenLoopIsWarnedAbout() {
-    assertThat(ScenarioWarnings.of(Scenarios.parse(PACED), Scenarios.PROTOCOLS)).isEmpty();
     assertThat(
-            ScenarioWarnings.of(Scenarios.parse(PACED, "workload.rate=5/s"), Scenarios.PROTOCOLS))
+            ScenarioDiagnostics.of(Scenarios.parse(PACED), Scenarios.PROTOCOLS).stream()
+                .map(Diagnostic::sentence)
+                .toList())
+        .isEmpty();
+    assertThat(
+            ScenarioDiagnostics.of(Scenarios.parse(PACED, "workload.rate=5/s"), Scenarios.PROTOCOLS)
+                .stream()
+                .map(Diagnostic::sentence)
+                .toList())
         .singleElement()
         .asString()
         .startsWith("pacing has no effect");

@@ -7,6 +7,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.paxos.PaxosConfig;
 import dev.faultline.protocols.paxos.system.PaxosProtocol;
 import dev.faultline.scenario.form.Codecs;
@@ -149,7 +150,10 @@ class RenamedKeysTest {
   @ValueSource(strings = {"opening", "initialBalance"})
   void anInactiveSettingIsReportedUnderEitherName(String key) {
     Scenario scenario = read(system("saga", key + ": 7, steps: [{ do: a, at: orders }]"));
-    assertThat(SettingWarnings.of(scenario, scenario.prepare(PROTOCOLS).settings(), PROTOCOLS))
+    assertThat(
+            SettingDiagnostics.of(scenario, scenario.prepare(PROTOCOLS), PROTOCOLS).stream()
+                .map(Diagnostic::sentence)
+                .toList())
         .anyMatch(warning -> warning.startsWith("initialBalance has no effect"));
   }
 

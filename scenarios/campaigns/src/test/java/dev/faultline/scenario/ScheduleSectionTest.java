@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.simulation.Healing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,11 +69,16 @@ class ScheduleSectionTest {
                 """,
             "system.serviceTime=1ms");
 
-    assertThat(ScenarioWarnings.of(scenario, protocols))
+    assertThat(
+            ScenarioDiagnostics.of(scenario, protocols).stream().map(Diagnostic::sentence).toList())
         .containsExactly(
             "the schedule overrides system.serviceTime, network.latency, network.links, disk.sync, clocks.drift, workload.rate");
     Scenario reset = ScheduleOverrides.reset(scenario, protocols);
-    assertThat(ScenarioWarnings.of(parse(writer.printBriefly(reset)), protocols)).isEmpty();
+    assertThat(
+            ScenarioDiagnostics.of(parse(writer.printBriefly(reset)), protocols).stream()
+                .map(Diagnostic::sentence)
+                .toList())
+        .isEmpty();
     assertThat(reset.network().fifo()).isTrue();
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.consensus.ConsensusConfig;
 import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.paxos.PaxosConfig;
@@ -48,7 +49,9 @@ class SlowNetworkTest {
 
   private static List<String> warnings(Scenario scenario) {
     PreparedRun run = scenario.prepare(PROTOCOLS);
-    return TimeoutPrecheck.warnings(run.settings(), run.deployment());
+    return TimeoutPrecheck.of(run.settings(), run.deployment()).stream()
+        .map(Diagnostic::sentence)
+        .toList();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Map;
@@ -168,7 +169,10 @@ class TwoPhaseWorkflowTest {
             "system.config.steps[0].undoFails=5%",
             "system.config.steps[1].pivot=true");
 
-    assertThat(SettingWarnings.of(scenario, scenario.prepare(PROTOCOLS).settings(), PROTOCOLS))
+    assertThat(
+            SettingDiagnostics.of(scenario, scenario.prepare(PROTOCOLS), PROTOCOLS).stream()
+                .map(Diagnostic::sentence)
+                .toList())
         .map(warning -> warning.substring(0, warning.indexOf(" has no effect")))
         .containsExactlyInAnyOrder("steps[0].undo", "steps[0].undoFails", "steps[1].pivot");
   }

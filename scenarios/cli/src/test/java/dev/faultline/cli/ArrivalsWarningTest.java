@@ -2,7 +2,8 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -34,7 +35,8 @@ class ArrivalsWarningTest {
                 "listed",
                 List.of(override));
 
-    assertThat(ScenarioWarnings.of(scenario, protocols))
+    assertThat(
+            ScenarioDiagnostics.of(scenario, protocols).stream().map(Diagnostic::sentence).toList())
         .hasSize(warning == null ? 0 : 1)
         .allSatisfy(line -> assertThat(line).contains(warning));
   }
@@ -55,10 +57,15 @@ class ArrivalsWarningTest {
 
   private static List<String> warnings(String... overrides) {
     Protocols protocols = Protocols.installed();
-    return ScenarioWarnings.of(
-        new ScenarioLoader(protocols)
-            .parse(
-                "{ system: { protocol: balancer }, duration: 10s }", "listed", List.of(overrides)),
-        protocols);
+    return ScenarioDiagnostics.of(
+            new ScenarioLoader(protocols)
+                .parse(
+                    "{ system: { protocol: balancer }, duration: 10s }",
+                    "listed",
+                    List.of(overrides)),
+            protocols)
+        .stream()
+        .map(Diagnostic::sentence)
+        .toList();
   }
 }

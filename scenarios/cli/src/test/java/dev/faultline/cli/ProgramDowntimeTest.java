@@ -10,7 +10,8 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.campaign.tolerance.Assumption;
 import dev.faultline.campaign.tolerance.Condition;
 import dev.faultline.campaign.tolerance.FaultToleranceTester;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
@@ -79,7 +80,9 @@ class ProgramDowntimeTest {
   }
 
   private static List<String> warnings(String... overrides) {
-    return ScenarioWarnings.of(load(overrides), PROTOCOLS);
+    return ScenarioDiagnostics.of(load(overrides), PROTOCOLS).stream()
+        .map(Diagnostic::sentence)
+        .toList();
   }
 
   @Test

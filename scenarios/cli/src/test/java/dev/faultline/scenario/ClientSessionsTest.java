@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Violation;
-import dev.faultline.cli.terminal.ClientSessionCountFormatter;
+import dev.faultline.execution.ClientLoadDiagnostics;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -179,7 +179,7 @@ class ClientSessionsTest {
     // 100/s for 200 ms, whether operations end with an answer or with their timeout.
     assertThat(peak(calm, SessionPool.LEVEL)).isBetween(8L, 21L);
     assertThat(peak(cutOff, SessionPool.LEVEL)).isBetween(20L, 21L);
-    assertThat(ClientSessionCountFormatter.warning(cutOff)).isEmpty();
+    assertThat(ClientLoadDiagnostics.sessionLimit(cutOff)).isEmpty();
   }
 
   @Test
@@ -202,7 +202,7 @@ class ClientSessionsTest {
                 "recovery=false"));
 
     assertThat(peak(result, SessionPool.LEVEL)).isEqualTo(SessionPool.LIMIT);
-    assertThat(ClientSessionCountFormatter.warning(result).orElseThrow())
+    assertThat(ClientLoadDiagnostics.sessionLimit(result).orElseThrow())
         .contains("reached the limit");
   }
 

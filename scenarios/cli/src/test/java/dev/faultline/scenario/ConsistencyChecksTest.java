@@ -11,11 +11,12 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.consistency.Staleness;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRequest;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.history.Operation;
 import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
@@ -106,9 +107,16 @@ class ConsistencyChecksTest {
   @Test
   void probeWritesToTheOnlyValueGetAWarning() {
     String raft = "{ system: { protocol: raft }, workload: { clients: 2 }, checks: [eventual] }";
-    assertThat(ScenarioWarnings.of(load(raft, "workload.service=register"), PROTOCOLS))
+    assertThat(
+            ScenarioDiagnostics.of(load(raft, "workload.service=register"), PROTOCOLS).stream()
+                .map(Diagnostic::sentence)
+                .toList())
         .anyMatch(warning -> warning.contains("probe writes"));
-    assertThat(ScenarioWarnings.of(load(raft), PROTOCOLS)).isEmpty();
+    assertThat(
+            ScenarioDiagnostics.of(load(raft), PROTOCOLS).stream()
+                .map(Diagnostic::sentence)
+                .toList())
+        .isEmpty();
   }
 
   @Test
@@ -120,10 +128,17 @@ class ConsistencyChecksTest {
 
   @Test
   void aCheckThatOverridesHistorySummaryGetsAWarning() {
-    assertThat(ScenarioWarnings.of(load(GOSSIP, "history=summary"), PROTOCOLS))
+    assertThat(
+            ScenarioDiagnostics.of(load(GOSSIP, "history=summary"), PROTOCOLS).stream()
+                .map(Diagnostic::sentence)
+                .toList())
         .containsExactly(
             "history: summary saves no memory, because these checks need every operation: eventual");
-    assertThat(ScenarioWarnings.of(load(GOSSIP, "history=summary", "checks=[counter]"), PROTOCOLS))
+    assertThat(
+            ScenarioDiagnostics.of(load(GOSSIP, "history=summary", "checks=[counter]"), PROTOCOLS)
+                .stream()
+                .map(Diagnostic::sentence)
+                .toList())
         .isEmpty();
   }
 
@@ -146,7 +161,10 @@ class ConsistencyChecksTest {
     List<Violation> violations = run(demanding).result().violations();
     assertThat(violations).map(Violation::check).containsExactly("read-your-writes");
     assertThat(violations.getFirst().anomaly().flatMap(Anomaly::report)).isPresent();
-    assertThat(ScenarioWarnings.of(demanding, PROTOCOLS))
+    assertThat(
+            ScenarioDiagnostics.of(demanding, PROTOCOLS).stream()
+                .map(Diagnostic::sentence)
+                .toList())
         .anyMatch(warning ->
             warning.matches(".*demand read-your-writes, but .* guarantees no consistency model"));
   }

@@ -122,7 +122,7 @@ public final class ExhaustiveSearch {
    */
   public SearchReport check() {
     long began = System.nanoTime();
-    Exploration exploration = explore(subject.base().apply(overrides));
+    Exploration exploration = explore(subject.load(overrides));
     if (!exploration.asExpected()) {
       throw new AssertionFailedError(
           ExplorationSummary.of(exploration, System.nanoTime() - began, INK)
@@ -153,7 +153,7 @@ public final class ExhaustiveSearch {
   private Scenario prefix(Scenario scenario, long last) {
     RunPrefix prefix =
         new PrefixConverter(subject.protocols(), beyondBudget, SimulationStartListener.NONE)
-            .convert(subject.base().apply(List.of()), scenario, overrides, last);
+            .convert(subject.load(List.of()), scenario, overrides, last);
     prefix.remarks().forEach(ScenarioUnderTest::remark);
     return prefix.scenario();
   }

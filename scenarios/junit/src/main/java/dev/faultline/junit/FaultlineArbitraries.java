@@ -56,7 +56,7 @@ public final class FaultlineArbitraries {
 
   private FaultlineArbitraries(ScenarioUnderTest subject) {
     this.subject = subject;
-    this.base = subject.base().apply(List.of()).withoutExploreSection();
+    this.base = subject.load(List.of()).withoutExploreSection();
     ScheduleSupport.refuseToVary(base, "FaultlineArbitraries");
   }
 

@@ -1,5 +1,7 @@
 package dev.faultline.junit;
 
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -7,22 +9,23 @@ import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * The protocols and the scenario that a test uses.
  *
  * @param protocols that scenarios can name
- * @param base loads the scenario with the given overrides
+ * @param reader reads the scenario with a loader and the given overrides
  */
-record ScenarioUnderTest(Protocols protocols, Function<List<String>, Scenario> base) {
+record ScenarioUnderTest(
+    Protocols protocols, BiFunction<ScenarioLoader, List<String>, Scenario> reader) {
   /** Uses a protocol with its defaults, and with clients if it offers a service. */
   static ScenarioUnderTest of(Protocol<?> protocol) {
     String system = "duration: 5s\nsystem: { protocol: " + protocol.name() + " }\n";
     String text = system + (protocol.services().isEmpty() ? "" : "workload: {}\n");
-    Protocols protocols = including(protocol);
-    ScenarioLoader loader = new ScenarioLoader(protocols);
-    return new ScenarioUnderTest(protocols, set -> loader.parse(text, protocol.name(), set));
+    return new ScenarioUnderTest(
+        including(protocol), (loader, set) -> loader.parse(text, protocol.name(), set));
   }
 
   static ScenarioUnderTest of(Protocol<?> protocol, Path scenario) {
@@ -35,8 +38,21 @@ record ScenarioUnderTest(Protocols protocols, Function<List<String>, Scenario> b
   }
 
   private static ScenarioUnderTest of(Protocols protocols, Path scenario) {
-    ScenarioLoader loader = new ScenarioLoader(protocols, ScenarioUnderTest::remark);
-    return new ScenarioUnderTest(protocols, set -> loader.load(scenario, set));
+    return new ScenarioUnderTest(protocols, (loader, set) -> loader.load(scenario, set));
+  }
+
+  /** Loads the scenario, and logs the diagnostics of the loader. */
+  Scenario load(List<String> overrides) {
+    List<Diagnostic> found = new ArrayList<>();
+    Scenario scenario = load(overrides, found::add);
+    ScenarioDiagnostics.redacted(scenario, protocols, found)
+        .lines()
+        .forEach(ScenarioUnderTest::remark);
+    return scenario;
+  }
+
+  Scenario load(List<String> overrides, Consumer<Diagnostic> listener) {
+    return reader.apply(new ScenarioLoader(protocols).reportingTo(listener), overrides);
   }
 
   static void remark(String text) {

@@ -5,6 +5,7 @@ import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScheduleSupport;
@@ -138,9 +139,12 @@ public final class Simulations {
   }
 
   Stream<TestResult> findings() {
-    Scenario scenario = subject.base().apply(overrides).withoutExploreSection();
+    List<Diagnostic> ofInput = new ArrayList<>();
+    Scenario scenario = subject.load(overrides, ofInput::add).withoutExploreSection();
+    TestDiagnostics diagnostics =
+        new TestDiagnostics(scenario, subject.protocols(), isDrawn(scenario), ofInput);
     if (scenario.schedule().isPresent() && !isDrawn(scenario)) {
-      return takeSchedule(scenario);
+      return takeSchedule(scenario, diagnostics);
     }
     ScheduleSupport.refuseToVary(scenario, "a test that draws scenarios");
     // A minimal scenario is known to reach its bug under its own seed only.
@@ -158,12 +162,13 @@ public final class Simulations {
             minimal ? witnessOnlyOnOwnSeed(scenario) : scenarioPerSeed(scenario),
             regression,
             subject.protocols(),
-            failureText(scenario, timeout));
+            failureText(scenario, timeout),
+            diagnostics);
     return StreamSupport.stream(findings, false);
   }
 
   /** A schedule is one run: under another seed its steps may be impossible. */
-  private Stream<TestResult> takeSchedule(Scenario scenario) {
+  private Stream<TestResult> takeSchedule(Scenario scenario, TestDiagnostics diagnostics) {
     return StreamSupport.stream(
         new TestResults(
             new Seeds(scenario.seed(), 1),
@@ -172,7 +177,8 @@ public final class Simulations {
             seed -> scenario,
             /* regression= */ true,
             subject.protocols(),
-            failureText(scenario, NO_TIMEOUT)),
+            failureText(scenario, NO_TIMEOUT),
+            diagnostics),
         false);
   }
 

@@ -43,6 +43,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   private final boolean regression;
   private final SeedRunner runner;
   private final TestFailureMessageBuilder text;
+  private final TestDiagnostics diagnostics;
 
   private final List<Long> failed = new ArrayList<>();
   private final SeedOutcomeCounter tally = new SeedOutcomeCounter(List.of());
@@ -70,7 +71,8 @@ final class TestResults extends AbstractSpliterator<TestResult> {
       LongFunction<Scenario> scenarios,
       boolean regression,
       Protocols protocols,
-      TestFailureMessageBuilder text) {
+      TestFailureMessageBuilder text,
+      TestDiagnostics diagnostics) {
     super(Long.MAX_VALUE, Spliterator.ORDERED | Spliterator.NONNULL);
     this.seeds = seeds;
     this.stopAfter = stopAfter;
@@ -82,6 +84,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
             .withListener(
                 (scenario, simulation) -> running = new Running(scenario, Thread.currentThread()));
     this.text = text;
+    this.diagnostics = diagnostics;
   }
 
   @Override
@@ -128,6 +131,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
       doubtsOfFirst = StoredScenarios.doubts(run);
     }
     tally.add(run);
+    diagnostics.add(run);
     expectsPass = run.scenario().expect() instanceof Expectation.Pass;
     failedRun = failed(run) ? run : null;
     return failedRun != null;
@@ -157,7 +161,8 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   private TestResult allSeeds() {
     finished = true;
     SimulationReport report = new SimulationReport(tally.counts(), failed, tally.coverage());
-    return new TestResult(title(), doubts(report), Optional.of(report));
+    return new TestResult(
+        title(), diagnostics.report().or(() -> doubts(report)), Optional.of(report));
   }
 
   private String title() {

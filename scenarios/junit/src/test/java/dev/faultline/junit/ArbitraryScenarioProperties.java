@@ -88,7 +88,7 @@ class ArbitraryScenarioProperties {
   void servicesHold(@ForAll("services") Scenario scenario) {
     ServicesProtocol protocol = new ServicesProtocol();
     assertThat(scenario.workload())
-        .isEqualTo(ScenarioUnderTest.of(protocol).base().apply(List.of()).workload());
+        .isEqualTo(ScenarioUnderTest.of(protocol).load(List.of()).workload());
     Simulations.of(protocol).check(scenario);
   }
 

@@ -7,7 +7,8 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Lie;
 import dev.faultline.protocols.raft.system.RaftProtocol;
@@ -107,7 +108,7 @@ class TraitorFaultTest {
 
     assertThat(FaultBudgetCheck.permits(same, PROTOCOLS)).isTrue();
     assertThat(FaultBudgetCheck.permits(two, PROTOCOLS)).isFalse();
-    assertThat(ScenarioWarnings.of(two, PROTOCOLS))
+    assertThat(ScenarioDiagnostics.of(two, PROTOCOLS).stream().map(Diagnostic::sentence).toList())
         .containsExactly("the faults can turn 2 of 3 nodes into traitors; beacon tolerates 1");
     assertThat(reread(two)).isEqualTo(two);
   }

@@ -1,6 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.fault.AddPartitions;
 import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
@@ -54,6 +55,14 @@ public final class LanguageExtensions {
         new LanguageExtensions(List.of(), List.of(), List.of())
             .withSection(SloSectionValidator.KEY, ServiceLevelObjective.class)
             .withSection(Pacing.KEY, Pacing.class)
+            .withSection(
+                DiagnosticPolicy.KEY,
+                DiagnosticPolicy.class,
+                codecs ->
+                    codecs
+                        .record(DiagnosticPolicy.class)
+                        .orElse("ignore", List.of())
+                        .orElse("error", List.of()))
             .withSection(ExploreSection.KEY, ExploreSection.class, ExploreSection::codec)
             .withSection(Schedule.KEY, Schedule.class, ScheduleCodec::of)
             .withFault(AddPartitions.KEY, AddPartitions.class)

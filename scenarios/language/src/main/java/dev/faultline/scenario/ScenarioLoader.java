@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.scenario.form.DataFileCache;
 import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Value;
@@ -28,9 +30,8 @@ public final class ScenarioLoader {
   public static final int MAX_NAME_LENGTH = 100;
 
   private final Protocols protocols;
-  private final Consumer<String> remarks;
+  private final Consumer<Diagnostic> listener;
   private final DataFileCache files;
-  private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
   public ScenarioLoader(Protocols protocols) {
     this(protocols, remark -> {});
@@ -42,9 +43,31 @@ public final class ScenarioLoader {
    * @param remarks receives each line once; a line begins with {@code note: } or {@code warning: }
    */
   public ScenarioLoader(Protocols protocols, Consumer<String> remarks) {
+    this(protocols, asLines(remarks), new DataFileCache(protocols.fileListener()));
+  }
+
+  private ScenarioLoader(Protocols protocols, Consumer<Diagnostic> listener, DataFileCache files) {
     this.protocols = protocols;
-    this.remarks = remarks;
-    this.files = new DataFileCache(protocols.fileListener());
+    this.listener = listener;
+    this.files = files;
+  }
+
+  private static Consumer<Diagnostic> asLines(Consumer<String> remarks) {
+    Set<Diagnostic> reported = ConcurrentHashMap.newKeySet();
+    return diagnostic -> {
+      if (reported.add(diagnostic)) {
+        remarks.accept(
+            DiagnosticPolicy.DEFAULT.severity(diagnostic).word() + ": " + diagnostic.sentence());
+      }
+    };
+  }
+
+  /**
+   * Returns a loader that shares this one's cache of data files, and passes the diagnostics of each
+   * scenario that it has read to a listener, in place of the remarks.
+   */
+  public ScenarioLoader reportingTo(Consumer<Diagnostic> other) {
+    return new ScenarioLoader(protocols, other, files);
   }
 
   /**
@@ -144,16 +167,16 @@ public final class ScenarioLoader {
       Value root = new Value(tree, "", Optional.of(ofThis));
       Scenario scenario = runsHere ? reader.read(root, name) : reader.decode(root, name);
       int clients = scenario.workload().map(WorkloadSettings::clients).orElse(0);
-      // Remarks are reported only after success, so that an error stays a single line.
+      // Diagnostics are reported only after success, so that an error stays a single line.
       Stream.concat(
               ofThis
-                  .remarks(warning ->
+                  .diagnostics(warning ->
                       warning.isShared(
                           scenario.system().config(), scenario.system().nodes(), clients))
                   .stream(),
-              typos.stream().filter(typo -> typo.isName(scenario)).map(SuspectedTypo::warning))
-          .filter(reported::add)
-          .forEach(remarks);
+              typos.stream().filter(typo -> typo.isName(scenario)).map(SuspectedTypo::diagnostic))
+          .distinct()
+          .forEach(listener);
       return scenario;
     } catch (InputException e) {
       boolean inScenario = e.place().origin().equals(source);

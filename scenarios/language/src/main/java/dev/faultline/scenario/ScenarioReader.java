@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import static dev.faultline.simulation.SimulationCorrection.TIERS_CAN_BE_COMBINED;
 
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Domains;
 import dev.faultline.scenario.form.Codecs;
@@ -71,6 +72,12 @@ record ScenarioReader(Protocols protocols, Path folder) {
     if (!isStored(keys, name)) {
       keys.get(SloSectionValidator.KEY)
           .ifPresent(slo -> SloSectionValidator.refuse(read, protocols.deploy(read.system()), slo));
+      keys.get(DiagnosticPolicy.KEY)
+          .ifPresent(section ->
+              DiagnosticPolicyValidator.refuse(
+                  DiagnosticPolicy.in(read.extensions()),
+                  protocols.guarded(read.system().protocol()),
+                  section));
     }
     // A stored run states the settings with which it ran.
     return compatible(read.isStored() ? read : scaledToNetwork(read, keys, codecs), root);

@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlPath;
@@ -79,10 +81,10 @@ record SuspectedTypo(List<String> path, String hint) {
         : null;
   }
 
-  String warning() {
-    return "warning: "
-        + String.join(".", path)
-        + " is not in the scenario, so the override adds it"
-        + hint;
+  Diagnostic diagnostic() {
+    String key = String.join(".", path);
+    return CommonDiagnostics.OVERRIDE
+        .of(key + " is not in the scenario, so the override adds it" + hint)
+        .withSubject(key);
   }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.figures;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +17,7 @@ public final class Measurements {
 
   private final List<MetricValue> values;
   private final List<Panel> panels;
-  private final List<String> notes;
+  private final List<Diagnostic> diagnostics;
   private final List<Metric> inapplicable;
   private final List<Problem> problems;
   private final List<MetricReportSection> sections;
@@ -27,19 +29,30 @@ public final class Measurements {
    * @param notes sentences for the summary, such as what the configuration guarantees
    */
   public Measurements(List<MetricValue> values, List<Panel> panels, List<String> notes) {
-    this(values, panels, notes, List.of(), List.of(), List.of());
+    this(
+        values,
+        panels,
+        notes.stream().map(CommonDiagnostics.NOTE::of).toList(),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  /** Creates the measurements of a collector without notes. */
+  public Measurements(List<MetricValue> values, List<Panel> panels) {
+    this(values, panels, List.of());
   }
 
   private Measurements(
       List<MetricValue> values,
       List<Panel> panels,
-      List<String> notes,
+      List<Diagnostic> diagnostics,
       List<Metric> inapplicable,
       List<Problem> problems,
       List<MetricReportSection> sections) {
     this.values = List.copyOf(values);
     this.panels = List.copyOf(panels);
-    this.notes = List.copyOf(notes);
+    this.diagnostics = List.copyOf(diagnostics);
     this.inapplicable = List.copyOf(inapplicable);
     this.problems = List.copyOf(problems);
     this.sections = List.copyOf(sections);
@@ -50,7 +63,7 @@ public final class Measurements {
     return new Measurements(
         all(parts, Measurements::values),
         all(parts, Measurements::panels),
-        all(parts, Measurements::notes),
+        all(parts, Measurements::diagnostics),
         all(parts, Measurements::inapplicable),
         all(parts, Measurements::problems),
         all(parts, Measurements::sections));
@@ -64,19 +77,25 @@ public final class Measurements {
    * Returns a copy whose summaries leave out these metrics of features that the run did not use.
    */
   public Measurements withInapplicable(List<Metric> unused) {
-    return new Measurements(values, panels, notes, unused, problems, sections);
+    return new Measurements(values, panels, diagnostics, unused, problems, sections);
   }
 
   /** Returns a copy with the values that the verdict must not hide, the most serious first. */
   public Measurements withProblems(List<Problem> found) {
-    return new Measurements(values, panels, notes, inapplicable, found, sections);
+    return new Measurements(values, panels, diagnostics, inapplicable, found, sections);
+  }
+
+  /** Returns a copy with more diagnostics. */
+  public Measurements withDiagnostics(List<Diagnostic> more) {
+    List<Diagnostic> all = Stream.concat(diagnostics.stream(), more.stream()).toList();
+    return new Measurements(values, panels, all, inapplicable, problems, sections);
   }
 
   /** Returns a copy with one more section. */
   @API(status = API.Status.INTERNAL)
   public Measurements withSection(MetricReportSection section) {
     List<MetricReportSection> all = Stream.concat(sections.stream(), Stream.of(section)).toList();
-    return new Measurements(values, panels, notes, inapplicable, problems, all);
+    return new Measurements(values, panels, diagnostics, inapplicable, problems, all);
   }
 
   @API(status = API.Status.INTERNAL)
@@ -84,7 +103,7 @@ public final class Measurements {
     return new Measurements(
         values.stream().filter(value -> !inapplicable.contains(value.metric())).toList(),
         panels,
-        notes,
+        diagnostics,
         List.of(),
         problems,
         sections);
@@ -98,8 +117,14 @@ public final class Measurements {
     return panels;
   }
 
+  /** Returns the sentences of the {@link #diagnostics}. */
   public List<String> notes() {
-    return notes;
+    return diagnostics.stream().map(Diagnostic::sentence).toList();
+  }
+
+  /** Returns the diagnostics, among which each plain note has the id {@code figures/note}. */
+  public List<Diagnostic> diagnostics() {
+    return diagnostics;
   }
 
   public List<Metric> inapplicable() {
@@ -160,7 +185,7 @@ public final class Measurements {
   /** Returns whether there are no values, panels and notes; there may be sections. */
   @API(status = API.Status.INTERNAL)
   public boolean isEmpty() {
-    return values.isEmpty() && panels.isEmpty() && notes.isEmpty();
+    return values.isEmpty() && panels.isEmpty() && diagnostics.isEmpty();
   }
 
   /** Returns the value of the metric with this {@linkplain Metric#name name}, if there is one. */
@@ -179,7 +204,7 @@ public final class Measurements {
 
   @Override
   public int hashCode() {
-    return Objects.hash(values, notes);
+    return Objects.hash(values, diagnostics);
   }
 
   @Override
@@ -188,6 +213,6 @@ public final class Measurements {
   }
 
   private List<List<?>> parts() {
-    return List.of(values, panels, notes, inapplicable, problems, sections);
+    return List.of(values, panels, diagnostics, inapplicable, problems, sections);
   }
 }

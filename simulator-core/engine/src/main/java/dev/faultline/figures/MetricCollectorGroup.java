@@ -133,13 +133,15 @@ public final class MetricCollectorGroup {
 
     /** A bug in one of our own collectors is an internal error, whether or not a gate reads it. */
     void failed(String method, RuntimeException thrown) {
-      if (BuiltInCode.includes(collector)) {
+      Object source =
+          collector instanceof DiagnosticCollectorAdapter adapter ? adapter.collector() : collector;
+      if (BuiltInCode.includes(source)) {
         throw thrown;
       }
       if (firstFailure == null) {
         String place =
             Stream.of(thrown.getStackTrace()).findFirst().map(at -> " at " + at).orElse("");
-        firstFailure = collector.getClass().getName() + "." + method + "() threw " + thrown + place;
+        firstFailure = source.getClass().getName() + "." + method + "() threw " + thrown + place;
       }
     }
   }

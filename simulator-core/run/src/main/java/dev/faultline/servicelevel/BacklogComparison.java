@@ -1,5 +1,6 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.values.Lazy;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -5,6 +5,7 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.values.BinarySearch;
+import dev.faultline.values.Lazy;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.OwnThread;
@@ -165,6 +166,11 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   public List<InactiveSetting> inactiveSettings(C config, RunSettings run) {
     return call(
         "inactiveSettings", () -> List.copyOf(protocol.inactiveSettings(config, run)), List.of());
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return call("diagnosticTypes", () -> List.copyOf(protocol.diagnosticTypes()), List.of());
   }
 
   @Override

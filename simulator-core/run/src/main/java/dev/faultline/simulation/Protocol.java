@@ -1,5 +1,6 @@
 package dev.faultline.simulation;
 
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -113,6 +114,15 @@ public interface Protocol<C extends Record> {
    * scenario left that setting at its default.
    */
   default List<Misfit> unsuitableDefaults(C config, RunSettings run) {
+    return List.of();
+  }
+
+  /**
+   * Returns the types of the diagnostics that its deployments report, as a {@link
+   * DiagnosticProvider} or through their metric collectors. A scenario can name only these ids and
+   * the common ones.
+   */
+  default List<DiagnosticType> diagnosticTypes() {
     return List.of();
   }
 

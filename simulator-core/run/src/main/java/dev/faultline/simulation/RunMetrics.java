@@ -4,6 +4,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.figures.DiagnosticCollectorAdapter;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.MetricCollector;
@@ -87,6 +88,8 @@ final class RunMetrics {
     // The symptoms come first: every run measures them, and the system's counts override theirs.
     List<MetricCollector> all = new ArrayList<>(List.of(symptoms));
     all.addAll(ownCollectors);
+    DiagnosticLookup.collectors(system, period.from(), end)
+        .forEach(collector -> all.add(new DiagnosticCollectorAdapter(collector)));
     service.ifPresent(name -> all.addAll(serviceCollectors(system, name, period, gates)));
     this.collectors = new MetricCollectorGroup(all);
     boolean keepsHistory =

@@ -3,6 +3,7 @@ package dev.faultline.family.maelstrom;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.maelstrom.process.LaunchSpec;
 import dev.faultline.maelstrom.process.NodeProcess;
 import dev.faultline.maelstrom.process.ProcessLauncher;
@@ -14,7 +15,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.SettingWarnings;
+import dev.faultline.scenario.SettingDiagnostics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,8 +96,11 @@ class MaelstromScenarioValidatorTest {
     Scenario scenario = cluster.load("workload: { service: echo }", "system.config.topology=line");
 
     assertThat(
-            SettingWarnings.of(
-                scenario, scenario.prepare(cluster.protocols()).settings(), cluster.protocols()))
+            SettingDiagnostics.of(
+                    scenario, scenario.prepare(cluster.protocols()), cluster.protocols())
+                .stream()
+                .map(Diagnostic::sentence)
+                .toList())
         .singleElement()
         .asString()
         .contains("topology");

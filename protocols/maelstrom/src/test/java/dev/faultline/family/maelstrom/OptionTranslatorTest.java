@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.testing.FakeCluster;
@@ -53,7 +54,11 @@ class OptionTranslatorTest {
       })
   void aCommandOfTheGuideOrTheChallengesNeedsNoRemark(String options) {
     assertThat(MaelstromCommands.translate(options).notes()).isEmpty();
-    assertThat(ScenarioWarnings.of(load(options), cluster.protocols())).isEmpty();
+    assertThat(
+            ScenarioDiagnostics.of(load(options), cluster.protocols()).stream()
+                .map(Diagnostic::sentence)
+                .toList())
+        .isEmpty();
   }
 
   @Test
@@ -161,7 +166,11 @@ class OptionTranslatorTest {
         .singleElement()
         .asString()
         .startsWith(note);
-    assertThat(ScenarioWarnings.of(load(options), cluster.protocols())).isEmpty();
+    assertThat(
+            ScenarioDiagnostics.of(load(options), cluster.protocols()).stream()
+                .map(Diagnostic::sentence)
+                .toList())
+        .isEmpty();
   }
 
   @Test

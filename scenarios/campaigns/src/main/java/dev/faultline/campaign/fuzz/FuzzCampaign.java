@@ -19,10 +19,13 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.ReservedSeedsStrategy;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
+import dev.faultline.campaign.swarm.CampaignDiagnostics;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.InterruptibleProgress;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.execution.Verification;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.scenario.Expectation;
@@ -145,6 +148,7 @@ public final class FuzzCampaign {
     Optional<NondeterministicSeed> nondeterminism;
     try {
       failures = shrink(search);
+      diagnoseWrittenSeed(search);
       nondeterminism =
           merged.unreproduced().stream()
               .findFirst()
@@ -286,11 +290,13 @@ public final class FuzzCampaign {
     new Swarm(protocols).neverDrawn(scenario).forEach(listener::note);
     Swarm swarm = swarm();
     BudgetSample sample = BudgetSample.of(scenario, plan.settings().seeds(), swarm, protocols);
+    List<Diagnostic> known = new ArrayList<>();
     if (!plan.beyondBudget()) {
-      sample.warning(scenario).ifPresent(listener::warning);
+      sample.warning(scenario).map(CommonDiagnostics.BEYOND_BUDGET::of).ifPresent(known::add);
     }
+    known.addAll(CampaignDiagnostics.beforeSearch(scenario, protocols));
+    listener.beforeSearch(ScenarioDiagnostics.redacted(scenario, protocols, known));
     LongFunction<Scenario> scenarios = swarm.scenarios(scenario);
-    warnOfKeptSections(scenarios);
     Predicate<Scenario> valid = new ScenarioValidator(protocols).forVariantsOf(scenario);
     Predicate<Scenario> tolerated =
         MutatedScenarioBudgetCheck.forMutations(sample.strictest(), protocols);
@@ -300,26 +306,19 @@ public final class FuzzCampaign {
         scenarios);
   }
 
-  /** Reports the warnings of {@code run} for the sections of the scenario that seeds keep. */
-  private void warnOfKeptSections(LongFunction<Scenario> scenarios) {
-    if (BaseScenarioSeedSelector.applies(scenario)) {
-      warnAsRun(scenarios.apply(BaseScenarioSeedSelector.next(plan.settings().seeds().first())));
-    } else if (scenario.fuzz().filter(fuzz -> !fuzz.keep().isEmpty()).isPresent()) {
-      warnAsRun(scenario);
+  /** Runs the seed again, so that a merge of shards reports the same as a single campaign. */
+  private void diagnoseWrittenSeed(CampaignResult search) {
+    if (search.endedNormally()
+        && search.groups().isEmpty()
+        && search.counts().total() > 0
+        && !listener.isCancelled()
+        && CampaignDiagnostics.dependsOnFacts(scenario, protocols)) {
+      CampaignDiagnostics.writtenSeed(
+              scenario, plan.settings().seeds().first(search.counts().total()))
+          .ifPresent(seed ->
+              listener.afterSearch(
+                  runner.run(firstDraw(seed)).result().measurements().diagnostics()));
     }
-  }
-
-  private void warnAsRun(Scenario own) {
-    ScenarioWarnings.of(
-            own.edited(draft -> {
-              // Other seeds draw the modes in which an inactive setting or flaw takes effect.
-              draft.system = own.system().withConfig(own.system().config());
-              // Faultline, not the user, wrote the settings of a stored scenario.
-              draft.recorded = scenario.recorded();
-              draft.found = scenario.found();
-            }),
-            protocols)
-        .forEach(listener::warning);
   }
 
   private List<FuzzFailure> shrink(CampaignResult search) {

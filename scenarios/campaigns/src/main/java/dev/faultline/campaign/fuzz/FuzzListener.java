@@ -5,6 +5,8 @@ import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignWatcher;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgressMonitor;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
 import java.io.IOException;
 import java.util.List;
 
@@ -13,7 +15,13 @@ import java.util.List;
  * a listener that stores results as they arrive loses nothing if the process is killed.
  */
 public interface FuzzListener extends CampaignWatcher, ProgressMonitor {
-  /** Receives a warning about the plan, before the search starts. */
+  /** Receives the diagnostics of the scenario, before the search starts. */
+  default void beforeSearch(Diagnostics diagnostics) {}
+
+  /** Receives the system's own diagnostics of a seed that ran the scenario as it is written. */
+  default void afterSearch(List<Diagnostic> diagnostics) {}
+
+  /** Receives a warning about the shards of the campaign. */
   default void warning(String warning) {}
 
   /** Receives a sentence for the campaign's report that does not affect the verdict. */

@@ -4,11 +4,16 @@ import dev.faultline.campaign.CampaignResult;
 import dev.faultline.campaign.CampaignVerdict;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.swarm.CodeCoverage;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.ModelScope;
+import dev.faultline.diagnostic.Severity;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * The report of a finished campaign.
@@ -26,6 +31,8 @@ import java.util.SequencedMap;
  * @param plan labelled sentences that say which parts of the scenario stayed fixed, which were
  *     drawn at random, and what was checked
  * @param code the coverage of the code of programs
+ * @param printed those of the diagnostics that the terminal showed before the search
+ * @param scope what the protocol models, if it is the model of a real system
  */
 public record CampaignReport(
     String scenario,
@@ -39,14 +46,18 @@ public record CampaignReport(
     List<String> notes,
     String rerun,
     SequencedMap<String, String> plan,
-    Optional<CodeCoverage> code) {
+    Optional<CodeCoverage> code,
+    Diagnostics diagnostics,
+    List<Diagnostic> printed,
+    Optional<ModelScope> scope) {
   public CampaignReport {
     findings = List.copyOf(findings);
     notes = List.copyOf(notes);
+    printed = List.copyOf(printed);
     plan = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(plan));
   }
 
-  /** Creates a report without code coverage. */
+  /** Creates a report without code coverage and diagnostics. */
   public CampaignReport(
       String scenario,
       String version,
@@ -71,6 +82,9 @@ public record CampaignReport(
         notes,
         rerun,
         plan,
+        Optional.empty(),
+        Diagnostics.NONE,
+        List.of(),
         Optional.empty());
   }
 
@@ -98,5 +112,13 @@ public record CampaignReport(
         notes,
         rerun,
         new LinkedHashMap<>());
+  }
+
+  /** Returns what is wrong apart from the findings: the doubts, and diagnostics that are errors. */
+  List<String> objections() {
+    return Stream.concat(
+            verdict.doubts().stream(),
+            diagnostics.with(Severity.ERROR).stream().map(Diagnostic::toString))
+        .toList();
   }
 }

@@ -30,7 +30,7 @@ public class GitHubActionsFormatter {
         lines.add(annotation("error", report.scenario() + ": " + finding.check(), text));
       }
       if (report.findings().isEmpty()) {
-        String text = String.join("\n", report.verdict().doubts());
+        String text = String.join("\n", report.objections());
         lines.add(annotation("warning", report.scenario() + ": not as expected", text));
       }
     }
@@ -56,6 +56,10 @@ public class GitHubActionsFormatter {
     text.append("### ").append(verdictLabel(report)).append(": ").append(report.scenario());
     text.append("\n\n").append(seeds(report.result().counts())).append("\n\n");
     report.verdict().doubts().forEach(doubt -> text.append("- ").append(doubt).append('\n'));
+    report
+        .diagnostics()
+        .lines()
+        .forEach(line -> text.append("- ").append(escapeCell(line)).append('\n'));
     if (!report.findings().isEmpty()) {
       text.append("\n| check | seeds | what is wrong |\n|---|---|---|\n");
       report.findings().forEach(finding -> row(finding, text));

@@ -149,12 +149,15 @@ public final class JUnitXml {
         WHOLE,
         () -> {
           if (undecided) {
-            List<String> doubts = report.verdict().doubts();
+            List<String> doubts = report.objections();
             problem(
                 "error",
                 report.verdict().verdict().name(),
                 doubts.isEmpty() ? "no seed produced the expected violation" : doubts.getFirst(),
                 lines(doubts) + "run again  " + report.rerun() + "\n");
+          }
+          if (!report.diagnostics().lines().isEmpty()) {
+            output(lines(report.diagnostics().lines()));
           }
         });
   }

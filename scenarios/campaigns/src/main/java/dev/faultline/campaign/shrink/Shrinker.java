@@ -2,6 +2,7 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.ConsistencyModel;
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.execution.Vigil;
@@ -313,7 +314,7 @@ public final class Shrinker {
     Minimal.End end = searched == Minimal.End.SMALLEST ? best.end() : searched;
     List<String> witness = new FailureWitnessBuilder(best.sample(), runner).words();
     Found found = new Found(best.sample().violation().check(), version, witness);
-    Scenario marked = best.sample().scenario().edited(draft -> draft.found = Optional.of(found));
+    Scenario marked = marked(best.sample().scenario(), found);
     ScenarioWithResult finished =
         new ScenarioWithResult(marked, runner.run(marked, Options.DEFAULT));
     return new Minimal(
@@ -324,6 +325,14 @@ public final class Shrinker {
         best.steps(),
         runner.runs(),
         end);
+  }
+
+  /** The file tests one failure, so a diagnostic must not keep it red after the fix. */
+  private static Scenario marked(Scenario smallest, Found found) {
+    return smallest.edited(draft -> {
+      draft.found = Optional.of(found);
+      draft.extensions = DiagnosticPolicy.withoutErrors(draft.extensions);
+    });
   }
 
   /**
@@ -354,8 +363,7 @@ public final class Shrinker {
             smallest.violation().check(),
             version,
             List.of(FailureWitnessBuilder.last(smallest.violation())));
-    Scenario marked =
-        finishing.named(smallest.scenario()).edited(draft -> draft.found = Optional.of(found));
+    Scenario marked = marked(finishing.named(smallest.scenario()), found);
     return new Minimal(
         Size.of(failing, protocols),
         Size.of(smallest, protocols),

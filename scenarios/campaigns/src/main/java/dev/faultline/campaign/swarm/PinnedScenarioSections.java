@@ -112,11 +112,15 @@ public record PinnedScenarioSections(
       draft.fuzz = Optional.empty();
       draft.expect = new Expectation.Pass();
       draft.recovery = beyondBudget ? Healing.NONE : base.recovery();
-      draft.checks = includes(Kept.CHECKS) ? base.checks() : checksWithoutGates();
+      draft.checks = checks();
     });
   }
 
-  private List<Check> checksWithoutGates() {
+  /** Returns the checks of a seed, which include the gates only if the checks are kept. */
+  List<Check> checks() {
+    if (includes(Kept.CHECKS)) {
+      return base.checks();
+    }
     List<Check> rules =
         base.checks().stream().filter(check -> !(check instanceof Check.Limit)).toList();
     return rules.isEmpty() ? List.of(new Check.Rules(base.system().protocol())) : rules;

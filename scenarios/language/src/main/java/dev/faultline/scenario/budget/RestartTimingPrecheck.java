@@ -1,5 +1,7 @@
 package dev.faultline.scenario.budget;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 public final class RestartTimingPrecheck {
   private RestartTimingPrecheck() {}
 
-  public static List<String> warnings(RunSettings run, Budgets budgets) {
+  public static List<Diagnostic> of(RunSettings run, Budgets budgets) {
     PlannedFaults faults = PlannedFaults.of(run);
     boolean membersChange =
         faults.effects().anyMatch(effect -> FaultDescriptor.of(effect).changesMembers());
@@ -31,6 +33,7 @@ public final class RestartTimingPrecheck {
                 unfinished(fault, knownTargets(fault, run, budgets, membersChange), run)))
         .flatMap(Optional::stream)
         .distinct()
+        .map(CommonDiagnostics.RESTART_TIMING::of)
         .toList();
   }
 

@@ -1,5 +1,7 @@
 package dev.faultline.scenario.budget;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
@@ -36,15 +38,16 @@ public final class TimeoutPrecheck {
     this.network = new RoundTrips(settings.network(), settings.placement());
   }
 
-  public static List<String> warnings(RunSettings settings, Deployment<?> deployment) {
+  public static List<Diagnostic> of(RunSettings settings, Deployment<?> deployment) {
     TimeoutPrecheck precheck = new TimeoutPrecheck(settings);
     RenamedScenarioKeys renamed = RenamedScenarioKeys.of(GuardedDeployment.typeOf(deployment));
     return Stream.of(
-            precheck.implausibleDistance().stream(),
-            precheck.ignoredByTcp(deployment.capability(SocketDeployment.class).isPresent()),
+            precheck.implausibleDistance().stream().map(CommonDiagnostics.NETWORK_IMPLAUSIBLE::of),
+            precheck
+                .ignoredByTcp(deployment.capability(SocketDeployment.class).isPresent())
+                .map(CommonDiagnostics.NETWORK_NO_EFFECT::of),
             deployment.timeouts().stream()
-                .flatMap(timeout -> precheck.warning(timeout, renamed).stream()),
-            deployment.misfits(settings).stream().map(renamed::sentence))
+                .flatMap(timeout -> precheck.warning(timeout, renamed).stream()))
         .flatMap(all -> all)
         .toList();
   }
@@ -99,7 +102,7 @@ public final class TimeoutPrecheck {
                 + ", less than between any real regions; check the figure and its unit");
   }
 
-  private Optional<String> warning(Timeout timeout, RenamedScenarioKeys renamed) {
+  private Optional<Diagnostic> warning(Timeout timeout, RenamedScenarioKeys renamed) {
     List<NodeId> waiting = waiting(timeout);
     if (waiting.isEmpty()) {
       return Optional.empty();
@@ -107,7 +110,10 @@ public final class TimeoutPrecheck {
     Duration soonest = network.until(timeout.answers(), waiting, settings.nodes()).getFirst();
     return soonest.compareTo(timeout.longest()) < 0
         ? Optional.empty()
-        : Optional.of(sentence(timeout, soonest, renamed));
+        : Optional.of(
+            CommonDiagnostics.NETWORK_TOO_SLOW
+                .of(sentence(timeout, soonest, renamed))
+                .withSubject(renamed.currentPath(timeout.setting())));
   }
 
   private static String sentence(Timeout timeout, Duration soonest, RenamedScenarioKeys renamed) {

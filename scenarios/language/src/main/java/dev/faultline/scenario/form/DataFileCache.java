@@ -1,5 +1,8 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.scenario.tree.Place;
 import dev.faultline.values.SharedKeyWarning;
 import java.nio.file.Path;
@@ -22,7 +25,7 @@ import java.util.stream.Collectors;
 public final class DataFileCache {
   private final Map<List<?>, TimeColumnReader.Result> parsed;
   private final Consumer<Path> listener;
-  private final List<String> remarks = new ArrayList<>();
+  private final List<Diagnostic> diagnostics = new ArrayList<>();
 
   /** The keys without effect, by the path of their section. */
   private final Map<String, Set<String>> ignored = new LinkedHashMap<>();
@@ -51,20 +54,25 @@ public final class DataFileCache {
   }
 
   /**
-   * Returns lines that begin with {@code note: } or {@code warning: }; they may repeat.
+   * Returns the diagnostics, which may repeat.
    *
    * @param isShared whether a warning about a shared identity applies to the scenario
    */
-  public List<String> remarks(Predicate<SharedKeyWarning> isShared) {
-    List<String> all = new ArrayList<>(remarks);
+  public List<Diagnostic> diagnostics(Predicate<SharedKeyWarning> isShared) {
+    List<Diagnostic> all = new ArrayList<>(diagnostics);
     if (!descriptive.isEmpty()) {
-      all.add("note: these names, addresses and formats are not used: " + listed(descriptive));
+      all.add(
+          CommonDiagnostics.INPUT_READ.of(
+              "these names, addresses and formats are not used: " + listed(descriptive)));
     }
     warningsIfShared.stream()
         .filter(each -> isShared.test(each.getValue()))
-        .forEach(each -> all.add("warning: " + each.getKey() + ": " + each.getValue().text()));
+        .forEach(each ->
+            all.add(about(each.getKey(), CommonDiagnostics.INPUT_IGNORED, each.getValue().text())));
     if (!ignored.isEmpty()) {
-      all.add("warning: these keys are not simulated and have no effect: " + listed(ignored));
+      all.add(
+          CommonDiagnostics.SETTING_NOT_SIMULATED.of(
+              "these keys are not simulated and have no effect: " + listed(ignored)));
     }
     return all;
   }
@@ -102,16 +110,16 @@ public final class DataFileCache {
   }
 
   void report(String path, String note, List<String> warnings) {
-    add("note: " + path, note);
+    diagnostics.add(about(path, CommonDiagnostics.INPUT_READ, note));
     warnings.forEach(warning -> warn(path, warning));
   }
 
   void warn(String path, String warning) {
-    add("warning: " + path, warning);
+    diagnostics.add(about(path, CommonDiagnostics.INPUT_IGNORED, warning));
   }
 
-  private void add(String prefix, String text) {
-    remarks.add(prefix + ": " + text.replaceAll("\\R", " "));
+  private static Diagnostic about(String path, DiagnosticType type, String text) {
+    return type.of(path + ": " + text.replaceAll("\\R", " ")).withSubject(path);
   }
 
   /** Returns the cache, keyed by the file, its size and time, and the read options. */

@@ -1,9 +1,21 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.execution.ClientLoadDiagnostics;
+import dev.faultline.metrics.ClientLoad;
+import java.util.Optional;
+
 /**
- * @deprecated Use {@link ClientLoadWarnings}.
+ * @deprecated Use {@link ClientLoadDiagnostics}.
  */
 @Deprecated
-public final class Clients extends ClientLoadWarnings {
+public final class Clients {
   private Clients() {}
+
+  public static Optional<String> inAll(long neverStarted) {
+    return ClientLoadDiagnostics.inAll(neverStarted);
+  }
+
+  public static Optional<String> warning(ClientLoad load) {
+    return ClientLoadDiagnostics.warning(load);
+  }
 }

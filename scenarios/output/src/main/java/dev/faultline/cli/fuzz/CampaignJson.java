@@ -5,6 +5,7 @@ import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.swarm.CodeCoverage;
+import dev.faultline.cli.record.DiagnosticsJson;
 import dev.faultline.cli.record.JsonHelpers;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.reports.page.JsonValues;
@@ -46,6 +47,7 @@ public final class CampaignJson {
     json.writeNumberProperty("clientBusy", report.result().clientBusy());
     JsonHelpers.objects(json, "findings", report.findings(), this::finding);
     JsonHelpers.strings(json, "doubts", report.verdict().doubts());
+    DiagnosticsJson.write(json, report.diagnostics(), report.scope());
     JsonHelpers.strings(json, "notes", report.notes());
     coverage(report.result().coverage());
     report.code().ifPresent(this::code);

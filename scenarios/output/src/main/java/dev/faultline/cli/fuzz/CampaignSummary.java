@@ -7,10 +7,11 @@ import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.swarm.CodeCoverage;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.terminal.ClientLoadWarnings;
+import dev.faultline.cli.terminal.DiagnosticPrinter;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.RecoveryPhaseDurationFormatter;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.ClientLoadDiagnostics;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
@@ -57,7 +58,7 @@ public final class CampaignSummary {
     rows.row("seeds", seeds());
     // A run's summary also counts those that waited behind a failure, which campaigns cause on
     // purpose.
-    ClientLoadWarnings.inAll(report.result().clientBusy())
+    ClientLoadDiagnostics.inAll(report.result().clientBusy())
         .ifPresent(busy -> rows.row("clients", busy + ", not counting those behind a failed one"));
     rows.row("doubts", report.verdict().doubts());
     // Coverage shows how much a pass proves; it is noise after a stop at a failure.
@@ -66,7 +67,9 @@ public final class CampaignSummary {
       coverage(report.result().coverage());
       report.code().ifPresent(this::code);
     }
+    DiagnosticPrinter.writeAll(rows, report.diagnostics().except(report.printed()::contains));
     report.notes().forEach(note -> rows.row("note", note));
+    report.scope().ifPresent(scope -> DiagnosticPrinter.write(rows, scope));
     programRetests();
     moved();
     rows.whole("again", report.rerun());

@@ -50,7 +50,7 @@ public final class ComparisonJson {
     json.writeStringProperty("protocol", side.run().scenario().system().protocol());
     json.writeStringProperty("verdict", ResultJson.word(result.verdict()));
     json.writeStringProperty("expected", ResultJson.words(side.run().scenario().expect()));
-    UncheckedProblemsJson.write(json, side.run());
+    DiagnosticsJson.write(json, side.run());
     if (side.doesDifferentWork()) {
       JsonHelpers.strings(json, "differentWork", side.differentWork());
     }

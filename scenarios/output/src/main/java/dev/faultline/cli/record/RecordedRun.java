@@ -1,5 +1,6 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.Checkpoint;
 import dev.faultline.execution.CompletedRun;
 import java.io.IOException;
@@ -28,6 +29,19 @@ public final class RecordedRun {
     return new RecordedRun(
         Files.exists(checkpoints) ? CheckpointFile.read(checkpoints) : null,
         Files.exists(trace) ? lines(trace) : List.of());
+  }
+
+  /**
+   * Adds the diagnostics that the first run of a recording had, and its replay lacks: those about
+   * its files and its stated settings.
+   */
+  public static CompletedRun withStoredDiagnostics(CompletedRun replayed, Path scenario) {
+    List<String> found = replayed.diagnostics().all().stream().map(Diagnostic::id).toList();
+    List<Diagnostic> stored =
+        DiagnosticsJson.read(scenario.resolveSibling(RunFolder.RESULT)).stream()
+            .filter(each -> !found.contains(each.id()))
+            .toList();
+    return replayed.withScenarioDiagnostics(replayed.ofScenario().get().and(stored));
   }
 
   /** The lines of a file that a run wrote in ASCII. */

@@ -50,6 +50,8 @@ public class ReportPageDataAssembler {
         run.names(),
         tiers(recorded.prepared().deployment()),
         run.uncheckedProblems(),
+        run.diagnostics(),
+        run.scope(),
         () -> RunSummaryFormatter.forPage(run));
   }
 

@@ -5,6 +5,7 @@ import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.TerminalEscapeSanitizer;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.ScenarioException;
 import java.io.BufferedWriter;
 import java.io.InputStream;
@@ -158,7 +159,12 @@ public record CliEnvironment(
     return interruption.happened();
   }
 
-  /** Prints to stderr a note or warning from the scenario loader about a data file. */
+  /** Prints to stderr the diagnostics that no summary shows. */
+  public void report(Diagnostics diagnostics) {
+    diagnostics.lines().forEach(this::remark);
+  }
+
+  /** Prints a line to stderr, after the program's name. */
   public void remark(String line) {
     complain("faultline: " + line);
   }

@@ -35,7 +35,9 @@ public final class ExitCode {
     if (run.asExpected()) {
       return AS_EXPECTED;
     }
-    return run.result().verdict() == Verdict.UNDECIDED ? UNDECIDED : NOT_AS_EXPECTED;
+    return run.result().verdict() == Verdict.UNDECIDED && run.errors().isEmpty()
+        ? UNDECIDED
+        : NOT_AS_EXPECTED;
   }
 
   /** Returns the most severe of several exit codes. */

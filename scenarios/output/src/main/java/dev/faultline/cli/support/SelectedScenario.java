@@ -2,26 +2,30 @@ package dev.faultline.cli.support;
 
 import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** The scenario that a command's options select, with its file and the available protocols. */
 public final class SelectedScenario {
-  private final CliEnvironment environment;
   private final ClassPathOption classPath;
   private final Protocols protocols;
   private final Scenario scenario;
   private final Path file;
   private final List<String> overrides;
   private final boolean drawn;
+  private final List<Diagnostic> ofInput = new ArrayList<>();
   private final ScenarioOptions options;
   private final Duration hangTimeout;
 
@@ -48,14 +52,13 @@ public final class SelectedScenario {
   /** Loads this file in place of the one that the options name. */
   public SelectedScenario(
       CliEnvironment environment, ScenarioOptions options, Path file, Duration hangTimeout) {
-    this.environment = environment;
     this.classPath = options.classPath();
     this.protocols = classPath.protocols();
     this.file = file;
     this.overrides = options.overrides();
     // The parent JVM has printed the same notes.
     Consumer<String> notes = OptimizingJvmLauncher.isChild() ? note -> {} : environment::remark;
-    ScenarioLoader loader = new ScenarioLoader(protocols, notes);
+    ScenarioLoader loader = new ScenarioLoader(protocols).reportingTo(ofInput::add);
     Scenario loaded =
         options
             .translated()
@@ -96,17 +99,29 @@ public final class SelectedScenario {
   }
 
   /**
-   * Prepares the execution and prints the scenario's warnings. A randomly drawn (swarm) scenario
-   * gets them only for stated faults beyond the fault budget: generated faults may interrupt
-   * service, but stay within the protocol's guarantees.
+   * Returns the diagnostics that are known before a run. A randomly drawn (swarm) scenario gets
+   * them only for its input, and for stated faults beyond the fault budget: generated faults may
+   * interrupt service, but stay within the protocol's guarantees.
    */
-  public Execution execution(boolean keepGoing) {
+  public Diagnostics diagnostics() {
     if (drawn) {
-      FaultBudgetCheck.excess(scenario, protocols).forEach(environment::warn);
-    } else {
-      ScenarioWarnings.of(scenario, protocols).forEach(environment::warn);
-      ScenarioWarnings.ofOverrides(scenario, overrides).forEach(environment::warn);
+      return inputDiagnostics()
+          .and(
+              FaultBudgetCheck.excess(scenario, protocols).stream()
+                  .map(CommonDiagnostics.BEYOND_BUDGET::of)
+                  .toList());
     }
-    return classPath.execution(scenario, protocols, keepGoing);
+    return ScenarioDiagnostics.of(scenario, protocols, ofInput)
+        .and(ScenarioDiagnostics.ofOverrides(scenario, overrides));
+  }
+
+  /** Returns only those of the loader, for a command that does not run the scenario as it is. */
+  public Diagnostics inputDiagnostics() {
+    return ScenarioDiagnostics.redacted(scenario, protocols, ofInput);
+  }
+
+  /** Prepares the execution, whose runs have the {@link #diagnostics}. */
+  public Execution execution(boolean keepGoing) {
+    return classPath.execution(scenario, protocols, keepGoing).withDiagnostics(diagnostics());
   }
 }

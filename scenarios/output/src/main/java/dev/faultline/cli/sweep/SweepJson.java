@@ -1,5 +1,6 @@
 package dev.faultline.cli.sweep;
 
+import dev.faultline.cli.record.DiagnosticsJson;
 import dev.faultline.cli.record.JsonHelpers;
 import dev.faultline.cli.record.MeasurementsJson;
 import dev.faultline.sweep.Axis;
@@ -48,6 +49,7 @@ public final class SweepJson {
           json.writeEndObject();
         });
     JsonHelpers.objects(json, "examples", result.examples(), this::example);
+    DiagnosticsJson.write(json, report.diagnostics(), report.scope());
     JsonHelpers.strings(json, "notes", report.notes());
     JsonHelpers.strings(json, "neverActed", report.idleFaults());
     JsonHelpers.strings(json, "uncheckedProblems", report.problemSentences());

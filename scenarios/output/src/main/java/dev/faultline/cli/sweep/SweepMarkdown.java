@@ -55,7 +55,11 @@ final class SweepMarkdown {
     figures.tables().forEach(each -> blocks.add(table(each)));
     Stream.concat(figures.remarks().stream(), figures.notesOfPoints().stream())
         .forEach(remark -> blocks.add("- " + text(remark)));
+    report.otherDiagnostics().lines().forEach(line -> blocks.add("- " + text(line)));
     report.notes().forEach(note -> blocks.add("Note: " + note + "."));
+    report
+        .scope()
+        .ifPresent(scope -> blocks.add("Not modelled: " + text(scope.notModelledInWords()) + "."));
     charts.forEach(chart -> blocks.add("![" + chart + "](" + chart + ".png)"));
     Grid grid = result.sweep().grid();
     grid.along()

@@ -123,7 +123,6 @@ record SweepMetricTables(SweepMetricValues data) {
       remarks.add(">= is a lower bound, (k/n) is of only k of n seeds, - is not measured");
     }
     remarks.addAll(omissions());
-    remarks.addAll(commonNotes(data.runs()));
     return remarks;
   }
 

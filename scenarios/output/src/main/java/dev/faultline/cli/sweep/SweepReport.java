@@ -1,7 +1,11 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.AbbreviatedLists;
-import dev.faultline.cli.terminal.ClientLoadWarnings;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.ModelScope;
+import dev.faultline.execution.ClientLoadDiagnostics;
+import dev.faultline.execution.ModelScopes;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.reports.problems.UncheckedProblem;
@@ -15,6 +19,7 @@ import dev.faultline.sweep.Point;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.SweepDiagnostics;
 import dev.faultline.sweep.SweepResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.WorkloadSettings;
@@ -35,13 +40,17 @@ import java.util.stream.Stream;
  * @param command the command that repeats the sweep
  * @param replayer returns the command that repeats one run
  * @param protocols must include those of the sweep's scenarios
+ * @param beforeRuns the diagnostics of the scenarios, which were printed at the start
+ * @param ofRuns the diagnostics that the runs showed
  */
 public record SweepReport(
     SweepResult result,
     String version,
     String command,
     Function<Sweep.Run, String> replayer,
-    Protocols protocols) {
+    Protocols protocols,
+    Diagnostics beforeRuns,
+    Diagnostics ofRuns) {
 
   private static final int MAX_IDLE_FAULTS = 10;
 
@@ -51,7 +60,30 @@ public record SweepReport(
   @Deprecated
   public SweepReport(
       SweepResult result, String version, String command, Function<Sweep.Run, String> replayer) {
-    this(result, version, command, replayer, Protocols.installed());
+    this(
+        result,
+        version,
+        command,
+        replayer,
+        Protocols.installed(),
+        Diagnostics.NONE,
+        SweepDiagnostics.ofRuns(result));
+  }
+
+  public Diagnostics diagnostics() {
+    return new Diagnostics(beforeRuns.all(), ofRuns.policy()).and(ofRuns.all());
+  }
+
+  /** Leaves out the diagnostics that {@link #problemSentences} and {@link #notes} cover. */
+  Diagnostics otherDiagnostics() {
+    return diagnostics()
+        .except(each ->
+            UncheckedProblem.hasOwnRows(each) || CommonDiagnostics.CLIENTS_BEHIND.matches(each));
+  }
+
+  /** Returns the scope of the first point's system. */
+  Optional<ModelScope> scope() {
+    return ModelScopes.of(result.sweep().points().getFirst().scenario(), protocols);
   }
 
   /** Returns the command for one run, which continues after a violation as in the sweep. */
@@ -170,7 +202,7 @@ public record SweepReport(
               + NumberFormats.count(sweep.seeds().count(), "seed")
               + " can miss a violation at the others; raise --seeds");
     }
-    ClientLoadWarnings.inAll(result.rows().mapToLong(row -> row.run().neverStarted()).sum())
+    ClientLoadDiagnostics.inAll(result.rows().mapToLong(row -> row.run().neverStarted()).sum())
         .ifPresent(busy ->
             notes.add(
                 busy

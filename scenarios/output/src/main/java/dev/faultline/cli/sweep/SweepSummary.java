@@ -1,5 +1,6 @@
 package dev.faultline.cli.sweep;
 
+import dev.faultline.cli.terminal.DiagnosticPrinter;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.UncheckedProblemPrinter;
@@ -34,7 +35,7 @@ public final class SweepSummary {
                 ? " · " + ink.doubtful("a fault never acted")
                 : "")
             + (report.problems().isEmpty() ? "" : " · " + ink.doubtful("unchecked problems"));
-    rows.line(0, verdict(result, ink, failsOnMiss) + "  " + title).gap();
+    rows.line(0, verdict(report, ink, failsOnMiss) + "  " + title).gap();
     List<String> idle = report.idleFaults();
     if (!idle.isEmpty()) {
       rows.row("never acted", idle).gap();
@@ -78,7 +79,10 @@ public final class SweepSummary {
               + " did not end as expected");
     }
     UncheckedProblemPrinter.write(rows, report.problemSentences(), report.problems());
+    DiagnosticPrinter.writeAll(
+        rows, report.otherDiagnostics().except(report.beforeRuns().all()::contains));
     report.notes().forEach(note -> rows.row("note", note));
+    report.scope().ifPresent(scope -> DiagnosticPrinter.write(rows, scope));
     for (SweepResult.Row example : result.examples()) {
       rows.row(example.run().standing().word(), example.run().why())
           .whole("replay", report.replay(example));
@@ -101,11 +105,12 @@ public final class SweepSummary {
     rows.gap();
   }
 
-  private static String verdict(SweepResult result, Ink ink, boolean failsOnMiss) {
+  private static String verdict(SweepReport report, Ink ink, boolean failsOnMiss) {
+    SweepResult result = report.result();
     if (result.hasUnexpected(Standing.BROKEN)) {
       return ink.bad("VIOLATION");
     }
-    if (failsOnMiss && result.failures() > 0) {
+    if ((failsOnMiss && result.failures() > 0) || report.diagnostics().hasErrors()) {
       return ink.bad("FAILED");
     }
     if (!result.isComplete()) {

@@ -52,8 +52,6 @@ public final class ComparisonSummary {
       rows.row("outage", OutageExtent.LEGEND);
     }
     ErrorBudgetPrinter.compared(rows, sides);
-    rows.row("saturated", sides.stream().flatMap(side -> saturation(side).stream()).toList());
-    rows.row("clients", sides.stream().flatMap(side -> clients(side).stream()).toList());
     MetricsPrinter.comparedOperations(rows, sides);
     rows.row("broken", sides.stream().flatMap(side -> broken(side).stream()).toList());
     return ComparisonTable.of(sides, ink)
@@ -106,16 +104,6 @@ public final class ComparisonSummary {
       rows.row("in the run", List.of(ink.strong(side.name())));
       new InjectedFaultPrinter(rows, side.run().result(), side.run().names()).write();
     }
-  }
-
-  private static List<String> saturation(Side side) {
-    return ClientLoadWarnings.saturation(side.run())
-        .map(words -> Rows.wrap(side.name() + ": " + words, Rows.VALUE_WIDTH))
-        .orElse(List.of());
-  }
-
-  private static Optional<String> clients(Side side) {
-    return ClientLoadWarnings.briefly(side.run().result()).map(busy -> side.name() + ": " + busy);
   }
 
   /** Lists the checks that a run violated, if any. */

@@ -171,6 +171,9 @@ public final class ComparisonTable {
   /** The verdict of a run, and whether it was expected. */
   static String verdict(CompletedRun run) {
     String word = run.result().verdict().name();
+    if (!run.errors().isEmpty()) {
+      return word + ", " + NumberFormats.count(run.errors().size(), "error");
+    }
     if (run.result().verdict() == Verdict.PASS) {
       int problems = run.uncheckedProblems().all().size();
       return problems == 0 ? word : word + ", " + NumberFormats.count(problems, "problem");

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
-/** Prints a system's own figures and notes. */
+/** Prints a system's own figures. */
 final class MetricsPrinter {
   /** A table by subject has at most this many rows. */
   private static final int SHOWN_SUBJECTS = 12;
@@ -87,7 +87,6 @@ final class MetricsPrinter {
     Measurements measured =
         new Measurements(
             values.stream().filter(value -> value.metric().subject().isSystem()).toList(),
-            List.of(),
             List.of());
     List<Metric> shown = MetricSpreadOverSeeds.worthShowing(List.of(measured));
     List<String> items =
@@ -102,7 +101,6 @@ final class MetricsPrinter {
     FormattedMetricTable.bySubject(values).forEach(table -> table(rows, abridged(table), ink));
     rows.sentences("lower bounds", caveats(values, MetricValue::isLowerBound));
     rows.sentences("not measured", caveats(values, value -> !value.isMeasured()));
-    rows.sentences("notes", all.notes());
   }
 
   /** Returns a table with a row per figure and a column per run; "" if no run has figures. */
@@ -136,7 +134,6 @@ final class MetricsPrinter {
         "not measured",
         attributed(
             headings, i -> reasons(runs.get(i).values(), shown, value -> !value.isMeasured())));
-    rows.sentences("notes", attributed(headings, i -> runs.get(i).notes()));
     return rows.isEmpty() ? "" : "\n" + rows;
   }
 

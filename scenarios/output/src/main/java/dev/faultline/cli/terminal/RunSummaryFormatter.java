@@ -4,6 +4,9 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.Severity;
+import dev.faultline.execution.ClientLoadDiagnostics;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.figures.LazyMeasurements;
@@ -120,14 +123,17 @@ public final class RunSummaryFormatter {
 
   private void writeDetails() {
     rows.gap();
+    Diagnostics diagnostics = run.diagnostics();
     if (result.schedule().isPresent()) {
+      DiagnosticPrinter.writeAll(rows, diagnostics);
       writeDetails(result.schedule().get());
       return;
     }
+    DiagnosticPrinter.write(rows, diagnostics, Severity.ERROR);
     UncheckedProblemPrinter.write(rows, problems);
     familyRows(Position.AFTER_PROBLEMS);
     undecided();
-    run.timeoutWarning().ifPresent(words -> highlight("warning", words));
+    DiagnosticPrinter.write(rows, diagnostics, Severity.WARNING);
     familyRows(Position.BEFORE_OPERATIONS);
     operations();
     if (!result.endedInWarmUp()) {
@@ -137,11 +143,7 @@ public final class RunSummaryFormatter {
     MetricsPrinter.sections(rows, result.measurements(), MetricReportSection.Position.SYSTEM, ink);
     MetricsPrinter.write(rows, result.measurements(), ink);
     checks();
-    if (result.readings().idleBandwidth()) {
-      rows.row(
-          "bandwidth",
-          "had no effect: no message with a size crossed a link with a bandwidth limit");
-    }
+    DiagnosticPrinter.write(rows, diagnostics, Severity.NOTE);
     if (run.scenario().semantics() != Semantics.CURRENT) {
       rows.row(
           "semantics",
@@ -157,6 +159,7 @@ public final class RunSummaryFormatter {
     FaultImpactTable.write(rows, result, run.names(), ink);
     ErrorBudgetPrinter.write(rows, result);
     familyRows(Position.AFTER_IMPACT);
+    run.scope().ifPresent(scope -> DiagnosticPrinter.write(rows, scope));
     rows.row("fingerprint", FingerprintFormat.text(result.fingerprint()));
   }
 
@@ -206,13 +209,9 @@ public final class RunSummaryFormatter {
         .figures()
         .flatMap(LazyMeasurements::writes)
         .ifPresent(writes -> total("data loss", symptoms.writesLost(), writes.noun(), " lost"));
-    ClientLoadWarnings.saturation(run)
-        .ifPresentOrElse(
-            words -> highlight("saturated", words),
-            () ->
-                ClientLoadWarnings.warning(result).ifPresent(words -> highlight("clients", words)));
-    ClientLoadWarnings.closedLoop(result).ifPresent(words -> highlight("clients", words));
-    ClientSessionCountFormatter.of(result).ifPresent(words -> rows.row("sessions", words));
+    ClientLoadDiagnostics.mostSessions(result)
+        .ifPresent(
+            most -> rows.row("sessions", "up to " + NumberFormats.count(most) + " per client"));
     WarmUpFormatter.of(result).ifPresent(words -> highlight("warm-up", words));
     new ServiceLevelFormatter(result).startUp().ifPresent(words -> rows.row("start-up", words));
     result
@@ -296,7 +295,6 @@ public final class RunSummaryFormatter {
       lines.add("none");
     }
     rows.row("checks", lines);
-    rows.sentences("note", PassedGateCaveatFormatter.of(run));
     run.guaranteeShortfall().ifPresent(words -> rows.row("guarantees", words));
     rows.row(
         "worst span",

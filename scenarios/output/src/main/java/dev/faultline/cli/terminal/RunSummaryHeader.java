@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
@@ -22,7 +23,7 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
   void write(Rows rows) {
     String word = word();
     String verdict = ComparisonTable.coloured(run, problems, word, ink) + GAP;
-    Optional<String> headline = undecidedChecks().or(this::uncheckedProblems);
+    Optional<String> headline = errors().or(this::undecidedChecks).or(this::uncheckedProblems);
     if (headline.isEmpty()) {
       identify(rows, verdict, word.length() + GAP.length());
       return;
@@ -56,6 +57,21 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
                 + first
                 + (names.size() == 1 ? "" : " and " + (names.size() - 1) + " more")
                 + " reached no verdict");
+  }
+
+  /** A violation that was not expected needs no other reason, and is printed before the rest. */
+  private Optional<String> errors() {
+    if (!run.scenario().expect().metBy(run.result())
+        && run.result().verdict() == Verdict.VIOLATION) {
+      return Optional.empty();
+    }
+    List<String> ids = run.errors().stream().map(Diagnostic::id).distinct().toList();
+    return ids.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            (run.result().verdict() == Verdict.PASS ? "but " : "")
+                + "diagnostics.error lists "
+                + String.join(", ", ids));
   }
 
   private Optional<String> uncheckedProblems() {

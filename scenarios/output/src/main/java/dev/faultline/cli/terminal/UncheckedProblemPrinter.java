@@ -15,12 +15,6 @@ public final class UncheckedProblemPrinter {
 
   /** Adds the details of a run's headline. Other problems without a gate have rows of their own. */
   static void write(Rows rows, UncheckedProblems problems) {
-    rows.sentences(
-        "warning",
-        problems.all().stream()
-            .filter(problem -> problem.kind().equals(UncheckedProblem.WEAK_EVIDENCE))
-            .map(UncheckedProblem::sentence)
-            .toList());
     if (problems.yaml().isEmpty()) {
       return;
     }
@@ -48,16 +42,19 @@ public final class UncheckedProblemPrinter {
     }
   }
 
-  /** Adds the problems and the timeout warnings of runs that are shown side by side. */
+  /** Adds the problems and the other diagnostics of runs that are shown side by side. */
   static void compared(Rows rows, List<String> names, List<CompletedRun> runs) {
     List<UncheckedProblems> problems = runs.stream().map(CompletedRun::uncheckedProblems).toList();
     write(
         rows,
         MetricsPrinter.attributed(
-            names, i -> problems.get(i).all().stream().map(UncheckedProblem::sentence).toList()),
+            names,
+            i ->
+                problems.get(i).all().stream()
+                    .filter(problem -> UncheckedProblem.hasOwnRows(problem.diagnostic()))
+                    .map(UncheckedProblem::sentence)
+                    .toList()),
         problems.stream().flatMap(each -> each.all().stream()).toList());
-    rows.sentences(
-        "warning",
-        MetricsPrinter.attributed(names, i -> runs.get(i).timeoutWarning().stream().toList()));
+    DiagnosticPrinter.compared(rows, names, runs);
   }
 }

@@ -3,12 +3,13 @@ package dev.faultline.testkit.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.SettingWarnings;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.scenario.SettingDiagnostics;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
@@ -96,17 +97,23 @@ public final class Scenarios {
     return result;
   }
 
-  /** Returns the warnings about settings that have no effect. */
+  /** Returns the warnings about settings that have no effect, and about unsuitable defaults. */
   public static List<String> inactiveSettings(Scenario scenario) {
-    return SettingWarnings.of(scenario, scenario.prepare(PROTOCOLS).settings(), PROTOCOLS);
+    return settingDiagnostics(scenario).stream()
+        .filter(each ->
+            CommonDiagnostics.SETTING_NO_EFFECT.matches(each)
+                || CommonDiagnostics.DEFAULT_UNSUITABLE.matches(each))
+        .map(Diagnostic::sentence)
+        .toList();
   }
 
-  /** Returns the warnings about settings that have no effect or do not suit the run. */
+  /** Returns the sentences of the {@link #settingDiagnostics}. */
   public static List<String> settingWarnings(Scenario scenario) {
-    PreparedRun run = scenario.prepare(PROTOCOLS);
-    return Stream.concat(
-            SettingWarnings.of(scenario, run.settings(), PROTOCOLS).stream(),
-            run.deployment().misfits(run.settings()).stream().map(Misfit::sentence))
-        .toList();
+    return settingDiagnostics(scenario).stream().map(Diagnostic::sentence).toList();
+  }
+
+  /** Returns all that the system says about its settings before a run. */
+  public static List<Diagnostic> settingDiagnostics(Scenario scenario) {
+    return SettingDiagnostics.of(scenario, scenario.prepare(PROTOCOLS), PROTOCOLS);
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.balancer.system;
 
 import static dev.faultline.protocols.balancer.health.BalancingCorrection.PROBE_INTERVAL_FOLLOWS_THE_PROBE;
+
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Locality;
 import dev.faultline.network.Placement;

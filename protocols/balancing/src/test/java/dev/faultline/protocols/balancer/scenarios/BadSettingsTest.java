@@ -26,9 +26,9 @@ class BadSettingsTest {
                 List.of("network.latency=30ms", "system.config." + setting + "=" + timeout))
             .prepare(protocols);
 
-    assertThat(TimeoutPrecheck.warnings(run.settings(), run.deployment()))
+    assertThat(TimeoutPrecheck.of(run.settings(), run.deployment()))
         .hasSize(warnings)
-        .allMatch(warning -> warning.contains(setting));
+        .allMatch(warning -> warning.text().contains(setting));
   }
 
   @ParameterizedTest

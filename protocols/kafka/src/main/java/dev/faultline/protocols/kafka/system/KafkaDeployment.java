@@ -1,7 +1,8 @@
 package dev.faultline.protocols.kafka.system;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECOVERY_BOUND_IGNORES_IMPOSSIBLE_SENDS;
 import static dev.faultline.protocols.kafka.config.KafkaCorrection.KAFKA_ALWAYS_USES_TCP;
+import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECOVERY_BOUND_IGNORES_IMPOSSIBLE_SENDS;
+
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.disk.Disk;
 import dev.faultline.fault.AddPartitions;

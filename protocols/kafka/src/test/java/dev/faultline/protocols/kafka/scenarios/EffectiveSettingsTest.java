@@ -15,7 +15,6 @@ import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioSchema;
-import dev.faultline.scenario.SettingWarnings;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -136,7 +135,7 @@ class EffectiveSettingsTest {
             "producer.enable.idempotence",
             "broker.min.insync.replicas",
             "producer.request.timeout.ms");
-    assertThat(SettingWarnings.of(scenario, run, Scenarios.PROTOCOLS))
+    assertThat(Scenarios.inactiveSettings(scenario))
         .singleElement()
         .asString()
         .startsWith("producer.transaction.timeout.ms has no effect");

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.leaderless.system;
 
-import dev.faultline.simulation.PlannedFaults;
 import static dev.faultline.protocols.storage.StorageCorrection.COMMIT_LOG_LAG_BLOCKS_WRITES;
 import static dev.faultline.protocols.storage.StorageCorrection.HINT_WINDOW_IS_PERSISTENT;
 import static dev.faultline.simulation.InactiveSetting.unless;
@@ -19,6 +18,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.RecordShape;

@@ -90,6 +90,7 @@ public final class ExploreCommand implements Callable<Integer> {
     SearchLimits limits = limitOptions.limits();
     SelectedScenario selected =
         new SelectedScenario(environment, start.options(), hangTimeout.duration());
+    environment.report(selected.inputDiagnostics());
     Scenario scenario =
         bounds.applyTo(start.scenario(environment, selected, beyondBudget, hangTimeout.duration()));
     long began = System.nanoTime();

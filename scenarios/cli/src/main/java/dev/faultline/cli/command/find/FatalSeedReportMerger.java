@@ -37,7 +37,10 @@ record FatalSeedReportMerger(FuzzFailureWriter writer) {
         report.notes(),
         report.rerun(),
         report.plan(),
-        report.code());
+        report.code(),
+        report.diagnostics(),
+        report.printed(),
+        report.scope());
   }
 
   /** Writes no files, because recording the run would end this JVM too. */

@@ -43,7 +43,10 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.terminal.MainFigures;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -58,6 +61,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,6 +94,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
   private final CliEnvironment environment;
   private final Optional<RemoteExecutionCluster> cluster;
   private final List<CampaignReport> reports = new ArrayList<>();
+  private final Map<String, List<Diagnostic>> inputDiagnostics = new HashMap<>();
   private final List<Integer> codes = new ArrayList<>();
 
   private Optional<TranslatedScenario> translated = Optional.empty();
@@ -297,35 +302,52 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
 
   /** Loads the scenarios, keyed by their command-line arguments. */
   private Map<String, Scenario> load(Protocols protocols) {
-    ScenarioLoader loader = new ScenarioLoader(protocols, environment::remark);
+    ScenarioLoader loader = new ScenarioLoader(protocols);
     if (translated.isPresent()) {
-      Scenario scenario = translated.get().load(loader, options.overrides, environment::remark);
+      List<Diagnostic> found = new ArrayList<>();
+      Scenario scenario =
+          translated
+              .get()
+              .load(loader.reportingTo(found::add), options.overrides, environment::remark);
       translated.get().campaignNotes().forEach(environment::remark);
-      Swarm swarm = new Swarm(protocols).untargeted();
-      warnOfIgnoredOverrides(scenario.name(), translated.get().file(), scenario, loader, swarm);
+      found.addAll(
+          ofOverrides(scenario.name(), translated.get().file(), scenario, loader, protocols));
+      announce(scenario.name(), ScenarioDiagnostics.redacted(scenario, protocols, found));
       return Map.of(scenario.name(), scenario);
     }
     List<Scenario> loaded = new ArrayList<>();
     for (String argument : options.scenarios) {
       Path file = environment.findScenario(argument);
-      Scenario scenario = loader.load(file, options.overrides).withoutExploreSection();
+      List<Diagnostic> found = new ArrayList<>();
+      Scenario scenario =
+          loader.reportingTo(found::add).load(file, options.overrides).withoutExploreSection();
       loaded.add(scenario);
-      warnOfIgnoredOverrides(argument, file, scenario, loader, new Swarm(protocols).untargeted());
+      found.addAll(ofOverrides(argument, file, scenario, loader, protocols));
+      announce(argument, ScenarioDiagnostics.redacted(scenario, protocols, found));
     }
     return CampaignNames.byArgument(options.scenarios, loaded);
   }
 
+  private void announce(String argument, Diagnostics diagnostics) {
+    environment.report(diagnostics);
+    inputDiagnostics.put(argument, diagnostics.all());
+  }
+
   /** Warns of each {@code --set} that the randomly drawn settings would silently replace. */
-  private void warnOfIgnoredOverrides(
-      String argument, Path file, Scenario scenario, ScenarioLoader loader, Swarm swarm) {
+  private List<Diagnostic> ofOverrides(
+      String argument, Path file, Scenario scenario, ScenarioLoader loader, Protocols protocols) {
+    Swarm swarm = new Swarm(protocols).untargeted();
+    List<Diagnostic> found = new ArrayList<>();
     // Those that stand for the program come first, and the user has not typed them.
     for (int i = programOverrides.size(); i < options.overrides.size(); i++) {
       List<String> others = new ArrayList<>(options.overrides);
       String override = others.remove(i);
       OverrideWarnings.warning(override, argument, () -> loader.load(file, others), scenario, swarm)
-          .ifPresent(environment::warn);
+          .map(CommonDiagnostics.OVERRIDE::of)
+          .ifPresent(found::add);
     }
-    ScenarioWarnings.ofOverrides(scenario, options.overrides).forEach(environment::warn);
+    found.addAll(ScenarioDiagnostics.ofOverrides(scenario, options.overrides));
+    return found;
   }
 
   private void fuzz(
@@ -363,6 +385,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       FuzzReporter reporter =
           new FuzzReporter(environment, options, plan, folder, entry.getKey(), rerun);
       notes.forEach(reporter::note);
+      reporter.addPrinted(inputDiagnostics.getOrDefault(entry.getKey(), List.of()));
       if (translated.isPresent()) {
         reporter.describe(
             "scenario", translated.get().writeTo(options.out, environment.files()).toString());

@@ -22,6 +22,10 @@ import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.execution.ModelScopes;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Listens to a fuzz campaign: shows its progress, writes its files and builds its report. */
 final class FuzzReporter extends TerminalFuzzListener {
@@ -46,6 +51,8 @@ final class FuzzReporter extends TerminalFuzzListener {
   private final List<String> notes = new ArrayList<>();
   private final List<Integer> codes = new ArrayList<>();
   private final SequencedMap<String, String> description = new LinkedHashMap<>();
+  private final List<Diagnostic> beforeSearch = new ArrayList<>();
+  private final List<Diagnostic> afterSearch = new ArrayList<>();
   private Optional<String> firstFailure = Optional.empty();
   private boolean hasOwnSeedFailed;
 
@@ -96,6 +103,11 @@ final class FuzzReporter extends TerminalFuzzListener {
     if (!hasOwnSeedFailed) {
       description.putAll(plan.describe(count, result.span() > result.search().counts().total()));
     }
+    Diagnostics diagnostics =
+        ScenarioDiagnostics.redacted(
+            plan.scenario(),
+            plan.protocols(),
+            Stream.concat(beforeSearch.stream(), afterSearch.stream()).toList());
     return new CampaignReport(
         plan.scenario().name(),
         environment.version(),
@@ -103,12 +115,15 @@ final class FuzzReporter extends TerminalFuzzListener {
         seeds,
         result.search(),
         result.verdict(),
-        codes.isEmpty() && result.asExpected(),
+        codes.isEmpty() && result.asExpected() && !diagnostics.hasErrors(),
         all,
         notes,
         rerun.apply(seeds.first(count)),
         description,
-        code);
+        code,
+        diagnostics,
+        beforeSearch,
+        ModelScopes.of(plan.scenario(), plan.protocols()));
   }
 
   private Optional<CodeCoverage> codeCoverage(CampaignResult search) {
@@ -131,11 +146,27 @@ final class FuzzReporter extends TerminalFuzzListener {
     List<Integer> all = new ArrayList<>(codes);
     if (!report.asExpected()) {
       all.add(
-          report.verdict().verdict() == Verdict.UNDECIDED
+          report.verdict().verdict() == Verdict.UNDECIDED && !report.diagnostics().hasErrors()
               ? ExitCode.UNDECIDED
               : ExitCode.NOT_AS_EXPECTED);
     }
     return ExitCode.mostSevere(all);
+  }
+
+  /** Adds diagnostics that have been printed already. */
+  void addPrinted(List<Diagnostic> diagnostics) {
+    beforeSearch.addAll(diagnostics);
+  }
+
+  @Override
+  public void beforeSearch(Diagnostics diagnostics) {
+    super.beforeSearch(diagnostics);
+    addPrinted(diagnostics.all());
+  }
+
+  @Override
+  public void afterSearch(List<Diagnostic> diagnostics) {
+    afterSearch.addAll(diagnostics);
   }
 
   @Override

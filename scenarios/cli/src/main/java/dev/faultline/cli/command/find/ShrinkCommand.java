@@ -88,6 +88,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Effort effort = shrinkOptions.effort();
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
+    environment.report(selected.inputDiagnostics());
     tryOut(out != null ? out : MinimalScenarioPath.usual(selected));
     if (out != null) {
       environment

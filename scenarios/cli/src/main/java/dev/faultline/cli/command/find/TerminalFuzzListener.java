@@ -6,6 +6,7 @@ import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.terminal.CampaignProgressBar;
 import dev.faultline.cli.terminal.PeriodicStatusPrinter;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.Scenario;
 import java.time.Duration;
 import java.util.Optional;
@@ -53,6 +54,12 @@ abstract class TerminalFuzzListener implements FuzzListener {
   @Override
   public boolean isCancelled() {
     return environment.isCancelled();
+  }
+
+  /** A campaign can take hours, so these do not wait for its summary. */
+  @Override
+  public void beforeSearch(Diagnostics diagnostics) {
+    environment.report(diagnostics);
   }
 
   @Override

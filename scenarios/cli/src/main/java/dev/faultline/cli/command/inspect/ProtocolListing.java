@@ -1,6 +1,7 @@
 package dev.faultline.cli.command.inspect;
 
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.ModelScopes;
 import dev.faultline.scenario.Glossary;
 import dev.faultline.simulation.Protocol;
 import java.util.List;
@@ -50,10 +51,17 @@ final class ProtocolListing {
   static void addDetails(Protocol<?> protocol, Rows rows) {
     rows.row(protocol.name(), protocol.about());
     rows.row("", "services: " + String.join(", ", protocol.services()));
+    ModelScopes.of(protocol)
+        .ifPresent(scope ->
+            rows.row("", "modelled: " + scope.modelledInWords())
+                .row("", "not modelled: " + scope.notModelledInWords()));
     Glossary.settings(protocol)
         .forEach((setting, about) -> rows.row("", "config " + setting + ": " + about));
     Glossary.invariants(protocol)
         .forEach((name, reason) -> rows.row("", "invariant " + name + ": " + reason));
     protocol.flaws().forEach(flaw -> rows.row("", "flaw " + flaw.id() + ": " + flaw.about()));
+    protocol
+        .diagnosticTypes()
+        .forEach(type -> rows.row("", "diagnostic " + type.id() + ": " + type.description()));
   }
 }

@@ -45,6 +45,7 @@ public final class ShowCommand implements Callable<Integer> {
     boolean changed =
         options.seed().isPresent() || options.swarm() || !options.overrides().isEmpty();
     SelectedScenario selected = new SelectedScenario(environment, options);
+    environment.report(selected.inputDiagnostics());
     environment.print(effective || changed ? withDefaults(selected) : withoutSecrets(selected));
     return ExitCode.AS_EXPECTED;
   }

@@ -3,12 +3,15 @@ package dev.faultline.cli.command.inspect;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,11 +47,14 @@ public final class ValidateCommand implements Callable<Integer> {
   private int validate(String argument, Protocols protocols) {
     try {
       Path file = environment.findScenario(argument);
+      List<Diagnostic> ofInput = new ArrayList<>();
       Scenario scenario =
-          new ScenarioLoader(protocols, remark -> environment.complain(argument + ": " + remark))
-              .load(file, List.of());
-      ScenarioWarnings.of(scenario, protocols)
-          .forEach(warning -> environment.complain(argument + ": warning: " + warning));
+          new ScenarioLoader(protocols).reportingTo(ofInput::add).load(file, List.of());
+      Diagnostics diagnostics = ScenarioDiagnostics.of(scenario, protocols, ofInput);
+      diagnostics.lines().forEach(line -> environment.complain(argument + ": " + line));
+      if (diagnostics.hasErrors()) {
+        return ExitCode.NOT_AS_EXPECTED;
+      }
       environment.out().println("ok  " + argument + "  (" + scenario.name() + ")");
       return ExitCode.AS_EXPECTED;
     } catch (ScenarioException e) {

@@ -15,17 +15,18 @@ import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.comparison.ComparedScenarios;
+import dev.faultline.comparison.ComparedScenarios.Loaded;
 import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.SharedComparisonConditions;
 import dev.faultline.comparison.Side;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.reports.Charts;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.SettingWarnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -135,9 +135,8 @@ public final class CompareCommand implements Callable<Integer> {
           "expected 2 to " + Charts.MOST_COMPARED + " scenarios and variants, got " + count);
     }
     Protocols protocols = classPath.protocols();
-    SequencedMap<String, Scenario> compared =
-        new ComparedScenarios(
-                environment::findScenario, protocols, environment::remark, environment::warn)
+    SequencedMap<String, Loaded> compared =
+        new ComparedScenarios(environment::findScenario, protocols)
             .load(scenarios, settings, variants, Optional.ofNullable(seed));
     environment.interruption().listen();
     List<String> notes = new ArrayList<>();
@@ -154,19 +153,12 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private List<Side> run(
-      SequencedMap<String, Scenario> compared, List<String> notes, Protocols protocols) {
+      SequencedMap<String, Loaded> compared, List<String> notes, Protocols protocols) {
     List<Side> sides = new ArrayList<>();
-    Scenario original = compared.firstEntry().getValue();
-    // A setting without effect is reported once, however many variants inherit it.
-    List<String> ofFirst =
-        SettingWarnings.of(original, original.prepare(protocols).settings(), protocols);
-    for (Map.Entry<String, Scenario> entry : compared.entrySet()) {
+    for (Map.Entry<String, Loaded> entry : compared.entrySet()) {
       String name = entry.getKey();
-      Scenario scenario = entry.getValue();
-      warnings(scenario, protocols).stream()
-          .filter(warning -> sides.isEmpty() || !ofFirst.contains(warning))
-          .forEach(warning -> environment.warn(name + ": " + warning));
-      Optional<CompletedRun> run = run(name, scenario, protocols);
+      Scenario scenario = entry.getValue().scenario();
+      Optional<CompletedRun> run = run(name, entry.getValue(), protocols);
       if (run.isEmpty()) {
         if (sides.isEmpty()) {
           break;
@@ -186,16 +178,13 @@ public final class CompareCommand implements Callable<Integer> {
     return sides;
   }
 
-  private List<String> warnings(Scenario scenario, Protocols protocols) {
-    return Stream.concat(
-            ScenarioWarnings.of(scenario, protocols).stream(),
-            ScenarioWarnings.ofOverrides(scenario, settings).stream())
-        .toList();
-  }
-
   /** Runs one scenario; returns empty if the user interrupted it. */
-  private Optional<CompletedRun> run(String name, Scenario scenario, Protocols protocols) {
-    Execution execution = classPath.execution(scenario, protocols, true);
+  private Optional<CompletedRun> run(String name, Loaded loaded, Protocols protocols) {
+    Scenario scenario = loaded.scenario();
+    Diagnostics known =
+        ScenarioDiagnostics.of(scenario, protocols, loaded.diagnostics())
+            .and(ScenarioDiagnostics.ofOverrides(scenario, settings));
+    Execution execution = classPath.execution(scenario, protocols, true).withDiagnostics(known);
     FirstRun.Runner runner = FirstRun.runner(!noFiles, scenarios.size() + variants.size());
     CancellableTasks tasks =
         new CancellableTasks(

@@ -95,11 +95,12 @@ public final class ReplayCommand implements Callable<Integer> {
     boolean sameVersion = compareVersions(recording);
     Execution execution = classPath.execution(scenario, protocols, recorded.keptGoing());
     FirstRun first = replay(execution);
-    CompletedRun replayed = first.run();
-    boolean same = replayed.result().fingerprint() == recording.fingerprint();
+    boolean same = first.run().result().fingerprint() == recording.fingerprint();
     if (whatIf.changesSettings()) {
       return whatIf(file, first, same || !sameVersion, protocols);
     }
+    CompletedRun replayed =
+        same ? RecordedRun.withStoredDiagnostics(first.run(), file) : first.run();
     Rows rows = new Rows(environment.ink());
     rows.row("replayed", verdict(recording, replayed, same));
     if (!same) {

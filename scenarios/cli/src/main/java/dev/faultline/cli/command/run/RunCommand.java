@@ -13,7 +13,6 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.watch.WatchOption;
-import dev.faultline.execution.Execution;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.simulation.PluginLoader;
@@ -200,12 +199,12 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
                             .collect(Collectors.joining(" or "))
                         + ", got one of "
                         + scenario.system().protocol()));
-    Execution model = selected.execution(keepGoing);
+    environment.report(selected.diagnostics());
     int code =
         plugin.run(
             new RealSystemPlugin.Request(
-                model.scenario(),
-                model.protocols(),
+                scenario,
+                selected.protocols(),
                 installation,
                 noFiles ? Optional.empty() : Optional.of(out),
                 hangTimeout.duration()),

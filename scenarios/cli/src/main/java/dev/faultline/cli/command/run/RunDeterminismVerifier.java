@@ -8,6 +8,7 @@ import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.terminal.PeriodicStatusPrinter;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunProgressReporter;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.InterruptibleProgress;
@@ -46,7 +47,9 @@ public final class RunDeterminismVerifier {
             run.guaranteeShortfall(),
             Optional.empty(),
             Set.of(),
-            run.retransmits());
+            run.retransmits(),
+            Optional.empty(),
+            () -> Diagnostics.NONE);
     return ResultJson.of(timeless, "", "");
   }
 

@@ -14,17 +14,17 @@ import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
-import dev.faultline.cli.terminal.ClientLoadWarnings;
-import dev.faultline.cli.terminal.ClientSessionCountFormatter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
+import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,6 +74,7 @@ final class SingleSeedRunner {
     try {
       first = execute(execution, logs);
     } catch (HangException stuck) {
+      environment.report(selected.diagnostics());
       return new HungRunReporter(environment, execution.protocols(), options.classPath())
           .report(stuck, settings.noFiles() ? Optional.empty() : Optional.of(settings.out()));
     }
@@ -174,8 +175,10 @@ final class SingleSeedRunner {
   private void printResult(CompletedRun run, String replay) {
     if (settings.json()) {
       environment.print(ResultJson.of(run, environment.version(), replay));
-      ClientSessionCountFormatter.warning(run.result()).ifPresent(environment::warn);
-      ClientLoadWarnings.warning(run.result()).ifPresent(environment::warn);
+      environment.report(
+          run.diagnostics()
+              .except(each ->
+                  each.kind() == Diagnostic.Kind.EXPLANATION || UncheckedProblem.hasOwnRows(each)));
     } else if (printsVerdictEarly(run)) {
       environment.print(RunSummaryFormatter.details(run, environment.ink()));
     } else {

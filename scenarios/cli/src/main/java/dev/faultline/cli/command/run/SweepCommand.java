@@ -19,34 +19,28 @@ import dev.faultline.cli.sweep.SweepFolder;
 import dev.faultline.cli.sweep.SweepJson;
 import dev.faultline.cli.sweep.SweepReport;
 import dev.faultline.cli.sweep.SweepSummary;
+import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.watch.WatchOption;
-import dev.faultline.execution.ScenarioWarnings;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Retention;
-import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Point;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
+import dev.faultline.sweep.SweepDiagnostics;
 import dev.faultline.sweep.SweepResult;
 import dev.faultline.sweep.SweepRunner;
 import dev.faultline.sweep.SweepStore;
 import dev.faultline.values.NumberFormats;
-import dev.faultline.workload.WorkloadSettings;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -78,7 +72,6 @@ import picocli.CommandLine.Spec;
 public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   private static final int MAX_JOBS = 1000;
   private static final int MAX_WARNINGS = 5;
-  private static final List<String> SERVICE_PATHS = List.of("workload", "workload.service");
 
   /**
    * How long a sweep with {@code --json} waits before it prints progress. Scripts often merge
@@ -122,6 +115,8 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   @Mixin WatchOption watch;
 
   /** Creates the command, which executes its runs on the cluster if there is one. */
+  private Diagnostics beforeRuns = Diagnostics.NONE;
+
   public SweepCommand(CliEnvironment environment, Optional<RemoteExecutionCluster> cluster) {
     this.environment = environment;
     this.cluster = cluster;
@@ -136,11 +131,12 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     Optional<WorkShard> shard = shardOption.shard();
     Protocols protocols = options.protocols();
     String code = codeDigest();
-    Sweep sweep = options.sweep(environment, protocols, code, out);
+    List<Diagnostic> ofInput = new ArrayList<>();
+    Sweep sweep = options.sweep(environment, protocols, code, out, ofInput::add);
     jobs =
         ParallelJobLimit.apply(
             jobs, sweep.points().stream().map(Point::scenario).toList(), environment::warn);
-    warn(sweep, protocols);
+    announce(SweepDiagnostics.beforeRuns(sweep, protocols, ofInput));
     if (shard.isPresent()) {
       ShardManifest.Plan plan =
           new ShardManifest.Plan(
@@ -181,12 +177,19 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     validateLimits();
     Protocols protocols = options.protocols();
     parts.requireCode(codeDigest());
-    Sweep sweep = options.sweep(environment, protocols, parts.plan().code(), out);
+    List<Diagnostic> ofInput = new ArrayList<>();
+    Sweep sweep = options.sweep(environment, protocols, parts.plan().code(), out, ofInput::add);
     List<SweepFolder> shards = SweepShards.folders(parts, sweep);
-    warn(sweep, protocols);
+    announce(SweepDiagnostics.beforeRuns(sweep, protocols, ofInput));
     List<Integer> codes = new ArrayList<>(parts.reportProblems(environment));
     codes.add(runAll(sweep, protocols, Optional.of(shards)));
     return ExitCode.mostSevere(codes);
+  }
+
+  /** A sweep can take hours, so what is known before it does not wait for its summary. */
+  private void announce(Diagnostics known) {
+    beforeRuns = known;
+    AbbreviatedLists.lines(known.lines(), MAX_WARNINGS, line -> line).forEach(environment::remark);
   }
 
   private void validateLimits() {
@@ -230,9 +233,21 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
       } else {
         result = runner.run(sweep, jobs, hangTimeout.duration());
       }
-      report(result, protocols, runner, folder);
+      SweepReport report =
+          new SweepReport(
+              result,
+              environment.version(),
+              options.command(environment.command()),
+              this::replay,
+              protocols,
+              beforeRuns,
+              SweepDiagnostics.ofRuns(result));
+      report(report, runner, folder);
       runner.rethrow();
-      codes.add(runner.unended().isPresent() ? ExitCode.NOT_AS_EXPECTED : code(result));
+      codes.add(
+          runner.unended().isPresent() || report.diagnostics().hasErrors()
+              ? ExitCode.NOT_AS_EXPECTED
+              : code(result));
       return ExitCode.mostSevere(codes);
     } catch (IOException e) {
       throw FileErrors.cannotWrite(folder.map(SweepFolder::path).orElse(out), e);
@@ -251,73 +266,13 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     }
   }
 
-  /** Prints each distinct warning once, with its first grid point unless it applies to all. */
-  private void warn(Sweep sweep, Protocols protocols) {
-    Map<String, List<Point>> affected = new LinkedHashMap<>();
-    for (Point point : sweep.points()) {
-      // The sweep has set 'history: summary' itself, so that deserves no warning.
-      Scenario scenario = point.scenario().keeping(Retention.FULL);
-      for (String warning : new LinkedHashSet<>(ScenarioWarnings.of(scenario, protocols))) {
-        affected.computeIfAbsent(warning, unused -> new ArrayList<>()).add(point);
-      }
-    }
-    affected.entrySet().stream()
-        .limit(MAX_WARNINGS)
-        .map(each -> where(each.getValue(), sweep) + each.getKey())
-        .forEach(environment::warn);
-    warnOfServices(sweep);
-  }
-
-  private static String where(List<Point> affected, Sweep sweep) {
-    if (affected.size() == sweep.points().size()) {
-      return "";
-    }
-    List<Axis> axes = sweep.grid().axes();
-    List<String> values = affected.getFirst().values();
-    int others = affected.size() - 1;
-    return "with "
-        + IntStream.range(0, axes.size())
-            .mapToObj(i -> sweep.grid().name(axes.get(i)) + "=" + values.get(i))
-            .collect(Collectors.joining(", "))
-        + (others == 0 ? "" : " and at " + NumberFormats.count(others, "more point"))
-        + ": ";
-  }
-
-  /**
-   * Warns if the clients use different services at different grid points. This can happen
-   * unintentionally, because each protocol defaults to the first service that it offers.
-   */
-  private void warnOfServices(Sweep sweep) {
-    List<String> services =
-        sweep.points().stream()
-            .flatMap(point -> point.scenario().workload().stream())
-            .map(WorkloadSettings::service)
-            .distinct()
-            .toList();
-    boolean asked = sweep.grid().axes().stream().map(Axis::path).anyMatch(SERVICE_PATHS::contains);
-    if (services.size() > 1 && !asked) {
-      environment.warn(
-          "the points of the sweep use different services ("
-              + String.join(", ", services)
-              + "); set workload.service to compare them on the same service");
-    }
-  }
-
-  private void report(
-      SweepResult result, Protocols protocols, SweepRunner runner, Optional<SweepFolder> folder)
+  private void report(SweepReport report, SweepRunner runner, Optional<SweepFolder> folder)
       throws IOException {
-    SweepReport report =
-        new SweepReport(
-            result,
-            environment.version(),
-            options.command(environment.command()),
-            this::replay,
-            protocols);
     environment.print(
         json
             ? SweepJson.of(report)
             : SweepSummary.of(report, environment.ink(), failOnMiss).toString());
-    environment.listener().onFigures(() -> SweepSummary.mainFigures(result));
+    environment.listener().onFigures(() -> SweepSummary.mainFigures(report.result()));
     if (folder.isPresent()) {
       String files = write(report, runner, folder.get());
       environment.listener().onFolder(folder.get().path());

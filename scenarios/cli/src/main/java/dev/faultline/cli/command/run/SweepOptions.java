@@ -6,6 +6,7 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.sweep.CodeDigest;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -19,10 +20,9 @@ import dev.faultline.values.NumberFormats;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -87,24 +87,25 @@ final class SweepOptions {
   }
 
   /** Builds the sweep and validates every point; {@code code} is a {@link CodeDigest}. */
-  Sweep sweep(CliEnvironment environment, Protocols protocols, String code, Path out) {
+  Sweep sweep(
+      CliEnvironment environment,
+      Protocols protocols,
+      String code,
+      Path out,
+      Consumer<Diagnostic> ofInput) {
     try {
       List<Variation> variations = varied.stream().map(Variation::new).toList();
       requireWithinRunLimit(Grid.size(variations).multiply(BigInteger.valueOf(seeds(1).count())));
       Grid grid = new Grid(variations);
       Optional<Integer> place = Optional.ofNullable(at).map(grid::place);
       Path file = environment.findScenario(scenario);
-      // Bad input gets one line, so notes on data files wait until all is read.
-      Set<String> remarks = new LinkedHashSet<>();
       List<Point> points =
           new SweepPointLoader(
-                  protocols, point -> code + CodeDigest.ofPrograms(point, out), remarks::add)
+                  protocols, point -> code + CodeDigest.ofPrograms(point, out), ofInput)
               .load(file, settings, grid);
       Scenario first = points.getFirst().scenario();
-      Sweep sweep =
-          new Sweep(grid.withKeysOf(first.system().config()), points, seeds(first.seed()), place);
-      remarks.forEach(environment::remark);
-      return sweep;
+      return new Sweep(
+          grid.withKeysOf(first.system().config()), points, seeds(first.seed()), place);
     } catch (InputException e) {
       throw new ScenarioException(e);
     }

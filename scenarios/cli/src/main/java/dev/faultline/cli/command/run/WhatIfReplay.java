@@ -12,10 +12,12 @@ import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.WorkloadMismatchFormatter;
 import dev.faultline.comparison.Side;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstDifference;
 import dev.faultline.execution.FirstRun;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -47,7 +49,9 @@ record WhatIfReplay(
    */
   int show(String argument, Path file, FirstRun unchanged) {
     CompletedRun recorded = unchanged.run();
-    Scenario changed = new ScenarioLoader(protocols).load(file, whatIf.settings);
+    List<Diagnostic> ofInput = new ArrayList<>();
+    Scenario changed =
+        new ScenarioLoader(protocols).reportingTo(ofInput::add).load(file, whatIf.settings);
     ScheduleSupport.refuseToMeasure(changed, "a what-if replay");
     if (changed.equals(recorded.scenario())) {
       throw new ScenarioException(
@@ -55,7 +59,11 @@ record WhatIfReplay(
               + String.join(" --set ", whatIf.settings)
               + ": the recorded run already has this value");
     }
-    Execution execution = classPath.execution(changed, protocols, recorded.keepGoing());
+    ofInput.addAll(ScenarioDiagnostics.ofOverrides(changed, whatIf.settings));
+    Execution execution =
+        classPath
+            .execution(changed, protocols, recorded.keepGoing())
+            .withDiagnostics(ScenarioDiagnostics.of(changed, protocols, ofInput));
     FirstRun withChange =
         new ForegroundRunner(environment)
             .run("replaying with the change", execution, hangTimeout, whatIf.runner());

@@ -1,6 +1,8 @@
-package dev.faultline.cli.terminal;
+package dev.faultline.execution;
 
-import dev.faultline.execution.CompletedRun;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.history.LevelCurve.Change;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.metrics.ClientLoad;
@@ -8,30 +10,61 @@ import dev.faultline.metrics.OutageExtent;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.work.Period;
+import dev.faultline.workload.SessionPool;
 import dev.faultline.workload.WorkloadSettings;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
  * Warnings for runs in which the clients did not send the requested load, or the servers could not
  * serve it. Each names the bottleneck.
  */
-public class ClientLoadWarnings {
+public final class ClientLoadDiagnostics {
   private static final String ADVICE = "Set workload.open to unlimited to apply the whole load";
 
   private static final double NOTABLE_WAIT = 0.05;
 
-  ClientLoadWarnings() {}
+  private ClientLoadDiagnostics() {}
+
+  /** Names the one bottleneck, if there is any: a server, the sessions, or the clients. */
+  static Optional<Diagnostic> ofBottleneck(CompletedRun run) {
+    return saturation(run)
+        .map(CommonDiagnostics.SATURATED::of)
+        .or(() ->
+            sessionLimit(run.result())
+                .or(() -> warning(run.result()))
+                .map(CommonDiagnostics.CLIENTS_BEHIND::of));
+  }
+
+  /** Returns the most sessions that a client had, if any had more than one. */
+  public static Optional<Long> mostSessions(RunResult result) {
+    return result.levels().stream()
+        .filter(level -> level.name().equals(SessionPool.LEVEL))
+        .flatMap(level -> level.changes().stream())
+        .map(Change::value)
+        .max(Comparator.naturalOrder());
+  }
+
+  /** Warns if a client reached the session limit. */
+  public static Optional<String> sessionLimit(RunResult result) {
+    return mostSessions(result)
+        .filter(most -> most >= SessionPool.LIMIT)
+        .map(most ->
+            "a client reached the limit of "
+                + NumberFormats.count(most, "session")
+                + ", beyond which operations wait; more clients have more sessions");
+  }
 
   /** Warns if open-loop load saturated a server; a closed loop does so by design. */
-  static Optional<String> saturation(CompletedRun run) {
+  private static Optional<String> saturation(CompletedRun run) {
     if (run.scenario().workload().filter(WorkloadSettings::isClosedLoop).isPresent()) {
       return Optional.empty();
     }
     // Only clients that fell behind make more clients look like the remedy.
     String advice =
-        briefly(run.result().clientLoad()).isPresent()
+        warning(run.result().clientLoad()).isPresent()
             ? ", so raising workload.clients would not help"
             : "";
     return run.result()
@@ -71,13 +104,11 @@ public class ClientLoadWarnings {
   }
 
   /**
-   * Warns if the clients fell behind, unless a server or the session pool was the bottleneck, or
-   * nothing succeeded, as when the servers never became ready.
+   * Warns if the clients fell behind, unless a server was the bottleneck, or nothing succeeded, as
+   * when the servers never became ready.
    */
-  public static Optional<String> warning(RunResult result) {
-    if (result.readings().saturated().isPresent()
-        || !result.traffic().anySucceeded()
-        || ClientSessionCountFormatter.warning(result).isPresent()) {
+  private static Optional<String> warning(RunResult result) {
+    if (result.readings().saturated().isPresent() || !result.traffic().anySucceeded()) {
       return Optional.empty();
     }
     return warning(result.clientLoad())
@@ -91,19 +122,6 @@ public class ClientLoadWarnings {
     return load.isTooMuch()
         ? Optional.of(sentence(load))
         : inAll(load.neverStarted()).map(busy -> busy + ". " + ADVICE);
-  }
-
-  /** Returns a shorter warning, for one run of a comparison. */
-  static Optional<String> briefly(RunResult result) {
-    return result.readings().saturated().isPresent()
-        ? Optional.empty()
-        : briefly(result.clientLoad());
-  }
-
-  private static Optional<String> briefly(ClientLoad load) {
-    return load.isTooMuch()
-        ? Optional.of("the clients did not keep up; set workload.open to unlimited")
-        : inAll(load.neverStarted());
   }
 
   /** Describes the operations that never started because their clients were busy, if any. */

@@ -2,6 +2,10 @@ package dev.faultline.execution;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticPolicy;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Check;
@@ -10,7 +14,7 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScheduleOverrides;
-import dev.faultline.scenario.SettingWarnings;
+import dev.faultline.scenario.SettingDiagnostics;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.budget.ArrivalTimesPrecheck;
 import dev.faultline.scenario.budget.Budgets;
@@ -30,29 +34,89 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds problems in a scenario that the user should be warned about before it runs. */
-public final class ScenarioWarnings {
-  private ScenarioWarnings() {}
+/** Finds the diagnostics that are known before a scenario runs. */
+public final class ScenarioDiagnostics {
+  private ScenarioDiagnostics() {}
 
   /**
-   * Returns warnings about faults that may exceed the protocol's fault budget, and about settings
-   * that cannot work with the scenario's network or duration.
+   * Returns all of them, with the scenario's policy.
+   *
+   * @param ofInput those that only the command knows: of the loader, and of its options
    */
-  public static List<String> of(Scenario scenario, Protocols protocols) {
+  public static Diagnostics of(Scenario scenario, Protocols protocols, List<Diagnostic> ofInput) {
+    return redacted(
+        scenario,
+        protocols,
+        Stream.concat(ofInput.stream(), of(scenario, protocols).stream()).toList());
+  }
+
+  /** Applies the scenario's policy, and hides its secrets, which a setting's value may be. */
+  public static Diagnostics redacted(
+      Scenario scenario, Protocols protocols, List<Diagnostic> found) {
+    return new Diagnostics(
+        found.stream()
+            .map(each -> each.withText(protocols.secrets().redacted(each.text())))
+            .toList(),
+        DiagnosticPolicy.in(scenario.extensions()));
+  }
+
+  /** Returns those that follow from the scenario alone. */
+  public static List<Diagnostic> of(Scenario scenario, Protocols protocols) {
     PreparedRun run = scenario.prepare(protocols);
-    if (scenario.schedule().isPresent()) {
-      // The other warnings are about faults, times and load.
-      return Stream.of(
-              ScheduleOverrides.warning(scenario, protocols).stream(),
-              consistencyWarnings(scenario, run, protocols).stream(),
-              emptyRulesWarning(scenario, run, protocols).stream())
-          .flatMap(all -> all)
-          .toList();
-    }
+    // With a schedule, faults, times and load play no part.
+    Stream<Stream<Diagnostic>> all =
+        scenario.schedule().isPresent()
+            ? Stream.of(
+                ScheduleOverrides.warning(scenario, protocols).stream()
+                    .map(CommonDiagnostics.INPUT_IGNORED::of),
+                ofChecks(scenario, run, protocols))
+            : Stream.of(
+                SettingDiagnostics.of(scenario, run, protocols).stream(),
+                ofChecks(scenario, run, protocols),
+                Stream.concat(
+                        UnreportedMetricWarnings.of(scenario, run.deployment(), protocols).stream(),
+                        historyWarning(scenario, run).stream())
+                    .map(CommonDiagnostics.CHECK_NO_EFFECT::of),
+                TimeoutPrecheck.of(run.settings(), run.deployment()).stream(),
+                ofLoad(scenario),
+                ofFaults(scenario, run, protocols));
+    return all.flatMap(each -> each).toList();
+  }
+
+  private static Stream<Diagnostic> ofChecks(
+      Scenario scenario, PreparedRun run, Protocols protocols) {
+    return Stream.concat(
+        ConsistencyGuaranteeWarnings.of(scenario, run.deployment(), protocols).stream()
+            .flatMap(guarantees -> guarantees.diagnostics().stream()),
+        emptyRulesWarning(scenario, run, protocols).stream()
+            .map(CommonDiagnostics.CHECK_NO_EFFECT::of));
+  }
+
+  private static Stream<Diagnostic> ofLoad(Scenario scenario) {
+    Optional<WorkloadSettings> drawn =
+        scenario
+            .workload()
+            .filter(load -> scenario.drawsOperations() && scenario.found().isEmpty());
+    return Stream.of(
+            drawn
+                .flatMap(load -> ArrivalTimesPrecheck.warning(load, scenario.duration()))
+                .map(CommonDiagnostics.LOAD_NO_EFFECT::of)
+                .stream(),
+            drawn
+                .flatMap(ArrivalTimesPrecheck::resolutionWarning)
+                .map(CommonDiagnostics.LOAD_RESOLUTION::of)
+                .stream(),
+            pacingWarning(scenario).map(CommonDiagnostics.LOAD_NO_EFFECT::of).stream(),
+            ofReplacedLoad(scenario, key -> !scenario.isStored()))
+        .flatMap(each -> each);
+  }
+
+  private static Stream<Diagnostic> ofFaults(
+      Scenario scenario, PreparedRun run, Protocols protocols) {
     String protocol = scenario.system().protocol();
     Function<List<NodeId>, Budgets> budgets =
         members -> budgets(scenario.system(), members, protocols);
-    List<String> faults =
+    List<String> beyondBudget =
         isSafetyCounterexample(scenario)
             ? FaultBudgetPrecheck.excuses(run.settings(), protocol, budgets)
             : FaultBudgetPrecheck.warnings(
@@ -60,43 +124,15 @@ public final class ScenarioWarnings {
                 protocol,
                 budgets,
                 PlacedReplicaSets.of(run.deployment(), run.settings()));
-    List<String> network = TimeoutPrecheck.warnings(run.settings(), run.deployment());
-    Optional<WorkloadSettings> drawn =
-        scenario
-            .workload()
-            .filter(load -> scenario.drawsOperations() && scenario.found().isEmpty());
-    Optional<String> arrivals =
-        drawn.flatMap(load -> ArrivalTimesPrecheck.warning(load, scenario.duration()));
-    Optional<String> resolution = drawn.flatMap(ArrivalTimesPrecheck::resolutionWarning);
-    List<String> settings = SettingWarnings.of(scenario, run.settings(), protocols);
-    List<String> restarts =
+    return Stream.concat(
         scenario.isStored()
-            ? List.of()
-            : RestartTimingPrecheck.warnings(run.settings(), budgets.apply(run.settings().nodes()));
-
-    return Stream.of(
-            settings.stream(),
-            consistencyWarnings(scenario, run, protocols).stream(),
-            UnreportedMetricWarnings.of(scenario, run.deployment(), protocols).stream(),
-            emptyRulesWarning(scenario, run, protocols).stream(),
-            historyWarning(scenario, run).stream(),
-            restarts.stream(),
-            network.stream(),
-            ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment()).stream(),
-            arrivals.stream(),
-            resolution.stream(),
-            pacingWarning(scenario).stream(),
-            replacedLoadWarnings(scenario, key -> !scenario.isStored()),
-            faults.stream())
-        .flatMap(all -> all)
-        .toList();
-  }
-
-  private static List<String> consistencyWarnings(
-      Scenario scenario, PreparedRun run, Protocols protocols) {
-    return ConsistencyGuaranteeWarnings.of(scenario, run.deployment(), protocols)
-        .map(ConsistencyGuaranteeWarnings::warnings)
-        .orElse(List.of());
+            ? Stream.empty()
+            : RestartTimingPrecheck.of(run.settings(), budgets.apply(run.settings().nodes()))
+                .stream(),
+        Stream.concat(
+                ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment()).stream(),
+                beyondBudget.stream())
+            .map(CommonDiagnostics.BEYOND_BUDGET::of));
   }
 
   /** Warns of a protocol's name in {@code checks} that seems to select checks of the service. */
@@ -122,8 +158,8 @@ public final class ScenarioWarnings {
   }
 
   /** Returns warnings about overrides of the load that a stored scenario replays unchanged. */
-  public static List<String> ofOverrides(Scenario scenario, List<String> overrides) {
-    return replacedLoadWarnings(
+  public static List<Diagnostic> ofOverrides(Scenario scenario, List<String> overrides) {
+    return ofReplacedLoad(
             scenario,
             key ->
                 scenario.isStored()
@@ -138,7 +174,7 @@ public final class ScenarioWarnings {
    *
    * @param isSetByUser excludes the settings from which a stored scenario's operations came
    */
-  private static Stream<String> replacedLoadWarnings(
+  private static Stream<Diagnostic> ofReplacedLoad(
       Scenario scenario, Predicate<String> isSetByUser) {
     return scenario.workload().filter(load -> !scenario.drawsOperations()).stream()
         .flatMap(load ->
@@ -155,8 +191,11 @@ public final class ScenarioWarnings {
         .flatMap(Optional::stream)
         .filter(isSetByUser)
         .map(key ->
-            key
-                + " does not change listed or recorded operations, which replace the generated load");
+            CommonDiagnostics.LOAD_NO_EFFECT
+                .of(
+                    key
+                        + " does not change listed or recorded operations, which replace the generated load")
+                .withSubject(key));
   }
 
   private static Optional<String> pacingWarning(Scenario scenario) {

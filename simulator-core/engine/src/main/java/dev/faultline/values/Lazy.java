@@ -1,12 +1,12 @@
-package dev.faultline.servicelevel;
+package dev.faultline.values;
 
 import java.util.function.Supplier;
 
 /** A value that is computed on first use, and then releases its inputs. */
-final class Lazy<T> {
+public final class Lazy<T> implements Supplier<T> {
   private Supplier<T> source;
 
-  Lazy(Supplier<T> compute) {
+  public Lazy(Supplier<T> compute) {
     source =
         () -> {
           T value = compute.get();
@@ -15,7 +15,8 @@ final class Lazy<T> {
         };
   }
 
-  T get() {
+  @Override
+  public T get() {
     return source.get();
   }
 }

@@ -1,0 +1,95 @@
+package dev.faultline.execution;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.metrics.Gate;
+import dev.faultline.reports.problems.UncheckedProblem;
+import dev.faultline.simulation.RunResult;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the diagnostics that only the result of a run shows. */
+public final class RunDiagnosticFinder {
+  private RunDiagnosticFinder() {}
+
+  /** Returns all of them, which may take a second run, without faults. */
+  public static List<Diagnostic> all(CompletedRun run) {
+    return Stream.of(
+            run.problems().stream().map(UncheckedProblem::diagnostic),
+            closedLoop(run).stream(),
+            withoutSecondRun(run).stream())
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  /** Leaves out those that compare the run with one without faults. */
+  public static List<Diagnostic> withoutSecondRun(CompletedRun run) {
+    if (run.scenario().schedule().isPresent()) {
+      return List.of();
+    }
+    return Stream.of(
+            run.timeoutWarning().stream().map(CommonDiagnostics.LOAD_TIMEOUT::of),
+            ClientLoadDiagnostics.ofBottleneck(run).stream(),
+            idleBandwidth(run.result()).stream(),
+            run.result().measurements().diagnostics().stream(),
+            worstCases(run))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  /** The figures of a run that broke an invariant are not worth a second run. */
+  private static Optional<Diagnostic> closedLoop(CompletedRun run) {
+    List<String> gates = run.scenario().thresholds().stream().map(Validation::name).toList();
+    return run.scenario().schedule().isEmpty()
+            && run.result().violations().stream().map(Violation::check).allMatch(gates::contains)
+        ? ClientLoadDiagnostics.closedLoop(run.result()).map(CommonDiagnostics.CLOSED_LOOP::of)
+        : Optional.empty();
+  }
+
+  private static Optional<Diagnostic> idleBandwidth(RunResult result) {
+    return result.readings().idleBandwidth()
+        ? Optional.of(
+            CommonDiagnostics.NETWORK_NO_EFFECT
+                .of(
+                    "bandwidth had no effect: no message with a size crossed a link with a bandwidth limit")
+                .withSubject("bandwidth"))
+        : Optional.empty();
+  }
+
+  /** Returns a note for each assumption of gates that passed although their evidence has a gap. */
+  private static Stream<Diagnostic> worstCases(CompletedRun run) {
+    Ending ending = run.result().ending();
+    return run.scenario().thresholds().stream()
+        .filter(gate -> passed(gate, run))
+        .filter(Gate.class::isInstance)
+        .map(Gate.class::cast)
+        .flatMap(gate -> gate.assumption(ending).map(text -> Map.entry(text, gate.name())).stream())
+        .distinct()
+        .collect(
+            groupingBy(
+                Map.Entry::getKey, LinkedHashMap::new, mapping(Map.Entry::getValue, joining(", "))))
+        .entrySet()
+        .stream()
+        .map(note ->
+            CommonDiagnostics.WORST_CASE
+                .of(note.getValue() + " held in the worst case: " + note.getKey())
+                .withSubject(note.getValue()));
+  }
+
+  private static boolean passed(Validation gate, CompletedRun run) {
+    return run.result().checks().stream()
+        .filter(check -> check.name().equals(gate.name()))
+        .allMatch(check -> check.verdict() == Verdict.PASS);
+  }
+}

@@ -1,0 +1,71 @@
+package dev.faultline.junit;
+
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
+import dev.faultline.campaign.swarm.CampaignDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCounter;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.Severity;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.RunDiagnosticFinder;
+import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Collects the diagnostics of a test's scenario, and of the seeds that run it as it is written. */
+final class TestDiagnostics {
+  private final Scenario scenario;
+  private final Protocols protocols;
+  private final boolean isDrawn;
+  private final Diagnostics beforeRuns;
+  private final DiagnosticCounter ofRuns = new DiagnosticCounter();
+
+  /**
+   * @param isDrawn whether most seeds get a generated scenario
+   * @param ofInput the diagnostics of the loader
+   */
+  TestDiagnostics(
+      Scenario scenario, Protocols protocols, boolean isDrawn, List<Diagnostic> ofInput) {
+    this.scenario = scenario;
+    this.protocols = protocols;
+    this.isDrawn = isDrawn;
+    List<Diagnostic> known = new ArrayList<>(ofInput);
+    known.addAll(
+        isDrawn
+            ? CampaignDiagnostics.beforeSearch(scenario, protocols)
+            : ScenarioDiagnostics.of(scenario, protocols));
+    this.beforeRuns = ScenarioDiagnostics.redacted(scenario, protocols, known);
+  }
+
+  /** A second run for each seed would double the time of a test, so only errors are worth it. */
+  void add(SeedRun run) {
+    if (!isDrawn) {
+      CompletedRun completed =
+          new Execution(run.scenario(), protocols, false).completed(run.result());
+      ofRuns.add(
+          beforeRuns.policy().error().isEmpty()
+              ? RunDiagnosticFinder.withoutSecondRun(completed)
+              : RunDiagnosticFinder.all(completed));
+    } else if (BaseScenarioSeedSelector.includes(scenario, run.seed())) {
+      ofRuns.add(run.result().measurements().diagnostics());
+    }
+  }
+
+  /** Logs all that are not ignored, and returns the errors as the message of a failure. */
+  Optional<String> report() {
+    Diagnostics all = beforeRuns.and(ofRuns.merged());
+    all.lines().forEach(ScenarioUnderTest::remark);
+    return all.hasErrors()
+        ? Optional.of(
+            all.with(Severity.ERROR).stream()
+                .map(Diagnostic::toString)
+                .collect(Collectors.joining("\n", "diagnostics.error lists:\n", "")))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,48 @@
+package dev.faultline.diagnostic;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The diagnostics of a scenario, a run or several runs, and how the scenario treats them.
+ *
+ * @param all each once, including those that are ignored
+ */
+public record Diagnostics(List<Diagnostic> all, DiagnosticPolicy policy) {
+  public static final Diagnostics NONE = new Diagnostics(List.of(), DiagnosticPolicy.DEFAULT);
+
+  public Diagnostics {
+    all = all.stream().distinct().toList();
+  }
+
+  /** Returns a copy with more diagnostics at the end. */
+  public Diagnostics and(List<Diagnostic> more) {
+    return new Diagnostics(Stream.concat(all.stream(), more.stream()).toList(), policy);
+  }
+
+  public List<Diagnostic> with(Severity severity) {
+    return all.stream().filter(each -> policy.severity(each) == severity).toList();
+  }
+
+  public boolean hasErrors() {
+    return !with(Severity.ERROR).isEmpty();
+  }
+
+  /** Returns a copy for an output that shows some diagnostics in another way. Errors stay. */
+  public Diagnostics except(Predicate<Diagnostic> isShownElsewhere) {
+    return new Diagnostics(
+        all.stream()
+            .filter(each -> policy.severity(each) == Severity.ERROR || !isShownElsewhere.test(each))
+            .toList(),
+        policy);
+  }
+
+  /** Returns a line for each one that is not ignored: {@code warning: TEXT [ID]}. */
+  public List<String> lines() {
+    return all.stream()
+        .filter(each -> policy.severity(each) != Severity.IGNORED)
+        .map(each -> policy.severity(each).word() + ": " + each)
+        .toList();
+  }
+}

@@ -1,0 +1,209 @@
+package dev.faultline.diagnostics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.cli.InProcess;
+import dev.faultline.cli.InProcess.Done;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.junit.Simulations;
+import dev.faultline.simulation.Protocol;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Diagnostics of each kind and from each source reach every output, and obey the scenario. */
+@Tag("system")
+class DiagnosticOutputsTest {
+  /** Those of the protocol, and one of the loader. */
+  private static final List<String> IDS =
+      Stream.concat(
+              NoisyProtocol.TYPES.stream(), Stream.of(CommonDiagnostics.SETTING_NOT_SIMULATED))
+          .map(DiagnosticType::id)
+          .toList();
+
+  private static final String BEFORE_RUN = "noisy/difference";
+  private static final String FROM_FACTS = "noisy/weak-evidence";
+
+  @TempDir private Path folder;
+
+  private Path scenario(String policy) throws IOException {
+    Path services = Files.createDirectories(folder.resolve("classes/META-INF/services"));
+    Files.writeString(services.resolve(Protocol.class.getName()), NoisyProtocol.class.getName());
+    return Files.writeString(
+        folder.resolve("case.yaml"),
+        """
+        duration: 1s
+        system: { protocol: noisy, nodes: 1, config: { compression: lz4 } }
+        workload: { clients: 1, rate: 20/s, mix: { read: 100% } }
+        checks: [linearizable]
+        recovery: false
+        """
+            + (policy.isEmpty() ? "" : "diagnostics: { " + policy + " }"));
+  }
+
+  /** Runs a command on the scenario; {@code replay} first records it. */
+  private Done run(String command, String policy, String... options) throws IOException {
+    List<String> words = new ArrayList<>(List.of(command.split(" ")));
+    String scenario = scenario(policy).toString();
+    if (command.equals("replay")) {
+      run("run", policy);
+      words.add(folder.resolve("case/seed-1").toString());
+    } else {
+      words.add(1, scenario);
+      words.addAll(command.equals("validate") ? List.of() : List.of("--out", folder.toString()));
+    }
+    words.addAll(List.of("--classpath", folder.resolve("classes").toString()));
+    words.addAll(List.of(options));
+    return InProcess.run(words.toArray(String[]::new));
+  }
+
+  static Stream<String> commands() {
+    return Stream.of(
+        "run",
+        "replay",
+        "compare --with network.latency=2ms",
+        "sweep --vary network.latency=1ms,2ms --seeds 2",
+        "fuzz --seeds 1 --no-canary");
+  }
+
+  private static String inOneLine(Done done) {
+    return done.output().replaceAll("\\s+", " ");
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void theTerminalHasEachIdAndTheOmissions(String command) throws IOException {
+    Done done = run(command, "");
+
+    assertThat(done.exit()).as(done.output()).isZero();
+    assertThat(inOneLine(done))
+        .contains(IDS.stream().map(id -> "[" + id + "]").toList())
+        .contains("were served; serve fewer [noisy/explanation]", "not modelled writes");
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void jsonHasThemAllEvenIfIgnored(String command) throws IOException {
+    String output = run(command, "ignore: [" + FROM_FACTS + "]", "--json").output();
+    JsonNode json =
+        JsonMapper.shared()
+            .readTree(output.substring(output.indexOf("{\n"), output.lastIndexOf("\n}") + 2));
+    Map<String, String> severities = new HashMap<>();
+    json.findValue("diagnostics")
+        .forEach(
+            each -> severities.put(each.get("id").asString(), each.get("severity").asString()));
+
+    assertThat(severities)
+        .containsOnlyKeys(IDS)
+        .containsEntry(FROM_FACTS, "ignored")
+        .containsEntry(BEFORE_RUN, "warning")
+        .containsEntry("noisy/explanation", "note");
+    assertThat(json.findValue("scope").at("/notModelled/0").asString()).isEqualTo("writes");
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void anIgnoredGroupIsNotShownButAnIdTakesPrecedence(String command) throws IOException {
+    for (String id : List.of(BEFORE_RUN, FROM_FACTS)) {
+      Done done = run(command, "ignore: [noisy], error: [" + id + "]");
+
+      assertThat(done.exit()).as(done.output()).isOne();
+      assertThat(IDS)
+          .filteredOn(each -> inOneLine(done).contains("[" + each + "]"))
+          .containsExactly(id, CommonDiagnostics.SETTING_NOT_SIMULATED.id());
+    }
+  }
+
+  @Test
+  void thePageHasThoseThatAreNotIgnored() throws IOException {
+    run("run", "ignore: [" + FROM_FACTS + "]");
+    String page = Files.readString(folder.resolve("case/seed-1/report.html"));
+    int start = page.indexOf("id=\"data\">") + "id=\"data\">".length();
+    JsonNode run =
+        JsonMapper.shared()
+            .readTree(page.substring(start, page.indexOf("</script>", start)))
+            .at("/runs/0");
+
+    assertThat(run.get("diagnostics").findValuesAsString("id"))
+        .containsExactlyInAnyOrderElementsOf(
+            IDS.stream().filter(id -> !id.equals(FROM_FACTS)).toList());
+    assertThat(run.at("/scope/system").asString()).isEqualTo("Noisy 2");
+  }
+
+  @Test
+  void validateFailsOnAnErrorThatIsKnownBeforeTheRun() throws IOException {
+    assertThat(run("validate", "error: [" + FROM_FACTS + "]").exit()).isZero();
+    assertThat(run("validate", "error: [" + BEFORE_RUN + "]").exit()).isOne();
+  }
+
+  @Test
+  void aMisspelledIdIsRefused() throws IOException {
+    Done done = run("run", "error: [noisy/diference]");
+
+    assertThat(done.exit()).isEqualTo(64);
+    assertThat(done.output())
+        .hasLineCount(1)
+        .contains("case.yaml:6:", "did you mean 'noisy/difference'?");
+  }
+
+  @Test
+  void anotherValueEndsTheWarningAboutItsDefault() throws IOException {
+    assertThat(inOneLine(run("run", "", "--set", "system.config.retry=200ms")))
+        .doesNotContain(BEFORE_RUN)
+        .contains(FROM_FACTS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJUnitTestLogsThemAndFailsOnAnError(boolean isDrawn) throws Throwable {
+    List<String> logged = new CopyOnWriteArrayList<>();
+    Logger logger = Logger.getLogger("dev.faultline");
+    Handler handler =
+        new StreamHandler() {
+          @Override
+          public void publish(LogRecord entry) {
+            logged.add(entry.getMessage());
+          }
+        };
+    logger.addHandler(handler);
+    try {
+      junit("", isDrawn);
+    } finally {
+      logger.removeHandler(handler);
+    }
+
+    assertThat(String.join("\n", logged)).contains(IDS);
+    assertThatThrownBy(() -> junit("error: [" + FROM_FACTS + "]", isDrawn))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining(FROM_FACTS);
+  }
+
+  private void junit(String policy, boolean isDrawn) throws Throwable {
+    Simulations simulations =
+        Simulations.of(new NoisyProtocol(), scenario(policy)).swarm(isDrawn).seeds(1);
+    for (DynamicTest test : simulations.tests().toList()) {
+      test.getExecutable().execute();
+    }
+  }
+}
