@@ -4,6 +4,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.Diagnostics;
@@ -48,6 +49,8 @@ public record CompletedRun(
     boolean retransmits,
     Optional<ModelScope> scope,
     Supplier<Diagnostics> ofScenario) {
+  private static final double UNHARMED_SHARE = 0.99;
+
   public CompletedRun {
     checkpoints = List.copyOf(checkpoints);
     invariants = Set.copyOf(invariants);
@@ -94,7 +97,18 @@ public record CompletedRun(
 
   /** Returns every warning and note about the scenario and this run. */
   public Diagnostics diagnostics() {
-    return ofScenario.get().and(RunDiagnosticFinder.all(this));
+    Diagnostics known = ofScenario.get();
+    List<Diagnostic> relevant =
+        known.all().stream()
+            .filter(each -> !CommonDiagnostics.BEYOND_BUDGET.matches(each) || !wasUnharmed())
+            .toList();
+    return new Diagnostics(relevant, known.policy()).and(RunDiagnosticFinder.all(this));
+  }
+
+  /** The fault budget assumes the worst case, which then explains nothing. */
+  private boolean wasUnharmed() {
+    return result.verdict() == Verdict.PASS
+        && (result.availability().due() == 0 || result.availability().share() >= UNHARMED_SHARE);
   }
 
   /** Returns the diagnostics that the scenario lists as errors. */

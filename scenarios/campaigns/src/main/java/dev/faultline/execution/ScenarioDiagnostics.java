@@ -116,10 +116,10 @@ public final class ScenarioDiagnostics {
     String protocol = scenario.system().protocol();
     Function<List<NodeId>, Budgets> budgets =
         members -> budgets(scenario.system(), members, protocols);
-    List<String> beyondBudget =
+    List<Diagnostic> beyondBudget =
         isSafetyCounterexample(scenario)
-            ? FaultBudgetPrecheck.excuses(run.settings(), protocol, budgets)
-            : FaultBudgetPrecheck.warnings(
+            ? FaultBudgetPrecheck.ofSafety(run.settings(), protocol, budgets)
+            : FaultBudgetPrecheck.of(
                 run.settings(),
                 protocol,
                 budgets,
@@ -130,9 +130,9 @@ public final class ScenarioDiagnostics {
             : RestartTimingPrecheck.of(run.settings(), budgets.apply(run.settings().nodes()))
                 .stream(),
         Stream.concat(
-                ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment()).stream(),
-                beyondBudget.stream())
-            .map(CommonDiagnostics.BEYOND_BUDGET::of));
+            ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment()).stream()
+                .map(CommonDiagnostics.BROKEN_ASSUMPTION::of),
+            beyondBudget.stream()));
   }
 
   /** Warns of a protocol's name in {@code checks} that seems to select checks of the service. */

@@ -40,7 +40,7 @@ class CompareCommandTest {
     Path scenario = shell.scenario(SOUND, FAULT);
     Answer answer = compare(scenario, "--with", "network.latency=20ms", "--no-files");
 
-    assertThat(answer.err()).isEqualTo("");
+    assertThat(answer.complaints()).isEqualTo("");
     assertThat(answer.code()).isZero();
     assertThat(answer.out())
         .containsPattern("\n  sound +2 ms .* PASS\n")
@@ -59,8 +59,7 @@ class CompareCommandTest {
     String slow = "network.latency=400ms";
 
     assertThat(compare(scenario, "--with", slow, "--no-files").out())
-        .containsPattern(
-            "clients +with network.latency=400ms: the clients did not keep up; set workload.open")
+        .containsPattern("warning +with network.latency=400ms: 3 clients did not keep up")
         .doesNotContain("sound: ");
     JsonNode runs =
         JsonMapper.shared()
@@ -78,7 +77,7 @@ class CompareCommandTest {
 
     assertThat(nothing.code()).isEqualTo(2);
     assertThat(nothing.out()).isEmpty();
-    assertThat(nothing.err())
+    assertThat(nothing.complaints())
         .isEqualTo("faultline: interrupted before anything could be compared\n");
   }
 
@@ -99,7 +98,7 @@ class CompareCommandTest {
         compare(first, second.toString(), "--out", shell.file("out").toString(), "--seed", "4");
 
     assertThat(answer.code()).isZero();
-    assertThat(answer.err())
+    assertThat(answer.complaints())
         .isEqualTo(
             "faultline: warning: other: runs with the duration, faults, workload of sound instead"
                 + " of its own\n");
@@ -211,7 +210,7 @@ class CompareCommandTest {
             "--out",
             shell.file("out").toString());
 
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.complaints()).isEmpty();
     String other =
         Shell.read(
             shell.file("out/loan/comparison-seed-1/2-with-protocol-saga-by-events/scenario.yaml"));
@@ -251,7 +250,7 @@ class CompareCommandTest {
 
     assertThat(answer.code()).isEqualTo(64);
     assertThat(answer.out()).isEmpty();
-    assertThat(answer.err())
+    assertThat(answer.complaints())
         .startsWith("sound: cannot run with the load and faults of the first scenario: " + five)
         .contains("n5")
         .hasLineCount(1);
@@ -336,7 +335,7 @@ class CompareCommandTest {
         shell.run(
             Stream.concat(Stream.of(command), Stream.of("--json", "--no-files"))
                 .toArray(String[]::new));
-    assertThat(answer.out()).as(answer.err()).isNotEmpty();
+    assertThat(answer.out()).as(answer.complaints()).isNotEmpty();
     return JsonMapper.shared().readTree(answer.out());
   }
 
@@ -345,7 +344,7 @@ class CompareCommandTest {
     Answer answer = compare(shell.scenario(SOUND), "--with", "workload.clients=9", "--no-files");
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err())
+    assertThat(answer.complaints())
         .isEqualTo(
             "--with workload.clients=9: expected settings of the system, network, disk, clocks or"
                 + " checks; seed, length, operations and faults are the same for all\n");
@@ -356,14 +355,14 @@ class CompareCommandTest {
     Answer answer = compare(shell.scenario(SOUND));
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err())
+    assertThat(answer.complaints())
         .startsWith("faultline: expected 2 to 6 scenarios and variants, got 1 ('./faultline compa");
   }
 
   @Test
   void theSameTwiceIsOneLine() {
     Path scenario = shell.scenario(SOUND);
-    assertThat(compare(scenario, scenario.toString()).err())
+    assertThat(compare(scenario, scenario.toString()).complaints())
         .isEqualTo("'" + scenario + "' is given twice, so there is nothing to compare\n");
   }
 
@@ -391,7 +390,7 @@ class CompareCommandTest {
             system: { protocol: quorum-store, nodes: 3, config: { readConsistency: ALL, workers: 2 } }
             workload: { clients: 1, rate: 100/s }
             """);
-    assertThat(compare(scenario, "--with", "system.config.mode=dynamo", "--no-files").err())
+    assertThat(compare(scenario, "--with", "system.config.mode=dynamo", "--no-files").complaints())
         .contains("with mode=dynamo: readConsistency has no effect: it needs mode: cassandra")
         .containsOnlyOnce("workers has no effect");
   }

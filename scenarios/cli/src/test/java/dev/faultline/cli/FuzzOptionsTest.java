@@ -19,11 +19,12 @@ class FuzzOptionsTest extends Fuzzing {
   void whatIsSetInVainIsSaid() {
     Path scenario = shell.scenario(SOUND, CALM);
 
-    assertThat(fuzz(scenario, "--seeds", "2", "--set", "workload.rate=5/s").err())
+    assertThat(fuzz(scenario, "--seeds", "2", "--set", "workload.rate=5/s").complaints())
         .startsWith("faultline: warning: --set workload.rate=5/s changes only the seeds that run ")
         .endsWith(": it is drawn at random for each seed; set its range in the fuzz section\n");
-    assertThat(fuzz(scenario, "--seeds", "2", "--set", "fuzz.rate=5/s").err()).isEmpty();
-    assertThat(fuzz(scenario, "--seeds", "2", "--set", "network.latency=3ms").err()).isEmpty();
+    assertThat(fuzz(scenario, "--seeds", "2", "--set", "fuzz.rate=5/s").complaints()).isEmpty();
+    assertThat(fuzz(scenario, "--seeds", "2", "--set", "network.latency=3ms").complaints())
+        .isEmpty();
   }
 
   @Test
@@ -40,17 +41,17 @@ class FuzzOptionsTest extends Fuzzing {
   void whatIsKeptAndNotToleratedIsSaidBeforehand() {
     String forGood = "faults: [{ at: 1s, crash: { target: n1 } }]";
     Path kept = shell.scenario(SOUND, forGood, "fuzz: { keep: [faults] }");
-    assertThat(fuzz(kept, "--seeds", "1", "--no-shrink").err())
+    assertThat(fuzz(kept, "--seeds", "1", "--no-shrink").complaints())
         .startsWith(
             "faultline: warning: the faults and settings that sound keeps in every seed exceed what probe tolerates; a violation may not be"
                 + " a bug\n");
 
     Path drawn = shell.scenario(SOUND, forGood, "fuzz: { faults: [] }");
-    assertThat(fuzz(drawn, "--seeds", "1", "--no-shrink").err())
+    assertThat(fuzz(drawn, "--seeds", "1", "--no-shrink").complaints())
         .as("the first seed runs it as written")
         .isEqualTo(
             "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe tolerates 0\n");
-    assertThat(fuzz(kept, "--seeds=1", "--no-shrink", "--beyond-budget").err())
+    assertThat(fuzz(kept, "--seeds=1", "--no-shrink", "--beyond-budget").complaints())
         .doesNotContain("in every seed exceed");
   }
 
@@ -68,10 +69,10 @@ class FuzzOptionsTest extends Fuzzing {
 
     // Raft assumes a bound on drift only in the seeds that draw reads with a lease.
     for (String seeds : List.of("--seeds=1..4", "--seeds=2..4")) {
-      assertThat(fuzz(drifting, seeds, "--no-shrink").err())
+      assertThat(fuzz(drifting, seeds, "--no-shrink").complaints())
           .contains("exceed what raft tolerates in some seeds, such as 2;");
     }
-    assertThat(fuzz(drifting, "--seeds=4..4", "--no-shrink").err()).doesNotContain("exceed");
+    assertThat(fuzz(drifting, "--seeds=4..4", "--no-shrink").complaints()).doesNotContain("exceed");
   }
 
   @Test
@@ -134,7 +135,7 @@ class FuzzOptionsTest extends Fuzzing {
 
     assertThat(answer.code()).isEqualTo(64);
     assertThat(answer.out()).isEmpty();
-    assertThat(answer.err()).contains(message, "faultline fuzz --help").hasLineCount(1);
+    assertThat(answer.complaints()).contains(message, "faultline fuzz --help").hasLineCount(1);
     assertThat(folder.resolve("out")).doesNotExist();
   }
 
@@ -143,7 +144,8 @@ class FuzzOptionsTest extends Fuzzing {
     Answer answer = fuzz(shell.scenario(SOUND, CALM), "--seeds", "1..2", "--base-seed", "7");
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).contains("--base-seed cannot be combined with the range --seeds 1..2");
+    assertThat(answer.complaints())
+        .contains("--base-seed cannot be combined with the range --seeds 1..2");
   }
 
   @Test
@@ -153,6 +155,6 @@ class FuzzOptionsTest extends Fuzzing {
     Answer twice = fuzz(scenario, shell.write("copy.yaml", Shell.read(scenario)).toString());
 
     assertThat(twice.code()).isEqualTo(64);
-    assertThat(twice.err()).contains("the name 'sound' is also that of " + scenario);
+    assertThat(twice.complaints()).contains("the name 'sound' is also that of " + scenario);
   }
 }

@@ -37,7 +37,7 @@ class MisleadingInputTest {
         shell.run("run", shell.write("scenario.yaml", scenario).toString(), "--no-files");
     // Every file that is read gets a note; these tests are about what else is said.
     return new Answer(
-        answer.code(), answer.out(), answer.err().replaceAll("faultline: note: .*\\R", ""));
+        answer.code(), answer.out(), answer.complaints().replaceAll("faultline: note: .*\\R", ""));
   }
 
   @ParameterizedTest

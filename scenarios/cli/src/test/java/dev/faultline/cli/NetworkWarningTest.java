@@ -31,10 +31,10 @@ class NetworkWarningTest {
                 """)
             .toString();
     Answer run = shell.run("run", file, "--no-files");
-    assertThat(run.err()).isEqualTo("faultline: " + CAUSE);
-    assertThat(shell.run("validate", file).err()).isEqualTo(file + ": " + CAUSE);
+    assertThat(run.complaints()).isEqualTo("faultline: " + CAUSE);
+    assertThat(shell.run("validate", file).complaints()).isEqualTo(file + ": " + CAUSE);
 
     String fitting = "system.config.electionTimeout=2s..4s";
-    assertThat(shell.run("run", file, "--no-files", "--set", fitting).err()).isEmpty();
+    assertThat(shell.run("run", file, "--no-files", "--set", fitting).complaints()).isEmpty();
   }
 }

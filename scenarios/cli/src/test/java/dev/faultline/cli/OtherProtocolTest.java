@@ -71,7 +71,7 @@ class OtherProtocolTest {
   void theBuiltInStepsRunOnRequest() {
     Answer answer = type("compare", LOAN, "--with", COMMIT + " system.config=null");
 
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.complaints()).isEmpty();
     assertThat(answer.code()).isZero();
   }
 
@@ -100,7 +100,7 @@ class OtherProtocolTest {
 
     assertThat(answer.code()).isZero();
     assertThat(answer.out()).doesNotContain("different work");
-    assertThat(answer.err()).contains("steps[0].undo has no effect");
+    assertThat(answer.complaints()).contains("steps[0].undo has no effect");
   }
 
   @Test
@@ -111,7 +111,7 @@ class OtherProtocolTest {
     Answer answer =
         shell.run("compare", shell.results("loan", 1).toString(), "--with", COMMIT, "--no-files");
 
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.complaints()).isEmpty();
     assertThat(answer.code()).isZero();
   }
 
@@ -121,7 +121,7 @@ class OtherProtocolTest {
 
     Answer compared = type("compare", strict, "--with", "system.protocol=lock");
 
-    assertThat(compared.err()).isEmpty();
+    assertThat(compared.complaints()).isEmpty();
     assertThat(compared.out()).contains("with protocol=lock: latency.max").doesNotContain("PASS");
     assertThat(type("run", strict, "--set", "system.protocol=lock").out())
         .startsWith("VIOLATION")
@@ -151,7 +151,7 @@ class OtherProtocolTest {
       Answer answer =
           shell.run("compare", first, "--with", "system.protocol=multi-paxos", "--out", out);
 
-      assertThat(answer.err()).doesNotContain("runs without");
+      assertThat(answer.complaints()).doesNotContain("runs without");
       assertThat(
               Shell.read(
                   shell.file(
@@ -186,7 +186,7 @@ class OtherProtocolTest {
             "--out",
             shell.file("out").toString());
 
-    assertThat(answer.err()).contains("runs without the check writesLost of");
+    assertThat(answer.complaints()).contains("runs without the check writesLost of");
     assertThat(
             Shell.read(
                 shell.file("out/locks/comparison-seed-1/2-with-protocol-redlock/scenario.yaml")))
@@ -199,25 +199,25 @@ class OtherProtocolTest {
     String own = LOCK.replace("checks: [", "checks: [redlock/mutual-exclusion, ");
     String plain = own.replace(", config: { backOff: 5ms..10ms }", "");
 
-    assertThat(type("compare", plain, "--with", "system.protocol=lock").err())
+    assertThat(type("compare", plain, "--with", "system.protocol=lock").complaints())
         .contains("runs without the check redlock/mutual-exclusion of");
     for (Answer answer :
         List.of(
             type("run", plain, "--set", "system.protocol=lock"),
             type("sweep", plain, "--vary", "system.protocol=redlock,lock"))) {
       assertThat(answer.code()).isEqualTo(64);
-      assertThat(answer.err()).contains("checks[0]").hasLineCount(1);
+      assertThat(answer.complaints()).contains("checks[0]").hasLineCount(1);
     }
   }
 
   @Test
   void settingsThatAreLeftOutAreNamed() {
-    assertThat(type("compare", LOCK, "--with", "system.protocol=lock").err())
+    assertThat(type("compare", LOCK, "--with", "system.protocol=lock").complaints())
         .isEqualTo(
             "faultline: warning: with protocol=lock: runs without system.config.backOff"
                 + " of the first scenario; set replacements in its --with\n");
     String own = "system.protocol=saga-by-events system.config.patience=700ms";
-    assertThat(type("compare", LOAN, "--with", own).err()).isEmpty();
+    assertThat(type("compare", LOAN, "--with", own).complaints()).isEmpty();
   }
 
   @Test
@@ -237,7 +237,8 @@ class OtherProtocolTest {
             .toString();
     String out = shell.file("out").toString();
 
-    assertThat(shell.run("compare", file, "--with", "system.protocol=raft", "--out", out).err())
+    assertThat(
+            shell.run("compare", file, "--with", "system.protocol=raft", "--out", out).complaints())
         .contains("runs without system.config.window of");
     assertThat(shell.file("out/store/comparison-seed-1/2-with-protocol-raft/scenario.yaml"))
         .content()
@@ -246,7 +247,7 @@ class OtherProtocolTest {
 
   @Test
   void aSettingOfTheFirstProtocolIsNoUnknownKey() {
-    assertThat(type("run", LOCK, "--set", "system.protocol=lock").err())
+    assertThat(type("run", LOCK, "--set", "system.protocol=lock").complaints())
         .isEqualTo(
             "--set system.protocol=lock: lock has no setting backOff, which the scenario sets for"
                 + " redlock; set system.config.backOff=null to run without\n");
@@ -257,19 +258,19 @@ class OtherProtocolTest {
     String strict = LOCK.replace("< 1s", "< 1us");
     Answer answer = type("compare", strict, "--with", "system.protocol=redlock");
 
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.complaints()).isEmpty();
     assertThat(answer.out()).contains("with protocol=redlock: latency.max");
   }
 
   @Test
   void everyErrorOfAVariantNamesIt() {
-    assertThat(type("compare", LOCK, "--with", "disk.sync=1ms network.los=2%").err())
+    assertThat(type("compare", LOCK, "--with", "disk.sync=1ms network.los=2%").complaints())
         .isEqualTo(
             "--with disk.sync=1ms network.los=2%: network.los: unknown key; did you mean 'loss'?\n");
-    assertThat(type("compare", LOCK, "--with", "system.protocol=lokc").err())
+    assertThat(type("compare", LOCK, "--with", "system.protocol=lokc").complaints())
         .startsWith("--with system.protocol=lokc: ")
         .doesNotContain("--set");
-    assertThat(type("compare", LOCK, "--with", "system.protocol=raft").err())
+    assertThat(type("compare", LOCK, "--with", "system.protocol=raft").complaints())
         .startsWith("--with system.protocol=raft: ")
         .contains("workload.service", "locks")
         .doesNotContain("--set")
@@ -283,8 +284,8 @@ class OtherProtocolTest {
     Answer compared = type("compare", shop, "--with", COMMIT);
 
     assertThat(compared.code()).isZero();
-    assertThat(compared.err()).contains("runs with workload.service=orders");
-    assertThat(type("sweep", shop, "--vary", "system.protocol=saga,two-phase-commit").err())
+    assertThat(compared.complaints()).contains("runs with workload.service=orders");
+    assertThat(type("sweep", shop, "--vary", "system.protocol=saga,two-phase-commit").complaints())
         .contains("warning: the points of the sweep use different services (orders, txn)");
   }
 }

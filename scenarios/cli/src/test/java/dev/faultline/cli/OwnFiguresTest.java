@@ -142,7 +142,7 @@ class OwnFiguresTest {
     Shell.Answer answer = run("run", "--no-files", broken, "--set=checks=[" + check + "]");
 
     assertThat(answer.code()).as(answer.toString()).isEqualTo(70);
-    assertThat(answer.err()).contains("a bug in " + method);
+    assertThat(answer.complaints()).contains("a bug in " + method);
   }
 
   @ParameterizedTest
@@ -158,7 +158,7 @@ class OwnFiguresTest {
             "--set=checks=[" + check + "]");
 
     assertThat(answer.code()).as(answer.toString()).isZero();
-    assertThat(answer.err().contains("need every operation: figure.writes"))
+    assertThat(answer.complaints().contains("need every operation: figure.writes"))
         .as(answer.toString())
         .isEqualTo(warns);
   }
@@ -200,7 +200,7 @@ class OwnFiguresTest {
                     "run",
                     "--set=system.config.byNode=" + byNode,
                     "--set=checks=[{figure: {" + gate + "}}]")
-                .err())
+                .complaints())
         .contains(error);
   }
 
@@ -286,12 +286,12 @@ class OwnFiguresTest {
     Shell.Answer answer = run("run", "--set=checks=[{ figure: { " + gate + " } }]");
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).contains(message);
+    assertThat(answer.complaints()).contains(message);
   }
 
   @Test
   void aSystemWithoutFiguresRefusesTheGateAtItsPlace() {
-    assertThat(run("run", "--set=system.protocol=raft").err())
+    assertThat(run("run", "--set=system.protocol=raft").complaints())
         .contains("own.yaml:7:13", "raft measures no figures");
   }
 
@@ -316,7 +316,7 @@ class OwnFiguresTest {
     Shell.Answer answer = shell.probe("run", shell.write("aliased.yaml", scenario));
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).contains(message);
+    assertThat(answer.complaints()).contains(message);
   }
 
   @Test

@@ -2,6 +2,10 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,19 +36,26 @@ class ProcessFaultScenariosTest {
     Shell.Answer answer = run("system.nodes=" + servers);
 
     assertThat(answer.out()).startsWith("PASS").contains("stop n1", "stop n" + servers);
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.complaints()).isEmpty();
   }
 
   @Test
   void aBatchOrAnotherFaultBesideATurnExceedsTheBudget() {
     String rollout = "{ at: 1s, rollingRestart: { target: all, down: 500ms, every: 1s } }";
 
-    assertThat(run("faults[0].rollingRestart.batch=2").err())
+    assertThat(warnings("faults[0].rollingRestart.batch=2"))
         .contains("can stop 2 of 3", "during the rolling restart that begins at 1 s");
-    assertThat(run("faults=[" + rollout + ", { at: 2s, for: 1s, kill: { target: n1 } }]").err())
+    assertThat(warnings("faults=[" + rollout + ", { at: 2s, for: 1s, kill: { target: n1 } }]"))
         .contains("can stop 2 of 3");
-    assertThat(run("faults=[" + rollout + ", { at: 4s, for: 1s, kill: { target: n1 } }]").err())
+    assertThat(warnings("faults=[" + rollout + ", { at: 4s, for: 1s, kill: { target: n1 } }]"))
         .isEmpty();
+  }
+
+  /** Returns what is known before a run, whether or not it would lose operations. */
+  private static String warnings(String setting) {
+    Protocols protocols = Protocols.installed();
+    Scenario scenario = new ScenarioLoader(protocols).parse(ROLLOUT, "rollout", List.of(setting));
+    return String.join("\n", ScenarioDiagnostics.of(scenario, protocols, List.of()).lines());
   }
 
   @ParameterizedTest
@@ -57,10 +68,10 @@ class ProcessFaultScenariosTest {
   void aRollingRestartThatOutlastsTheRunGetsAWarning() {
     String slow = "faults[0].rollingRestart.every=3500ms";
 
-    assertThat(run(slow).err()).hasLineCount(1).contains("cut short", "would end at 8.5 s");
-    assertThat(run(slow, "duration=8001ms").err()).contains("cut short");
-    assertThat(run(slow, "duration=8500ms", "system.spares=2").err()).isEmpty();
-    assertThat(run(slow, "faults[0].for=7s").err()).isEmpty();
+    assertThat(run(slow).complaints()).hasLineCount(1).contains("cut short", "would end at 8.5 s");
+    assertThat(run(slow, "duration=8001ms").complaints()).contains("cut short");
+    assertThat(run(slow, "duration=8500ms", "system.spares=2").complaints()).isEmpty();
+    assertThat(run(slow, "faults[0].for=7s").complaints()).isEmpty();
   }
 
   @ParameterizedTest
@@ -73,7 +84,7 @@ class ProcessFaultScenariosTest {
     assertThat(
             shell
                 .run("fuzz", file, "--seeds", "1", "--no-canary", "--out", folder.toString())
-                .err())
+                .complaints())
         .containsOnlyOnce("is cut short");
   }
 
@@ -91,7 +102,7 @@ class ProcessFaultScenariosTest {
     assertThat(
             shell
                 .run("fuzz", file, "--seeds", "1", "--no-canary", "--out", folder.toString())
-                .err())
+                .complaints())
         .containsOnlyOnce("network.fifo has no effect");
   }
 
@@ -102,9 +113,10 @@ class ProcessFaultScenariosTest {
     String file = shell.write("slow.yaml", slow).toString();
     String out = folder.resolve("out").toString();
 
-    assertThat(shell.run("sweep", file, "--vary", "workload.clients=1,2", "--out", out).err())
+    assertThat(
+            shell.run("sweep", file, "--vary", "workload.clients=1,2", "--out", out).complaints())
         .contains("warning: the rolling restart at");
-    assertThat(shell.run("sweep", file, "--vary", "system.nodes=1,3", "--out", out).err())
+    assertThat(shell.run("sweep", file, "--vary", "system.nodes=1,3", "--out", out).complaints())
         .contains("warning: with nodes=3: the rolling restart at");
   }
 
@@ -120,9 +132,9 @@ class ProcessFaultScenariosTest {
   void aGracePeriodThatOutlastsItsFaultGetsAWarning(String fault, String key) {
     String faults = "faults=[{ " + fault + " }]";
 
-    assertThat(run(faults.formatted("2s")).err())
+    assertThat(run(faults.formatted("2s")).complaints())
         .contains("'grace' (2s) is longer than '" + key, "killed after 500ms");
-    assertThat(run(faults.formatted("500ms")).err()).isEmpty();
+    assertThat(run(faults.formatted("500ms")).complaints()).isEmpty();
   }
 
   @Test
@@ -132,14 +144,14 @@ class ProcessFaultScenariosTest {
                     "system={ protocol: three-phase-commit }",
                     "workload={ clients: 1, rate: 5/s }",
                     "network.tcp=true")
-                .err())
+                .complaints())
         .contains("can break TCP connections");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"fifo: true", "duplicate: 1%"})
   void whatTcpMakesPointlessGetsAWarning(String setting) {
-    assertThat(run("network={ tcp: true, " + setting + " }").err())
+    assertThat(run("network={ tcp: true, " + setting + " }").complaints())
         .contains("has no effect with network.tcp");
   }
 
@@ -156,7 +168,7 @@ class ProcessFaultScenariosTest {
   void aRollingRestartThatCannotWorkIsRefused(String keys, String message) {
     Shell.Answer answer = run("faults[0].rollingRestart=" + keys);
 
-    assertThat(answer.err()).hasLineCount(1).contains(message);
+    assertThat(answer.complaints()).hasLineCount(1).contains(message);
     assertThat(answer.out()).isEmpty();
   }
 }

@@ -110,7 +110,7 @@ class RaftRunTest {
   void theSummaryNamesWhatWasAskedInVain() {
     assertThat(run(REGIONS).out())
         .containsPattern("operations .* failed · [0-9]+ timed out · [0-9]+ never started")
-        .containsPattern("clients +3 clients did not keep up with 34/s: ");
+        .containsPattern("warning +3 clients did not keep up with 34/s: ");
     assertThat(run(IN_VAIN).out())
         .containsPattern("faults +1–1\\.3 s  pause n1\n")
         .containsPattern(

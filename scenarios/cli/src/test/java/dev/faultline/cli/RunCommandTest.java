@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -48,7 +50,7 @@ class RunCommandTest {
     Answer answer = run(shell.scenario(SOUND), "--no-files");
 
     assertThat(answer.code()).isZero();
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.complaints()).isEmpty();
     assertThat(answer.out().lines().findFirst().orElseThrow())
         .startsWith("PASS  sound  seed 1   2 s simulated in ")
         .endsWith(" events");
@@ -101,7 +103,7 @@ class RunCommandTest {
     Answer answer = run(shell.scenario(THROWING), "--no-files");
 
     assertThat(answer.code()).isEqualTo(1);
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.complaints()).isEmpty();
     assertThat(answer.out())
         .startsWith("VIOLATION  throwing")
         .contains("n1 threw java.lang.IllegalStateException: five is too many while handling")
@@ -184,16 +186,17 @@ class RunCommandTest {
     return answer.out().lines().filter(line -> line.contains("fingerprint")).findFirst().get();
   }
 
-  @Test
-  void faultsBeyondTheBudgetAreToldBeforeTheRun() {
+  @ParameterizedTest
+  @CsvSource({"2s, 1", "10ms, 0"})
+  void faultsBeyondTheBudgetAreToldIfOperationsWereLost(String pause, int warnings) {
     Path scenario =
-        shell.scenario(SOUND, "faults: [{ at: 1s, for: 100ms, pause: { target: n1 } }]");
+        shell.scenario(SOUND, "faults: [{ at: 500ms, for: " + pause + ", pause: { target: n1 } }]");
     Answer answer = run(scenario, "--no-files", "--json");
 
-    assertThat(answer.err())
-        .isEqualTo(
-            "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe tolerates 0\n");
-    assertThat(json(answer.out()).get("verdict").asString()).isEqualTo("pass");
+    assertThat(answer.err().lines())
+        .filteredOn(line -> line.endsWith("probe tolerates 0 [faults/beyond-budget]"))
+        .hasSize(warnings);
+    assertThat(shell.probe("validate", scenario).err()).contains("probe tolerates 0");
   }
 
   @Test
@@ -201,10 +204,10 @@ class RunCommandTest {
     String stop = "faults: [{ at: 1s, for: 100ms, pause: { target: n1 } }]";
     String found = "found: { check: %s, version: 0.1.0, witness: [something] }";
     Path rule = shell.scenario(SOUND, stop, found.formatted("linearizable"));
-    assertThat(run(rule, "--no-files").err()).isEmpty();
+    assertThat(shell.probe("validate", rule).err()).isEmpty();
 
     Path service = shell.scenario(SOUND, stop, found.formatted("liveness"));
-    assertThat(run(service, "--no-files").err()).contains("probe tolerates 0");
+    assertThat(shell.probe("validate", service).err()).contains("probe tolerates 0");
   }
 
   // JSON.
@@ -222,6 +225,7 @@ class RunCommandTest {
             "version",
             "verdict",
             "expected",
+            "diagnostics",
             "uncheckedProblems",
             "fingerprint",
             "simulatedMillis",
@@ -362,7 +366,7 @@ class RunCommandTest {
     Answer answer = run(shell.scenario(SOUND), "--trace", "--no-files");
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).contains("--trace", "--no-files");
+    assertThat(answer.complaints()).contains("--trace", "--no-files");
   }
 
   @Test
@@ -382,7 +386,7 @@ class RunCommandTest {
 
     assertThat(answer.code()).isEqualTo(1);
     assertThat(answer.out()).isEmpty();
-    assertThat(answer.err())
+    assertThat(answer.complaints())
         .startsWith("faultline: a handler of seed 1 never returned, after event ")
         .contains("at dev.faultline.testkit.ProbeProtocol$Server.loop")
         .doesNotContain("node.Machine", "node.HandlerRunner");
@@ -402,7 +406,7 @@ class RunCommandTest {
     Path scenario = shell.scenario(ProbeProtocol.Behaviour.LOOPING);
     Answer answer = shell.probe("run", scenario, "--hang-after", "200ms");
 
-    assertThat(answer.err()).contains("report.html");
+    assertThat(answer.complaints()).contains("report.html");
     assertThat(shell.results("looping", 1).resolve("report.html"))
         .content()
         .contains("never returned", "ProbeProtocol$Server.loop", "and never returns");
@@ -414,7 +418,7 @@ class RunCommandTest {
         shell.probe("run", shell.scenario(ProbeProtocol.Behaviour.SOUND), "--hang-after", "0s");
 
     assertThat(answer.code()).isEqualTo(64);
-    assertThat(answer.err()).contains("--hang-after: expected a time above 0, got '0s'");
+    assertThat(answer.complaints()).contains("--hang-after: expected a time above 0, got '0s'");
   }
 
   @Test
@@ -434,7 +438,7 @@ class RunCommandTest {
             file.resolve("below").toString());
 
     assertThat(blocked.code()).isEqualTo(70);
-    assertThat(blocked.err())
+    assertThat(blocked.complaints())
         .startsWith("faultline: cannot write " + file.resolve("below/sound/seed-1") + ": ")
         .hasLineCount(1);
     assertThat(json(blocked.out()).get("verdict")).isEqualTo(json(answer.out()).get("verdict"));

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +38,34 @@ final class Shell {
   private final String typed;
 
   /** What a command left behind. */
-  record Answer(int code, String out, String err) {}
+  record Answer(int code, String out, String err) {
+    private static final Pattern WARNING_ROW =
+        Pattern.compile("(?m)^  warning +(.*(?:\n {16}.*)*)");
+    private static final Pattern DIAGNOSTIC = Pattern.compile("(.+?) \\[([a-z-]+/[a-z-]+)] ?");
+
+    /** These describe the load of a run, which few tests are about. */
+    private static final List<String> OF_LOAD =
+        List.of(
+            "load/clients-behind",
+            "load/closed-loop",
+            "load/saturated",
+            "load/timeout",
+            "checks/weak-evidence");
+
+    /**
+     * Returns standard error and the warnings of the summary, each on one line and without its id.
+     */
+    String complaints() {
+      return err.replaceAll("(?m) \\[[a-z-]+/[a-z-]+]$", "")
+          + WARNING_ROW
+              .matcher(out)
+              .results()
+              .flatMap(row -> DIAGNOSTIC.matcher(row.group(1).replaceAll("\\s+", " ")).results())
+              .filter(each -> !OF_LOAD.contains(each.group(2)))
+              .map(each -> "faultline: warning: " + each.group(1) + "\n")
+              .collect(Collectors.joining());
+    }
+  }
 
   private Shell(
       Path folder,

@@ -60,7 +60,7 @@ class TwoRegionsTest {
   void aSettingThatCannotWorkGetsOneLine(String setting, int code, String words) {
     Answer answer = run(setting);
 
-    assertThat(answer.err()).hasLineCount(1).contains(words);
+    assertThat(answer.complaints()).hasLineCount(1).contains(words);
     assertThat(answer.code()).isEqualTo(code);
   }
 
@@ -68,7 +68,7 @@ class TwoRegionsTest {
   void halfOfEachTierMayStopAndTheSummarySaysWhoThatIs() {
     Answer answer = run("balancers={retries: true, attemptTimeout: 300ms}");
 
-    assertThat(answer.err()).isEmpty();
+    assertThat(answer.complaints()).isEmpty();
     assertThat(answer.out())
         .contains("eu: s1 s3 s5 s7 · b1 · c1 c3 and 8 more")
         .doesNotContain("us:");

@@ -64,7 +64,17 @@ public final class CommonDiagnostics {
       new DiagnosticType(
           "faults/beyond-budget",
           Kind.ASSUMPTION_EXCEEDED,
-          "The faults can exceed what the system tolerates.");
+          "The faults can stop more servers than the system tolerates. A run that passes reports it only if it lost over 1 % of its operations.");
+  public static final DiagnosticType BROKEN_ASSUMPTION =
+      new DiagnosticType(
+          "faults/broken-assumption",
+          Kind.ASSUMPTION_EXCEEDED,
+          "The faults or clocks break an assumption on which safety relies, so an invariant may be violated.");
+  public static final DiagnosticType NO_LEADER =
+      new DiagnosticType(
+          "faults/no-leader",
+          Kind.NO_EFFECT,
+          "A fault targets the leader of a system that has none.");
   public static final DiagnosticType RESTART_TIMING =
       new DiagnosticType(
           "faults/restart-timing",
@@ -153,6 +163,8 @@ public final class CommonDiagnostics {
           NETWORK_TOO_SLOW,
           NETWORK_IMPLAUSIBLE,
           BEYOND_BUDGET,
+          BROKEN_ASSUMPTION,
+          NO_LEADER,
           RESTART_TIMING,
           FAULT_NO_EFFECT,
           COMMAND_FAILED,

@@ -218,6 +218,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
     collecting.pollsContinuously();
     collecting.tiers();
     collecting.tierAliases();
+    collecting.diagnosticTypes();
     collecting.defaults(Duration.ZERO);
     collecting.adaptDefaults(defaults(), Set.of());
     try {

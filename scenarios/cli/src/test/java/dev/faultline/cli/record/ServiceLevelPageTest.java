@@ -179,7 +179,8 @@ class ServiceLevelPageTest {
         .containsExactlyElementsOf(printed);
     assertThat(summary.get("highlights"))
         .extracting(row -> row.get("name").asString())
-        .contains("saturated", "warm-up");
+        .contains("warm-up");
+    assertThat(page(told).get("diagnostics").findValuesAsString("id")).contains("load/saturated");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.faultline.scenario.budget;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.LinkTargets;
@@ -37,7 +39,7 @@ public final class FaultBudgetPrecheck {
   private final MembershipPredictor membership;
   private final Drift drift;
   private final List<TimingAssumptionCheck.BrokenAssumption> brokenAssumptions;
-  private final List<String> warnings = new ArrayList<>();
+  private final List<Diagnostic> found = new ArrayList<>();
 
   private FaultBudgetPrecheck(
       RunSettings settings,
@@ -66,11 +68,11 @@ public final class FaultBudgetPrecheck {
    */
   public static List<String> warnings(
       RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
-    return warnings(settings, protocol, budgetsOf, List.of());
+    return of(settings, protocol, budgetsOf, List.of()).stream().map(Diagnostic::text).toList();
   }
 
-  /** Returns the warnings, except those about stopped servers that all replica sets tolerate. */
-  public static List<String> warnings(
+  /** Returns the diagnostics, except those about stopped servers that all replica sets tolerate. */
+  public static List<Diagnostic> of(
       RunSettings settings,
       String protocol,
       Function<List<NodeId>, Budgets> budgetsOf,
@@ -80,7 +82,7 @@ public final class FaultBudgetPrecheck {
     precheck.checkLeaderTargets();
     precheck.checkStoppedServers();
     precheck.checkSafetyAssumptions();
-    return List.copyOf(precheck.warnings);
+    return List.copyOf(precheck.found);
   }
 
   /**
@@ -89,10 +91,16 @@ public final class FaultBudgetPrecheck {
    */
   public static List<String> excuses(
       RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
+    return ofSafety(settings, protocol, budgetsOf).stream().map(Diagnostic::text).toList();
+  }
+
+  /** Returns the diagnostics of the {@link #excuses}. */
+  public static List<Diagnostic> ofSafety(
+      RunSettings settings, String protocol, Function<List<NodeId>, Budgets> budgetsOf) {
     FaultBudgetPrecheck precheck =
         new FaultBudgetPrecheck(settings, protocol, budgetsOf, List.of());
     precheck.checkSafetyAssumptions();
-    return List.copyOf(precheck.warnings);
+    return List.copyOf(precheck.found);
   }
 
   private void checkSafetyAssumptions() {
@@ -115,12 +123,15 @@ public final class FaultBudgetPrecheck {
                         + " does not tolerate that"));
       }
     }
-    brokenAssumptions.forEach(broken -> warnings.add(broken.warning(protocol)));
+    brokenAssumptions.forEach(
+        broken -> found.add(CommonDiagnostics.BROKEN_ASSUMPTION.of(broken.warning(protocol))));
   }
 
   private void checkClocks(Drift most) {
     if (!budget.clocks().allows(drift)) {
-      warnings.add("clocks drift by up to " + drift + "; " + protocol + relies(most));
+      found.add(
+          CommonDiagnostics.BROKEN_ASSUMPTION.of(
+              "clocks drift by up to " + drift + "; " + protocol + relies(most)));
     }
     first(effect ->
             effect instanceof Effect.ClockDrift changed && !budget.clocks().allows(changed.drift()))
@@ -132,7 +143,7 @@ public final class FaultBudgetPrecheck {
   }
 
   private void warn(String what) {
-    warnings.add("the faults can " + what);
+    found.add(CommonDiagnostics.BROKEN_ASSUMPTION.of("the faults can " + what));
   }
 
   /**
@@ -152,11 +163,12 @@ public final class FaultBudgetPrecheck {
     if (servers.stream().noneMatch(budgets::mayLead)) {
       first(effect -> LinkTargets.uses(effect, new Target.Leader()))
           .ifPresent(window ->
-              warnings.add(
-                  "the faults target a leader, which "
-                      + protocol
-                      + " does not have here; name a server, or one of "
-                      + String.join(", ", budgets.groups().keySet())));
+              found.add(
+                  CommonDiagnostics.NO_LEADER.of(
+                      "the faults target a leader, which "
+                          + protocol
+                          + " does not have here; name a server, or one of "
+                          + String.join(", ", budgets.groups().keySet()))));
     }
   }
 
@@ -178,7 +190,15 @@ public final class FaultBudgetPrecheck {
           && reported.stream().noneMatch(stop::repeats)) {
         reported.add(stop);
         String nodes = stop.stopped() + " of " + stop.servers().size() + " " + stop.of();
-        warn("stop " + nodes + at(stop.begun()) + " tolerates " + stop.tolerated());
+        found.add(
+            CommonDiagnostics.BEYOND_BUDGET
+                .of(
+                    "the faults can stop "
+                        + nodes
+                        + at(stop.begun())
+                        + " tolerates "
+                        + stop.tolerated())
+                .withSubject(stop.of()));
       }
     }
   }

@@ -115,6 +115,11 @@ public final class SelectedScenario {
         .and(ScenarioDiagnostics.ofOverrides(scenario, overrides));
   }
 
+  /** Leaves out the fault budget, for a command that shows no losses which it could explain. */
+  public Diagnostics diagnosticsForInspection() {
+    return diagnostics().except(CommonDiagnostics.BEYOND_BUDGET::matches);
+  }
+
   /** Returns only those of the loader, for a command that does not run the scenario as it is. */
   public Diagnostics inputDiagnostics() {
     return ScenarioDiagnostics.redacted(scenario, protocols, ofInput);

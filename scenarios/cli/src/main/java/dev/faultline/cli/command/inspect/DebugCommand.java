@@ -66,7 +66,7 @@ public final class DebugCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
-    environment.report(selected.diagnostics());
+    environment.report(selected.diagnosticsForInspection());
     BufferedReader in =
         new BufferedReader(new InputStreamReader(environment.in(), Charset.defaultCharset()));
     boolean typed = environment.in() == System.in && Keyboard.isThere();

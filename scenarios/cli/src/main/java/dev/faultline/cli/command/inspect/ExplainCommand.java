@@ -52,7 +52,7 @@ public final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
-    environment.report(selected.diagnostics());
+    environment.report(selected.diagnosticsForInspection());
 
     String replay =
         ShellCommand.run(environment.command(), options, selected.scenario().seed(), false);

@@ -124,7 +124,7 @@ public final class LikelihoodCommand implements Callable<Integer> {
     }
     SelectedScenario selected =
         new SelectedScenario(environment, options, file(), hangTimeout.duration());
-    environment.report(selected.diagnostics());
+    environment.report(selected.diagnosticsForInspection());
     environment.interruption().listen();
     Optional<Result> result;
     try (DelayedProgressBar bar = environment.startTask("forking")) {

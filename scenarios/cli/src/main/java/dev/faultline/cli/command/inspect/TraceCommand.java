@@ -121,7 +121,7 @@ public final class TraceCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
-    environment.report(selected.diagnostics());
+    environment.report(selected.diagnosticsForInspection());
     TraceFilter filter = new TraceFilter(from, to, nodes, types, hidden);
     boolean explainOnly = explain || story;
     List<TraceEntry> entries = new ArrayList<>();
