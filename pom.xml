@@ -995,7 +995,7 @@
             <inherited>false</inherited>
             <executions>
               <execution>
-                <id>the owner's addresses, see Releasing in CONTRIBUTING.md</id>
+                <id>the owner's addresses, see release/README.md</id>
                 <goals>
                   <goal>enforce</goal>
                 </goals>

@@ -1,4 +1,4 @@
-# Makes a draft release from a tag. CONTRIBUTING.md has the steps around it, and the secrets and variables.
+# Makes a draft release from a tag. release/README.md has the steps around it, and the secrets and variables.
 name: release
 on:
   push:

@@ -28,7 +28,7 @@ public final class CalibrationPage {
       about one interval in twenty misses by chance. After a warm-up each seed has 50 000 requests, 100 000 with several workers,
       and 400 000 at ρ = 0.9. No figure depends on the machine.
 
-      `CalibrationTest` holds each row to its tolerance; most rows of queues and balancers run only [every night](../../CONTRIBUTING.md#the-checks).
+      `CalibrationTest` holds each row to its tolerance; most rows of queues and balancers run only [every night](../../src-test/README.md#nightly-tests).
 
       ## One server
 
@@ -137,7 +137,7 @@ public final class CalibrationPage {
       only one real seed, which took 10 minutes of CPU time.
 
       [Differences from Kafka](../systems/kafka.md#differences-from-kafka) describes the causes in the model, and [the set-up](../systems/kafka.md#running-on-real-brokers) the others. The real outcomes of the first 300 are stored
-      with the test, so the model is [checked against them](../../CONTRIBUTING.md#the-checks) without running Kafka.
+      with the test, so the model is [checked against them](../../src-test/README.md#nightly-tests) without running Kafka.
       """;
 
   /** For the ranking, which repeats systems of other tables. Their runs are too large to keep. */

@@ -59,7 +59,7 @@ record Page(Path file, List<String> lines) {
           .sorted()
           .forEach(files::add);
     }
-    Modules.ofProduct().stream()
+    Stream.concat(Modules.ofProduct().stream(), Stream.of(Path.of("release"), Path.of("src-test")))
         .map(module -> ROOT.resolve(module).resolve("README.md"))
         .filter(Files::exists)
         .forEach(files::add);

@@ -81,7 +81,6 @@ class ReferencesTest {
   @CsvSource({
     "README.md, 120",
     "scenarios/cli/src/main/resources/dev/faultline/cli/new/single/Protocol.java.txt, 100",
-    "ARCHITECTURE.md, 250",
     "docs/guides/writing-a-protocol.md, 300"
   })
   @DisplayName("the overview pages and the template stay short")
@@ -89,6 +88,14 @@ class ReferencesTest {
     int lines = Page.read(Page.ROOT.resolve(name)).lines().size();
     assertThat(lines)
         .as("lines of %s; move details to a linked page", name)
+        .isLessThanOrEqualTo(limit);
+  }
+
+  @ParameterizedTest(name = "{0} has at most {1} words")
+  @CsvSource({"ARCHITECTURE.md, 2600", "CONTRIBUTING.md, 1600"})
+  void theOverviewsForContributorsStayShort(String name, int limit) throws IOException {
+    assertThat(words(Page.read(Page.ROOT.resolve(name))))
+        .as("words of %s; move details to a linked page", name)
         .isLessThanOrEqualTo(limit);
   }
 
@@ -190,7 +197,7 @@ class ReferencesTest {
   }
 
   @Test
-  @DisplayName("ARCHITECTURE.md gives a reason for every library and plugin of the build")
+  @DisplayName("there is a reason for every library and plugin of the build")
   void dependencies() throws IOException {
     Set<String> artifacts = new TreeSet<>();
     List<Path> folders = new ArrayList<>(List.of(Path.of(""), Path.of("src-test")));
@@ -202,12 +209,12 @@ class ReferencesTest {
     artifacts.removeIf(
         name -> name.matches("(faultline|simulator|protocols|scenarios)-.*|testkit"));
     assertThat(artifacts).contains("picocli", "spotless-maven-plugin");
-    assertThat(missing(artifacts, "ARCHITECTURE.md")).isEmpty();
+    assertThat(withoutReason(artifacts)).isEmpty();
   }
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({"reports/page, preact", "release/site, pagefind"})
-  @DisplayName("ARCHITECTURE.md gives a reason for every library of the report page and the site")
+  @DisplayName("there is a reason for every library of the report page and the site")
   void librariesFromNpm(String folder, String example) throws IOException {
     JsonNode manifest =
         JsonMapper.shared().readTree(Page.ROOT.resolve(folder + "/package.json").toFile());
@@ -215,7 +222,7 @@ class ReferencesTest {
     libraries.addAll(manifest.path("dependencies").propertyNames());
     libraries.addAll(manifest.path("devDependencies").propertyNames());
     assertThat(libraries).contains(example);
-    assertThat(missing(libraries, "ARCHITECTURE.md")).isEmpty();
+    assertThat(withoutReason(libraries)).isEmpty();
   }
 
   @Test
@@ -225,6 +232,10 @@ class ReferencesTest {
     Modules.ofProduct().forEach(module -> modules.add(module.toString().replace('\\', '/')));
     assertThat(modules).contains("reports", "protocols/kit");
     assertThat(missing(modules, "ARCHITECTURE.md")).isEmpty();
+  }
+
+  private static List<String> withoutReason(Set<String> libraries) throws IOException {
+    return missing(new TreeSet<>(missing(libraries, "ARCHITECTURE.md")), "src-test/README.md");
   }
 
   /** The names that a page does not have as words in code. */
