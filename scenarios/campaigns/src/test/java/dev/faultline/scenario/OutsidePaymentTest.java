@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Problem;
 import dev.faultline.protocols.business.Books.Shift;
@@ -142,6 +143,9 @@ class OutsidePaymentTest {
     Run run = run(protocol, CHARGE + "undoFails=100%", "system.config.steps[2].refuses=100%");
 
     long customers = run.paid().size();
+    assertThat(run.result().measurements().diagnostics())
+        .map(Diagnostic::id)
+        .contains("workflow/half-done");
     assertThat(run.violated()).isEmpty();
     assertThat(run.figure("customersCharged"))
         .isEqualTo(customers)
@@ -206,6 +210,9 @@ class OutsidePaymentTest {
 
     assertThat(run.violated()).containsExactly("saga/exactly-once");
     assertThat(run.figure("duplicatesKept")).isPositive().isEqualTo(run.overpaid() / PRICE);
+    assertThat(run.result().measurements().diagnostics())
+        .map(Diagnostic::id)
+        .containsExactly("workflow/duplicate-steps");
     assertThat(run.figure("halfDone")).isZero();
   }
 

@@ -48,7 +48,7 @@ public record MosquittoConfig(
   static final String FORMER_PERSISTENCE = "retained_persistence";
 
   /** Mosquitto's default of {@code max_inflight_messages}. */
-  public static final int USUAL_INFLIGHT = 20;
+  private static final int USUAL_INFLIGHT = 20;
 
   @Defaults
   public static final MosquittoConfig DEFAULT =

@@ -86,9 +86,6 @@ public sealed interface AuditFact extends SilentFact {
   /** The Java driver has ended a request with an error. */
   record RequestFailed(DriverError error) implements AuditFact {}
 
-  /** A write had to wait for a periodic commit log that is behind. */
-  record WriteBlocked() implements AuditFact {}
-
   /** A replica drops a request that has waited for a worker for its whole timeout. */
   record RequestDropped(boolean isWrite) implements AuditFact {}
 

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.business;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
@@ -161,7 +162,7 @@ public final class UncompensatedStepMetricCollector implements MetricCollector {
             ? REFUND_DELAY.exactly(longestRefundDelay)
             : REFUND_DELAY.unmeasured("some charges were never refunded"));
 
-    List<String> notes = new ArrayList<>();
+    List<Diagnostic> found = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     if (!failed.isEmpty()) {
       String summary =
@@ -173,22 +174,26 @@ public final class UncompensatedStepMetricCollector implements MetricCollector {
                   + NumberFormats.plural(
                       charged.owners(), " and has no order", " in all and have no order");
       problems.add(HALF_DONE.problem(summary));
-      notes.add(
-          NumberFormats.count(failed.size(), "failed order stays", "failed orders stay")
-              + " half done ("
-              + causes(failed)
-              + "): "
-              + kept.bySteps(plan));
+      found.add(
+          WorkflowDiagnostics.HALF_DONE.of(
+              NumberFormats.count(failed.size(), "failed order stays", "failed orders stay")
+                  + " half done ("
+                  + causes(failed)
+                  + "): "
+                  + kept.bySteps(plan)));
     }
     if (!duplicates.isEmpty()) {
       problems.add(
           DUPLICATES.problem("completed orders took " + duplicates.amounts() + " too much"));
-      notes.add("duplicate steps of completed orders: " + duplicates.bySteps(plan));
+      found.add(
+          WorkflowDiagnostics.DUPLICATE_STEPS.of(
+              "duplicate steps of completed orders: " + duplicates.bySteps(plan)));
     }
     if (problems.isEmpty()) {
-      noteOnProbes().ifPresent(notes::add);
+      describeProbes().map(WorkflowDiagnostics.PROBE_ORDERS::of).ifPresent(found::add);
     }
-    return new Measurements(values, List.of(), notes)
+    return new Measurements(values, List.of())
+        .withDiagnostics(found)
         .withInapplicable(inapplicable(values))
         .withProblems(problems);
   }
@@ -202,7 +207,7 @@ public final class UncompensatedStepMetricCollector implements MetricCollector {
   }
 
   /** Invariants also judge probes, so a violation needs this explanation if all figures are 0. */
-  private Optional<String> noteOnProbes() {
+  private Optional<String> describeProbes() {
     UncompensatedSteps kept =
         effectsOf(
             effects.keySet().stream()

@@ -4,12 +4,14 @@ import static dev.faultline.protocols.orders.TransactionsCorrection.RECOVERY_ALL
 
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
@@ -32,7 +34,8 @@ import java.util.stream.Stream;
  * @param <C> its configuration
  */
 public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
-    extends OrderServiceDeployment<M> implements MetricCollector.Provider, ServerTraits {
+    extends OrderServiceDeployment<M>
+    implements MetricCollector.Provider, DiagnosticProvider, ServerTraits {
   /** The time that a new order may wait until slow services have cleared their backlog. */
   protected static final Duration BACKLOG = Duration.ofSeconds(10);
 
@@ -120,9 +123,13 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
 
   @Override
   public final List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(
-        new UncompensatedStepMetricCollector(plan, durationNanos),
-        new StepTimeoutMetricCollector(plan, runsLateSteps()));
+    return List.of(new UncompensatedStepMetricCollector(plan, durationNanos));
+  }
+
+  @Override
+  public final List<DiagnosticCollector> diagnosticCollectors(
+      long warmUpNanos, long durationNanos) {
+    return List.of(new StepTimeoutCollector(plan, runsLateSteps()));
   }
 
   /** Returns whether the protocol accepts steps that are not cancellable. */

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.business;
 
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
@@ -23,6 +24,11 @@ public abstract class WorkflowProtocol<C extends Record & WorkflowConfig>
   @Override
   public List<InactiveSetting> inactiveSettings(C config, RunSettings run) {
     return WorkflowConfigWarnings.inactiveInSaga(config.business());
+  }
+
+  @Override
+  public final List<DiagnosticType> diagnosticTypes() {
+    return WorkflowDiagnostics.ALL;
   }
 
   @Override

@@ -242,7 +242,7 @@ public abstract class LostLogWritesCollector implements LostWritesMetricCollecto
 
   @Override
   public final Measurements measure(long end) {
-    return new Measurements(List.of(count()), List.of(), List.of());
+    return new Measurements(List.of(count()), List.of());
   }
 
   private MetricValue count() {

@@ -99,9 +99,7 @@ public final class LogicalClockMetricCollector implements MetricCollector {
     if (events.isEmpty() || history.whyIncomplete().isPresent()) {
       String reason = history.whyIncomplete().orElse("no event was stamped");
       return new Measurements(
-              metrics().stream().map(figure -> figure.unmeasured(reason)).toList(),
-              List.of(),
-              List.of())
+              metrics().stream().map(figure -> figure.unmeasured(reason)).toList(), List.of())
           .withInapplicable(inapplicable);
     }
     List<CausalEvent> receipts = events.stream().filter(event -> event.send != null).toList();
@@ -110,8 +108,7 @@ public final class LogicalClockMetricCollector implements MetricCollector {
             chart(INVERTED_MESSAGES, receipts, event -> isInverted(event) ? 1 : 0, end),
             chart(LEAD, events, LogicalClockMetricCollector::leadNanos, end),
             chart(COUNTER, events, LogicalClockMetricCollector::counter, end));
-    return new Measurements(values(events, receipts), panels, List.of())
-        .withInapplicable(inapplicable);
+    return new Measurements(values(events, receipts), panels).withInapplicable(inapplicable);
   }
 
   private List<MetricValue> values(List<CausalEvent> events, List<CausalEvent> receipts) {

@@ -18,7 +18,6 @@ import dev.faultline.protocols.coap.CoapFact.ReadingStored;
 import dev.faultline.protocols.coap.CoapFact.ServerStarted;
 import dev.faultline.protocols.coap.CoapFact.Transmitted;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -164,13 +163,7 @@ final class CoapMetricCollector implements MetricCollector {
                 STORED_AGAIN.exactly(storedAgain),
                 COLLISIONS.exactly(collisions),
                 ID_WAITS.exactly(idWaits)),
-            exchanges == 0 ? List.of() : List.of(outcomes()),
-            List.of(
-                "MAX_TRANSMIT_WAIT is "
-                    + Durations.format(config.maxTransmitWait())
-                    + ", and EXCHANGE_LIFETIME is "
-                    + Durations.format(config.exchangeLifetime())
-                    + "."))
+            exchanges == 0 ? List.of() : List.of(outcomes()))
         .withProblems(
             STORED_AGAIN.problemIfAny(storedAgain, "duplicate", "stored").stream().toList());
   }

@@ -6,7 +6,6 @@ import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.protocols.generals.AgreementId;
 import dev.faultline.protocols.generals.AttackOrRetreat;
-import dev.faultline.protocols.generals.GeneralsConfig;
 import dev.faultline.protocols.generals.GeneralsFact.Decided;
 import dev.faultline.protocols.generals.GeneralsFact.Learned;
 import dev.faultline.protocols.generals.GeneralsFact.Proposed;
@@ -14,7 +13,6 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Measures the agreements that begin after the warm-up and before the recovery phase. */
@@ -26,7 +24,6 @@ final class AgreementMetricCollector implements MetricCollector {
   private static final Metric OVERRULED =
       new Metric("overruled", "results other than the proposal", MetricUnit.SHARE);
 
-  private final GeneralsConfig config;
   private final int generals;
   private final long from;
   private final long until;
@@ -44,8 +41,7 @@ final class AgreementMetricCollector implements MetricCollector {
     private long messages;
   }
 
-  AgreementMetricCollector(GeneralsConfig config, int generals, long from, long until) {
-    this.config = config;
+  AgreementMetricCollector(int generals, long from, long until) {
     this.generals = generals;
     this.from = from;
     this.until = until;
@@ -77,20 +73,11 @@ final class AgreementMetricCollector implements MetricCollector {
 
   @Override
   public Measurements measure(long end) {
-    String bound =
-        String.format(
-            Locale.ROOT,
-            "%s(%d) tolerates %d of %d generals being traitors or down.",
-            config.isSigned() ? "SM" : "OM",
-            config.maxTraitors(),
-            config.tolerated(generals),
-            generals);
     return new Measurements(
         List.of(
             AGREEMENTS.exactly(agreements),
             MESSAGES.ratio(messages, agreements, "no agreement was finished by every general"),
             OVERRULED.ratio(overruled, results, "no client learned a result")),
-        List.of(),
-        List.of(bound));
+        List.of());
   }
 }

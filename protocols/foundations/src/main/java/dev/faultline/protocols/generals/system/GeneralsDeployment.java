@@ -124,7 +124,6 @@ record GeneralsDeployment(
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(
-        new AgreementMetricCollector(config, generals.size(), warmUpNanos, durationNanos));
+    return List.of(new AgreementMetricCollector(generals.size(), warmUpNanos, durationNanos));
   }
 }

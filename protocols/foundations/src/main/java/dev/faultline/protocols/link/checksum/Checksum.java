@@ -10,8 +10,6 @@ public sealed interface Checksum {
   /** Returns the number of bytes that it takes in a frame. */
   int width();
 
-  String name();
-
   /** The sum of the bytes modulo a prime below 2^16. */
   record Sum(int modulus) implements Checksum {
     @Override
@@ -26,11 +24,6 @@ public sealed interface Checksum {
     @Override
     public int width() {
       return modulus < 256 ? 1 : 2;
-    }
-
-    @Override
-    public String name() {
-      return "sum modulo " + modulus;
     }
   }
 
@@ -52,11 +45,6 @@ public sealed interface Checksum {
     public int width() {
       return 2;
     }
-
-    @Override
-    public String name() {
-      return "Internet checksum";
-    }
   }
 
   /** The cyclic redundancy check with Castagnoli's polynomial. */
@@ -71,11 +59,6 @@ public sealed interface Checksum {
     @Override
     public int width() {
       return 4;
-    }
-
-    @Override
-    public String name() {
-      return "CRC-32C";
     }
   }
 }

@@ -36,26 +36,18 @@ record ChecksumMetricCollector(LinkConfig config) implements MetricCollector {
     if (config.errorSample().isEmpty()) {
       return new Measurements(
               MISSED.stream().map(figure -> figure.unmeasured("errorSample is not set")).toList(),
-              List.of(),
               List.of())
           .withInapplicable(MISSED);
     }
     byte[] sample = config.errorSample().get().getBytes(UTF_8);
     List<MetricValue> values = new ArrayList<>();
-    List<String> notes = new ArrayList<>();
-    for (LinkConfig.ChecksumKind kind : LinkConfig.ChecksumKind.values()) {
-      Checksum checksum = config.algorithm(kind);
-      List<String> counts = new ArrayList<>();
-      for (int flips = 1; flips <= MISSED.size(); flips++) {
-        UndetectedErrorCount errors = UndetectedErrorCount.count(checksum, sample, flips);
-        counts.add(errors.missed() + " of " + errors.patterns());
-        if (kind == config.checksum()) {
-          values.add(MISSED.get(flips - 1).exactly(errors.missed()));
-        }
-      }
-      notes.add(
-          "Missed 1/2/3-bit errors, " + checksum.name() + ": " + String.join(", ", counts) + ".");
+    Checksum checksum = config.algorithm(config.checksum());
+    for (int flips = 1; flips <= MISSED.size(); flips++) {
+      values.add(
+          MISSED
+              .get(flips - 1)
+              .exactly(UndetectedErrorCount.count(checksum, sample, flips).missed()));
     }
-    return new Measurements(values, List.of(), notes);
+    return new Measurements(values, List.of());
   }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.link.system;
 
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
@@ -34,6 +36,12 @@ final class LinkMetricCollector implements MetricCollector {
       new Metric("corruptFrames", "corrupt frames received", MetricUnit.COUNT);
   private static final Metric UNDETECTED =
       new Metric("undetectedErrors", "corrupt frames accepted", MetricUnit.COUNT);
+
+  static final DiagnosticType SEQUENCE_NUMBERS =
+      new DiagnosticType(
+          "link/sequence-numbers",
+          Diagnostic.Kind.EXPLANATION,
+          "The links carried at least half of what their reserved sequence numbers allow.");
 
   private final LinkConfig config;
   private final SlidingWindowRules rules;
@@ -109,21 +117,25 @@ final class LinkMetricCollector implements MetricCollector {
                 LATE.exactly(late),
                 CORRUPT.exactly(corrupt),
                 UNDETECTED.exactly(undetected)),
-            List.of(),
-            notes())
+            List.of())
+        .withDiagnostics(diagnostics(linkNanos))
         .withInapplicable(hidden);
   }
 
-  private List<String> notes() {
+  private List<Diagnostic> diagnostics(double linkNanos) {
     int numbers = rules.usableNumbers(config);
     Duration reserved = rules.reuseDelay(config);
-    return config.frameTime().multipliedBy(numbers).compareTo(reserved) >= 0
-        ? List.of()
-        : List.of(
-            "Reserved sequence numbers limit the messages of a link to "
-                + numbers
-                + " per "
-                + Durations.format(reserved)
-                + "; see sequenceBits, frameLifetime and ordered.");
+    if (config.frameTime().multipliedBy(numbers).compareTo(reserved) >= 0
+        || 2.0 * (double) delivered * (double) reserved.toNanos() <= numbers * linkNanos) {
+      return List.of();
+    }
+    return List.of(
+        SEQUENCE_NUMBERS
+            .of(
+                "reserved sequence numbers limit the messages of a link to "
+                    + numbers
+                    + " per "
+                    + Durations.format(reserved))
+            .withRemedy("see sequenceBits, frameLifetime and ordered"));
   }
 }

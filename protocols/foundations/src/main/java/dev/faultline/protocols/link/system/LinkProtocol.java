@@ -2,6 +2,7 @@ package dev.faultline.protocols.link.system;
 
 import static dev.faultline.simulation.InactiveSetting.unless;
 
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
@@ -88,6 +89,11 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
                     "A reliable link from checksums, acknowledgements and retransmission: stop-and-wait, go-back-N or selective repeat.")
                 .services(LinkWorkloadService.NAME)
                 .tiers(new Tier("servers", 'n', 1, 1))));
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return List.of(LinkMetricCollector.SEQUENCE_NUMBERS);
   }
 
   @Override

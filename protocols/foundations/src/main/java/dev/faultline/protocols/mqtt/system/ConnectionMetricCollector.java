@@ -107,7 +107,6 @@ final class ConnectionMetricCollector implements MetricCollector {
             new Panel.TimeSeries(
                 "Connected clients",
                 MetricUnit.COUNT,
-                List.of(new Panel.Line("devices and subscribers", line)))),
-        List.of());
+                List.of(new Panel.Line("devices and subscribers", line)))));
   }
 }

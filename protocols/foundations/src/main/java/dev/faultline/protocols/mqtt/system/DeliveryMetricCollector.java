@@ -1,6 +1,16 @@
 package dev.faultline.protocols.mqtt.system;
 
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.BEFORE_SUBSCRIPTION;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.FIRST_HOP;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.LOST_SESSIONS;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.PUBLISH_QUEUE;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.QUEUE_LIMIT;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.RESUBSCRIPTION;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.SAVE_TIME;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.SUBSCRIPTION_RACE;
+
 import dev.faultline.check.Sighting;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
@@ -203,8 +213,9 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
                 SHARE.ratio(delivered, history.all().size(), "nothing was published"),
                 QUEUE.exactly(longestQueue),
                 DROPPED.exactly(dropped)),
-            List.of(),
-            notes(lost, dropped, duplicates))
+            List.of())
+        .withDiagnostics(explanations(lost, dropped, duplicates))
+        .withDiagnostics(warnings(lost, dropped))
         .withInapplicable(dropped == 0 ? List.of(DROPPED) : List.of())
         .withProblems(problems(lost, duplicates, end));
   }
@@ -227,66 +238,86 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
     return Stream.of(loss, repetition, wait).flatMap(Optional::stream).toList();
   }
 
-  private List<String> notes(long lost, long dropped, long duplicates) {
+  private static boolean isNotableShare(long part, long whole) {
+    return whole > 0 && (double) part >= ProblemThresholds.NOTABLE_SHARE * (double) whole;
+  }
+
+  private List<Diagnostic> explanations(long lost, long dropped, long duplicates) {
+    List<Diagnostic> found = new ArrayList<>();
+    if (isNotableShare(dropped, lost)) {
+      found.add(
+          QUEUE_LIMIT.of(
+              "the broker acknowledged and dropped messages beyond max_queued_messages, "
+                  + config.mosquitto().maxQueued()
+                  + " for each subscriber"));
+    }
+    if (isNotableShare(lost - dropped, lost) && history.hasLostSessions()) {
+      found.add(
+          LOST_SESSIONS
+              .of(
+                  "the broker lost sessions, with their subscriptions and queued messages: "
+                      + sessionLossCause())
+              .withSubject("lost"));
+    }
+    if (duplicates > 0 && config.deliveryQos() == 2 && history.hasLostSessions()) {
+      found.add(
+          LOST_SESSIONS
+              .of(
+                  "QoS 2 does not prevent duplicates after the broker has forgotten what it accepted or delivered: "
+                      + sessionLossCause())
+              .withSubject("duplicates"));
+    }
+    return found;
+  }
+
+  private List<Diagnostic> warnings(long lost, long dropped) {
+    List<Diagnostic> found = new ArrayList<>();
+    if (lost > 0 || delay.nanos() > LATE_NANOS) {
+      found.add(
+          FIRST_HOP.of(
+              config.qos() == 0
+                  ? "at QoS 0 an operation succeeds 1 ms after it is sent, even if it is lost"
+                  : "latency, availability and impact are those of the hop from device to broker"));
+    }
     long early =
         history.all().stream()
             .filter(each -> each.copies() == 0 && each.precedesSubscription())
             .count();
-    List<String> notes = new ArrayList<>();
-    if (config.qos() == 0) {
-      notes.add("at QoS 0 an operation succeeds 1 ms after it is sent, even if it is lost");
-    } else if (lost > 0 || longestQueue > config.maxInflight() || delay.nanos() > LATE_NANOS) {
-      notes.add("latency, availability and impact are those of the hop from device to broker");
+    if (isNotableShare(early, history.all().size())) {
+      found.add(
+          BEFORE_SUBSCRIPTION.of(
+              "published before the first subscription, so neither delivered nor lost: "
+                  + NumberFormats.count(early, "message")));
     }
-    if (early > 0) {
-      notes.add("published before the first subscription, so neither delivered nor lost: " + early);
-    }
-    if (longestQueue > config.maxInflight()) {
-      boolean hasOwnWindow = config.mosquitto().maxInflight().isPresent();
-      notes.add(
-          "messages queued at the broker: a subscriber was away, or "
-              + (hasOwnWindow
-                  ? "max_inflight_messages limited its rate"
-                  : "maxInflight limited its rate (Mosquitto's max_inflight_messages is "
-                      + MosquittoConfig.USUAL_INFLIGHT
-                      + ")"));
-    }
-    if (dropped > 0) {
-      notes.add(
-          "the broker acknowledged and dropped messages beyond max_queued_messages, "
-              + config.mosquitto().maxQueued()
-              + " for each subscriber");
-    }
-    if (lost > dropped && history.hasLostSessions()) {
-      notes.add(
-          "the broker lost sessions, with their subscriptions and queued messages: "
-              + sessionLossCause());
-    } else if (lost == dropped && restartedWithoutSubscription) {
-      notes.add(
-          "the broker restarted without its subscriptions ("
-              + sessionLossCause()
-              + "), which lost no message only because none arrived before the subscribers were back; that is a race, so try other seeds");
+    if (lost == dropped && restartedWithoutSubscription) {
+      found.add(
+          SUBSCRIPTION_RACE
+              .of(
+                  "the broker restarted without its subscriptions ("
+                      + sessionLossCause()
+                      + "), and lost no message only because the subscribers won a race with the devices")
+              .withRemedy("try other seeds"));
     }
     if (resubscribed) {
-      notes.add(
-          "a subscriber subscribed again when it had lost its session; Paho's clients do not unless the application does, and then get no more messages");
-    }
-    if (duplicates > 0 && config.deliveryQos() == 2 && history.hasLostSessions()) {
-      notes.add(
-          "QoS 2 does not prevent duplicates after the broker has forgotten what it accepted or delivered: "
-              + sessionLossCause());
+      found.add(
+          RESUBSCRIPTION.of(
+              "a subscriber subscribed again when it had lost its session; Paho's clients do not unless the application does, and then get no more messages"));
     }
     if (longestQueue >= SLOW_SAVE_MESSAGES && savesWhileServing()) {
-      notes.add(
-          "a save took one sync; Mosquitto rewrites all queued messages and serves nobody meanwhile, so it stalls for longer");
+      found.add(
+          SAVE_TIME.of(
+              "a save took one sync; Mosquitto rewrites all queued messages and serves nobody meanwhile, so it stalls for longer"));
     }
     if (longestDeviceQueue > 0 && config.publishQueue().isEmpty()) {
-      notes.add(
-          "a device held up to "
-              + NumberFormats.count(longestDeviceQueue, "publication")
-              + " while it was disconnected or at maxInflight; Paho's Java client fails those by default, as publishQueue: 0 does");
+      found.add(
+          PUBLISH_QUEUE
+              .of(
+                  "a device held up to "
+                      + NumberFormats.count(longestDeviceQueue, "publication")
+                      + " while it was disconnected or at maxInflight; Paho's Java client fails those by default")
+              .withRemedy("set publishQueue, to 0 for that client"));
     }
-    return notes;
+    return found;
   }
 
   private boolean savesWhileServing() {

@@ -1,9 +1,14 @@
 package dev.faultline.protocols.mqtt.system;
 
 import static dev.faultline.protocols.mqtt.FoundationsCorrection.BROKER_APPLIES_MOSQUITTO_SETTINGS;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.CLIENT_SESSION;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.OPEN_FILES;
+import static dev.faultline.protocols.mqtt.MqttDiagnostics.QOS2_LATENCY;
 import static dev.faultline.simulation.Misfit.warningIf;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
+import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.mqtt.MosquittoConfig;
 import dev.faultline.protocols.mqtt.MosquittoConfig.Persistence;
 import dev.faultline.protocols.mqtt.MqttConfig;
@@ -13,18 +18,22 @@ import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Finds the settings without effect, and the defaults on which Mosquitto or Paho would do worse.
- */
+/** Finds the settings without effect, and where Mosquitto or Paho would do worse. */
 final class MqttConfigWarnings {
   private static final String BROKER = "mosquitto";
   static final String PERSISTENCE = BROKER + ".persistence";
+
+  /** Linux's default limit, which each connection counts against. */
+  private static final int USUAL_OPEN_FILES = 1024;
+
+  /** Below this, a real delivery varies by more than a round trip, as with Nagle's algorithm. */
+  private static final Duration NOTABLE_ROUND_TRIP = Duration.ofMillis(40);
 
   private MqttConfigWarnings() {}
 
@@ -85,7 +94,7 @@ final class MqttConfigWarnings {
     }
     if (BROKER_APPLIES_MOSQUITTO_SETTINGS.appliesIn(run.semantics())
         && config.mosquitto().persistence() == Persistence.SYNC
-        && mayHitBroker(MqttConfigWarnings::restartsBroker, run)) {
+        && mayRestartBroker(run)) {
       misfits.add(
           new Misfit(
               PERSISTENCE,
@@ -95,37 +104,57 @@ final class MqttConfigWarnings {
     return misfits;
   }
 
-  /** Returns the differences from Mosquitto and Paho that a scenario depends on. */
-  static Stream<Misfit> differences(MqttConfig config, RunSettings run) {
-    boolean persists = !config.cleanSession();
+  static Stream<Misfit> missingTcp(RunSettings run) {
     boolean mayLosePackets = run.network().isLossy() || !PlannedFaults.of(run).isEmpty();
-    return Stream.of(
-            warningIf(
-                mayLosePackets && run.network().tcp().isEmpty(),
-                "network.tcp",
-                "not set, so nothing retransmits a lost packet, and its connection breaks or stalls until the keep-alive expires; set it to true"),
-            warningIf(
-                persists
-                    && config.broker(run.semantics()).persistence() == Persistence.PERIODIC
-                    && mayHitBroker(PlannedFault::breaksDisks, run),
-                "faults",
-                "this broker goes down if its disk is full or fails during a save; Mosquitto logs the error and keeps serving"),
-            warningIf(
-                persists && config.qos() > 0 && restarts(FaultTargetMatcher.ofClients(run), run),
-                "faults",
-                "a restarted device resends its unacknowledged messages from disk; a client that keeps its session in memory, such as Paho's for Python, loses them"),
-            warningIf(
-                persists
-                    && config.deliveryQos() == 2
-                    && restarts(FaultTargetMatcher.of(run, MqttProtocol.SUBSCRIBERS), run),
-                "faults",
-                "a restarted subscriber has its session on disk; Paho's client for Python loses the messages of QoS 2 that await PUBREL"))
-        .flatMap(Function.identity());
+    return warningIf(
+        mayLosePackets && run.network().tcp().isEmpty(),
+        "network.tcp",
+        "not set, so nothing retransmits a lost packet, and its connection breaks or stalls until the keep-alive expires; set it to true");
   }
 
-  private static boolean mayHitBroker(Predicate<PlannedFault> kind, RunSettings run) {
+  /** Returns the differences from Mosquitto and Paho that a scenario depends on. */
+  static List<Diagnostic> differences(MqttConfig config, RunSettings run) {
+    boolean persists = !config.cleanSession();
+    List<Diagnostic> found = new ArrayList<>();
+    if (persists && config.qos() > 0 && restarts(FaultTargetMatcher.ofClients(run), run)) {
+      found.add(
+          CLIENT_SESSION
+              .of(
+                  "a restarted device resends its unacknowledged messages from disk; a client that keeps its session in memory, such as Paho's for Python, loses them")
+              .withSubject("devices"));
+    }
+    if (persists
+        && config.deliveryQos() == 2
+        && restarts(FaultTargetMatcher.of(run, MqttProtocol.SUBSCRIBERS), run)) {
+      found.add(
+          CLIENT_SESSION
+              .of(
+                  "a restarted subscriber has its session on disk; Paho's client for Python loses the messages of QoS 2 that await PUBREL")
+              .withSubject("subscribers"));
+    }
+    if (config.qos() == 2 && hasDistantDevices(run)) {
+      found.add(
+          QOS2_LATENCY.of(
+              "a message of QoS 2 is passed on at PUBLISH; Mosquitto and Paho wait for PUBREL, so delivery takes a round trip longer on each hop"));
+    }
+    if (run.clients().size() + MqttProtocol.SUBSCRIBERS.among(run.nodes()).size()
+        >= USUAL_OPEN_FILES) {
+      found.add(
+          OPEN_FILES.of(
+              "Mosquitto accepts only about 1 000 clients unless its limit of open files (ulimit -n) is raised"));
+    }
+    return found;
+  }
+
+  private static boolean hasDistantDevices(RunSettings run) {
+    return new RoundTrips(run.network(), run.placement())
+        .until(1, run.clients(), MqttProtocol.BROKERS.among(run.nodes())).stream()
+            .anyMatch(time -> time.compareTo(NOTABLE_ROUND_TRIP) >= 0);
+  }
+
+  private static boolean mayRestartBroker(RunSettings run) {
     return PlannedFaults.of(run)
-        .targetsOf(kind)
+        .targetsOf(MqttConfigWarnings::restartsBroker)
         .anyMatch(FaultTargetMatcher.of(run, MqttProtocol.BROKERS)::mayBeHitBy);
   }
 

@@ -2,6 +2,8 @@ package dev.faultline.protocols.mqtt.system;
 
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -22,19 +24,20 @@ import dev.faultline.protocols.mqtt.invariants.DeliveryInvariants;
 import dev.faultline.protocols.mqtt.invariants.PacketFlowInvariant;
 import dev.faultline.protocols.mqtt.invariants.TimeoutsInvariant;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
-import dev.faultline.simulation.RunDependentDeployment;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A broker with its subscribers. The workload's clients are the devices. */
 final class MqttDeployment
-    implements DeclaredDeployment<MqttMessage>, MetricCollector.Provider, RunDependentDeployment {
+    implements DeclaredDeployment<MqttMessage>, MetricCollector.Provider, DiagnosticProvider {
   /** Ample time for the eight packets and syncs of one message on a healthy network. */
   private static final Duration TIME_PER_MESSAGE = Duration.ofMillis(100);
 
@@ -45,15 +48,9 @@ final class MqttDeployment
 
   private final MqttSetup setup;
   private final MqttConfig config;
-  private final ScenarioNoteCollector notes;
   private final DeploymentSpec<MqttMessage> spec = new DeploymentSpec<>(MqttProtocol.NAME);
 
   MqttDeployment(MqttSetup setup) {
-    this(setup, new ScenarioNoteCollector(List.of()));
-  }
-
-  private MqttDeployment(MqttSetup setup, ScenarioNoteCollector notes) {
-    this.notes = notes;
     this.setup = setup;
     this.config = setup.config();
     spec.role(
@@ -116,24 +113,26 @@ final class MqttDeployment
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    List<MetricCollector> collectors = new ArrayList<>();
-    collectors.add(new DeliveryMetricCollector(setup, warmUpNanos, durationNanos));
-    collectors.add(new ConnectionMetricCollector(setup.broker(), warmUpNanos, durationNanos));
-    if (config.deliveryQos() == 0 && config.mosquitto().maxQueued() > 0) {
-      collectors.add(new SubscriberBacklogCollector(setup));
-    }
-    collectors.add(notes);
-    return collectors;
+    return List.of(
+        new DeliveryMetricCollector(setup, warmUpNanos, durationNanos),
+        new ConnectionMetricCollector(setup.broker(), warmUpNanos, durationNanos));
   }
 
   @Override
-  public MqttDeployment forRun(RunSettings run) {
-    return new MqttDeployment(setup, ScenarioNoteCollector.of(config, run));
+  public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
+    return config.deliveryQos() == 0 && config.mosquitto().maxQueued() > 0
+        ? List.of(new SubscriberBacklogCollector(setup))
+        : List.of();
+  }
+
+  @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return MqttConfigWarnings.differences(config, run);
   }
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    List<Misfit> misfits = new ArrayList<>(MqttConfigWarnings.differences(config, run).toList());
+    List<Misfit> misfits = new ArrayList<>(MqttConfigWarnings.missingTcp(run).toList());
     int waiting = Math.min(config.backlog() + 1, run.clients().size() + setup.subscribers().size());
     Duration wait = config.handshakeTime().multipliedBy(waiting);
     if (wait.compareTo(config.connectTimeout()) >= 0) {

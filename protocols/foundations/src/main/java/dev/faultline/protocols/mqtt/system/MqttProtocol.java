@@ -1,8 +1,11 @@
 package dev.faultline.protocols.mqtt.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.mqtt.MqttConfig;
+import dev.faultline.protocols.mqtt.MqttDiagnostics;
 import dev.faultline.protocols.mqtt.MqttRules;
 import dev.faultline.protocols.mqtt.MqttSetup;
 import dev.faultline.protocols.mqtt.TelemetryWorkloadService;
@@ -20,7 +23,8 @@ import java.util.Set;
 
 /** The protocol {@code mqtt}. */
 @BuiltInProtocol(MqttProtocol.NAME)
-public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
+public final class MqttProtocol extends DeclaredProtocol<MqttConfig>
+    implements ModelScope.Provider {
   static final String NAME = "mqtt";
   static final Tier SUBSCRIBERS = new Tier("subscribers", 's', 1, 1);
   static final Tier BROKERS = new Tier("brokers", 'b', 1, 1);
@@ -34,6 +38,34 @@ public final class MqttProtocol extends DeclaredProtocol<MqttConfig> {
                 .services(TelemetryWorkloadService.NAME)
                 .tiers(SUBSCRIBERS, BROKERS)
                 .tierAlias(Tier.SERVERS.name(), BROKERS)));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "MQTT 3.1.1 with one broker like Mosquitto 2.0 and clients like Paho's",
+        List.of(
+            "QoS 0, 1 and 2 on one topic",
+            "sessions and their persistence",
+            "queues and in-flight limits",
+            "keep-alive and reconnection"),
+        List.of(
+            "MQTT 5",
+            "message sizes",
+            "several topics",
+            "bridges and clusters",
+            "retained messages",
+            "wills",
+            "clients' threads",
+            "session expiry",
+            "TLS and authentication",
+            "UNSUBSCRIBE and DISCONNECT",
+            "Nagle's algorithm"));
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return MqttDiagnostics.ALL;
   }
 
   @Override

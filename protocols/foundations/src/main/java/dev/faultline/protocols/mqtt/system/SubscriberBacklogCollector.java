@@ -1,8 +1,8 @@
 package dev.faultline.protocols.mqtt.system;
 
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
+import dev.faultline.protocols.mqtt.MqttDiagnostics;
 import dev.faultline.protocols.mqtt.MqttFact.Connected;
 import dev.faultline.protocols.mqtt.MqttFact.Delivered;
 import dev.faultline.protocols.mqtt.MqttFact.PacketSent;
@@ -18,7 +18,7 @@ import java.util.List;
  * Says when a connected subscriber at QoS 0 fell so far behind that Mosquitto's {@code
  * packet__queue} would drop messages. The simulated connections have no window, so none is dropped.
  */
-final class SubscriberBacklogCollector implements MetricCollector {
+final class SubscriberBacklogCollector implements DiagnosticCollector {
   private static final class Backlog {
     int messages;
   }
@@ -29,11 +29,6 @@ final class SubscriberBacklogCollector implements MetricCollector {
 
   SubscriberBacklogCollector(MqttSetup setup) {
     this.setup = setup;
-  }
-
-  @Override
-  public List<Metric> metrics() {
-    return List.of();
   }
 
   @Override
@@ -58,17 +53,17 @@ final class SubscriberBacklogCollector implements MetricCollector {
   }
 
   @Override
-  public Measurements measure(long end) {
+  public List<Diagnostic> diagnose(long end) {
     int limit = setup.config().mosquitto().maxQueued();
     if (longest <= limit) {
-      return Measurements.NONE;
+      return List.of();
     }
-    String note =
+    String text =
         "a subscriber was "
             + NumberFormats.count(longest, "message")
             + " behind at QoS 0; Mosquitto 2.0.16 and later drops those beyond its socket buffers and max_queued_messages ("
             + limit
             + "), so it loses more and delays less";
-    return new Measurements(List.of(), List.of(), List.of(note));
+    return List.of(MqttDiagnostics.SLOW_SUBSCRIBER.of(text));
   }
 }

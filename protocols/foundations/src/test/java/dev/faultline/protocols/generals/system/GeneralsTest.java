@@ -257,7 +257,7 @@ class GeneralsTest {
 
   @Test
   void figuresCountTheMeasuredPeriod() {
-    AgreementMetricCollector meter = new AgreementMetricCollector(GeneralsConfig.DEFAULT, 2, 1, 5);
+    AgreementMetricCollector meter = new AgreementMetricCollector(2, 1, 5);
     for (int time = 0; time <= 5; time++) {
       AgreementId id = new AgreementId(NodeId.of("c1"), 0, time);
       meter.on(new Proposed(id, AttackOrRetreat.ATTACK), id.client(), time);

@@ -2,10 +2,12 @@ package dev.faultline.protocols.mqtt.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.mqtt.MosquittoConfig;
 import dev.faultline.protocols.mqtt.MosquittoConfig.Persistence;
 import dev.faultline.protocols.mqtt.MqttConfig;
+import dev.faultline.protocols.mqtt.MqttDiagnostics;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
@@ -275,19 +277,6 @@ class MosquittoBehaviourTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, b1, 1", "true, s1, 0", "false, b1, 0"})
-  void aFullDiskCausesAWarningIfTheBrokerSaves(boolean persistence, String target, int warnings) {
-    Scenario scenario =
-        Scenarios.parse(
-            yaml(
-                "persistence: " + persistence,
-                "{ at: 1s, disk: { target: " + target + ", full: true } }"));
-    assertThat(Scenarios.settingWarnings(scenario))
-        .filteredOn(warning -> warning.contains("keeps serving"))
-        .hasSize(warnings);
-  }
-
-  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -311,13 +300,13 @@ class MosquittoBehaviourTest {
       textBlock =
           """
           qos: 2                         | network.latency=30ms  | system.config.qos=1      | a round trip longer
-          handshakeTime: 1ms, backlog: 5 | workload.clients=10   | system.config.backlog=10 | a full backlog
           qos: 1                         | workload.clients=1100 | workload.clients=1000    | ulimit
           """)
   void aDifferenceThatNoSettingRemovesIsNoted(
       String config, String cause, String cure, String subject) {
-    assertThat(hasNote(run(config, "", cause), subject)).isTrue();
-    assertThat(hasNote(run(config, "", cause, cure), subject)).isFalse();
+    assertThat(Scenarios.settingWarnings(Scenarios.parse(yaml(config, ""), cause)))
+        .anyMatch(warning -> warning.contains(subject));
+    assertThat(Scenarios.settingWarnings(Scenarios.parse(yaml(config, ""), cause, cure))).isEmpty();
   }
 
   @ParameterizedTest
@@ -328,6 +317,23 @@ class MosquittoBehaviourTest {
             "persistence: " + persistence,
             "{ at: 500ms, for: 100ms, kill: { target: " + target + " } }");
     assertThat(hasNote(result, "subscribed again")).isEqualTo(says);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          max_queued_messages: 5 | { at: 1s, for: 9s, kill: { target: s1 } } | mqtt/queue-limit
+          persistence: false     | { at: 1s, for: 9s, kill: { target: s1 } }, { at: 6s, for: 1s, kill: { target: b1 } } | mqtt/lost-sessions
+          qos: 1                 | { at: 0s, for: 9s, kill: { target: s1 } } | mqtt/before-subscription
+          """)
+  void onlyTheCauseOfMissingMessagesIsNamed(String config, String faults, String id) {
+    assertThat(run(config, faults).measurements().diagnostics())
+        .filteredOn(each ->
+            each.kind() != Diagnostic.Kind.DIFFERENCE && !MqttDiagnostics.FIRST_HOP.matches(each))
+        .map(Diagnostic::id)
+        .containsExactly(id);
   }
 
   @Test

@@ -84,7 +84,7 @@ public final class CacheStampedeMetricCollector implements MetricCollector {
         ended.isEmpty()
             ? PER_EXPIRY.unmeasured("no expired entry was refilled")
             : PER_EXPIRY.exactly((double) reads / ended.size());
-    return new Measurements(List.of(value), List.of(), List.of())
+    return new Measurements(List.of(value), List.of())
         .withInapplicable(sawExpiry || !ended.isEmpty() ? List.of() : metrics());
   }
 }

@@ -138,6 +138,6 @@ public final class DatabaseLoadMetricCollector implements MetricCollector {
                 .filter(line -> line.points().stream().anyMatch(point -> point.y() > 0))
                 .toList());
     return new Measurements(
-        List.of(hitRate, READS.exactly(reads.measured), peakRate), List.of(load), List.of());
+        List.of(hitRate, READS.exactly(reads.measured), peakRate), List.of(load));
   }
 }

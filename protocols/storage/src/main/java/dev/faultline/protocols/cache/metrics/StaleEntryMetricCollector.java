@@ -1,5 +1,7 @@
 package dev.faultline.protocols.cache.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
@@ -24,8 +26,11 @@ public final class StaleEntryMetricCollector implements MetricCollector {
   private static final Metric LONGEST =
       new Metric("longestStaleHit", "longest time served stale", MetricUnit.NANOSECONDS);
 
-  private static final String STALE_HITS =
-      "A cache may serve an overwritten value until its ttl ends; the store's guarantees hold only for the operations that reach it.";
+  public static final DiagnosticType STALE_HITS =
+      new DiagnosticType(
+          "cache/stale-hits",
+          Diagnostic.Kind.WEAK_EVIDENCE,
+          "The cache served overwritten values, which the checks of the store do not see.");
 
   private final BackingStoreAdapter store;
   private final OverwriteTracker order;
@@ -94,8 +99,13 @@ public final class StaleEntryMetricCollector implements MetricCollector {
                 sets.value(SETS, sets.stale),
                 hits.value(HITS, hits.stale),
                 hits.value(LONGEST, hits.longestNanos)),
-            List.of(),
-            hits.stale == 0 ? List.of() : List.of(STALE_HITS))
+            List.of())
+        .withDiagnostics(
+            hits.stale == 0
+                ? List.of()
+                : List.of(
+                    STALE_HITS.of(
+                        "the cache served overwritten values; the store's guarantees hold only for the operations that reach it")))
         .withInapplicable(inapplicable());
   }
 

@@ -1,10 +1,12 @@
 package dev.faultline.protocols.cache.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.protocols.cache.BackingStoreAdapter;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.CacheSafetyRules;
 import dev.faultline.protocols.cache.CacheSetup;
 import dev.faultline.protocols.cache.flawed.CacheFlaws;
+import dev.faultline.protocols.cache.metrics.StaleEntryMetricCollector;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
@@ -61,6 +63,12 @@ public final class CacheLayerFactory {
         (Deployment<Object>) backend,
         storeNodes(nodes),
         new CacheSetup(config.get(), rules.apply(own), adapter, caches));
+  }
+
+  /** Returns a store's types of diagnostic, followed by the cache's. */
+  public static List<DiagnosticType> withDiagnosticTypes(List<DiagnosticType> ofStore) {
+    return Stream.concat(ofStore.stream(), Stream.of(StaleEntryMetricCollector.STALE_HITS))
+        .toList();
   }
 
   /** Returns the cache's settings and flaws that have no effect in a run. */

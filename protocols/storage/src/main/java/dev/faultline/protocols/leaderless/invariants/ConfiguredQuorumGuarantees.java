@@ -3,7 +3,6 @@ package dev.faultline.protocols.leaderless.invariants;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -63,40 +62,5 @@ public record ConfiguredQuorumGuarantees(QuorumConfig config) {
             && config.repairInterval().isPresent()
         ? List.of(ConsistencyModel.EVENTUAL)
         : List.of();
-  }
-
-  /** Names the limits of the consistency levels that the scenario has chosen. */
-  public List<String> notes() {
-    Optional<String> scope = overlap(this::write);
-    if (scope.isEmpty()) {
-      return List.of(
-          "Reads may miss acknowledged writes: read and write quorums need not overlap.");
-    }
-    List<String> notes = new ArrayList<>();
-    if (config.cache().isPresent()) {
-      notes.add("Uncached reads see acknowledged writes" + scope.get() + ".");
-    } else if (!scope.get().isEmpty()) {
-      notes.add("Reads see acknowledged writes only" + scope.get() + ".");
-    }
-    if (!config.isDynamo() && (overlap(this::read).isEmpty() || !config.hasBlockingReadRepair())) {
-      notes.add("Monotonic reads are not promised.");
-    }
-    return notes;
-  }
-
-  /**
-   * Returns where reads overlap with other requests, as the end of a clause; empty if they need
-   * not.
-   */
-  private Optional<String> overlap(Function<String, RequiredReplicaCounts> other) {
-    if (regions().stream()
-        .allMatch(one ->
-            regions().stream().allMatch(two -> read(one).intersects(other.apply(two), config)))) {
-      return Optional.of("");
-    }
-    return regions().stream()
-            .allMatch(region -> read(region).intersects(other.apply(region), config))
-        ? Optional.of(" within each region")
-        : Optional.empty();
   }
 }

@@ -17,7 +17,6 @@ import dev.faultline.protocols.leaderless.AuditFact.RequestClosed;
 import dev.faultline.protocols.leaderless.AuditFact.RequestDropped;
 import dev.faultline.protocols.leaderless.AuditFact.RequestFailed;
 import dev.faultline.protocols.leaderless.AuditFact.RowMerged;
-import dev.faultline.protocols.leaderless.AuditFact.WriteBlocked;
 import dev.faultline.protocols.leaderless.AuditFact.WriteFailed;
 import dev.faultline.protocols.leaderless.AuditFact.WriteIssued;
 import dev.faultline.protocols.leaderless.AuditFact.WriteStarted;
@@ -116,7 +115,7 @@ public final class QuorumInvariantChecker {
       case HintSkipped skipped -> requests.onHintSkipped(skipped.id());
       case DiskLost lost -> onDiskLost(node);
       case RequestFailed forMetrics -> {}
-      case WriteBlocked forMetrics -> {}
+
       case RequestDropped dropped -> {}
       case CoordinatorSaturated saturated -> {}
       case HintRemoved removal -> hints.onRemoved(node, removal);

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.leaderless.metrics;
 
+import static dev.faultline.protocols.leaderless.QuorumDiagnostics.BLOCKED_MEMBERSHIP_CHANGE;
+
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.leaderless.AuditFact.DiskLost;
 import dev.faultline.protocols.leaderless.AuditFact.Recovered;
 import dev.faultline.protocols.leaderless.QuorumFact.RingChanged;
@@ -55,27 +58,29 @@ final class BlockedRingChangeDetector {
     return participants.stream().filter(blank::contains).findFirst();
   }
 
-  Optional<String> note(boolean isDynamo) {
+  Optional<Diagnostic> diagnose(boolean isDynamo) {
     return blankParticipant()
         .map(node ->
-            "A membership change cannot finish, because it needs "
-                + node
-                + ", which has lost its disk. Replace "
-                + node
-                + " first.")
-        .or(() -> noteOnRestarts(isDynamo));
+            BLOCKED_MEMBERSHIP_CHANGE
+                .of(
+                    "a membership change cannot finish here, because it needs "
+                        + node
+                        + ", which has lost its disk")
+                .withSubject(node.name())
+                .withRemedy("replace " + node + " first"))
+        .or(() -> describeRestarts(isDynamo).map(BLOCKED_MEMBERSHIP_CHANGE::of));
   }
 
-  private Optional<String> noteOnRestarts(boolean isDynamo) {
+  private Optional<String> describeRestarts(boolean isDynamo) {
     if (awaited.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        "A membership change had to wait for the restart of "
+        "a membership change had to wait for the restart of "
             + awaited.stream().map(NodeId::name).collect(Collectors.joining(", "))
-            + ", and goes on even if its command is given up. "
+            + ", and goes on even if its command is given up; "
             + (isDynamo
-                ? "Dynamo spreads a change by gossip, and does not wait."
-                : "Cassandra does not wait: the change fails if it streams from or to a dead server, and otherwise completes."));
+                ? "Dynamo spreads a change by gossip, and does not wait"
+                : "Cassandra's fails if it streams from or to a dead server, and otherwise completes"));
   }
 }

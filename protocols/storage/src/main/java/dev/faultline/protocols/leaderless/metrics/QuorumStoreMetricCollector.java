@@ -1,7 +1,10 @@
 package dev.faultline.protocols.leaderless.metrics;
 
+import static dev.faultline.protocols.leaderless.metrics.QuorumRunDiagnoser.isNotableShare;
+
 import dev.faultline.check.Sighting;
 import dev.faultline.check.ViolationMessage;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
@@ -12,6 +15,7 @@ import dev.faultline.figures.Problem;
 import dev.faultline.protocols.leaderless.AuditFact.HintMerged;
 import dev.faultline.protocols.leaderless.AuditFact.RequestFailed;
 import dev.faultline.protocols.leaderless.DriverError;
+import dev.faultline.protocols.leaderless.QuorumDiagnostics;
 import dev.faultline.protocols.leaderless.QuorumFact;
 import dev.faultline.protocols.leaderless.QuorumFact.ChunkSent;
 import dev.faultline.protocols.leaderless.QuorumFact.FailedOver;
@@ -28,7 +32,6 @@ import dev.faultline.protocols.leaderless.QuorumFact.TombstonePurged;
 import dev.faultline.protocols.leaderless.QuorumFact.Unavailable;
 import dev.faultline.protocols.leaderless.RowOrigin;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
-import dev.faultline.protocols.leaderless.invariants.ConfiguredQuorumGuarantees;
 import dev.faultline.protocols.leaderless.invariants.QuorumInvariantChecker;
 import dev.faultline.protocols.leaderless.invariants.QuorumSafetyProperty;
 import dev.faultline.protocols.leaderless.invariants.ViolationSink;
@@ -39,13 +42,11 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -101,12 +102,12 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
   private final long durationNanos;
   private final QuorumInvariantChecker auditor;
   private final RangeMovementDurationTracker movements;
-  private final QuorumRunNotes runNotes;
+  private final QuorumRunDiagnoser diagnoser;
   private final Map<Measure, Long> amounts = new EnumMap<>(Measure.class);
   private final List<Panel.Point> pendingHints = new ArrayList<>(List.of(new Panel.Point(0, 0)));
   private final NavigableSet<Long> crashes = new TreeSet<>();
   private final List<Long> lossTimes = new ArrayList<>();
-  private final Set<Excuse> lossCauses = EnumSet.noneOf(Excuse.class);
+  private final Map<Excuse, Long> lossCauses = new EnumMap<>(Excuse.class);
   private long appends;
   private boolean finished;
 
@@ -115,7 +116,7 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
     this.warmUpNanos = warmUpNanos;
     this.durationNanos = durationNanos;
     this.movements = new RangeMovementDurationTracker(durationNanos);
-    this.runNotes = new QuorumRunNotes(config, durationNanos);
+    this.diagnoser = new QuorumRunDiagnoser(config, durationNanos);
     this.auditor = new QuorumInvariantChecker(config, new AnomalyCounter());
   }
 
@@ -141,7 +142,7 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
       switch (property) {
         case NO_LOST_WRITES -> {
           count(Measure.LOST_WRITES);
-          lossCauses.add(excuse);
+          lossCauses.merge(excuse, 1L, Long::sum);
           lossTimes.add(lossTime(Objects.requireNonNull(earlier).time(), excuse));
         }
         case NO_LOST_UPDATES -> count(Measure.LOST_UPDATES);
@@ -190,14 +191,14 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
     if (fact instanceof HintMerged) {
       int hintsBefore = auditor.pendingHints();
       auditor.on(new Sighting(fact, node, time, 0));
-      runNotes.onHint(auditor.pendingHints() == hintsBefore);
+      diagnoser.onHint(auditor.pendingHints() == hintsBefore);
     } else {
       auditor.on(new Sighting(fact, node, time, 0));
     }
     if (fact instanceof Crashed) {
       crashes.add(time);
     }
-    runNotes.on(fact, node, time);
+    diagnoser.on(fact, node, time);
     sampleHints(time);
     movements.on(fact, node, time);
     boolean isMeasured = time >= warmUpNanos && time <= durationNanos;
@@ -213,6 +214,13 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
     }
   }
 
+  @Override
+  public void onOperation(long scheduled, long ended, boolean succeeded) {
+    if (!succeeded) {
+      diagnoser.onFailure();
+    }
+  }
+
   private void countRequest(QuorumFact fact) {
     switch (fact) {
       case ReadReturned read -> {
@@ -222,7 +230,7 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
         }
       }
       // The Java driver tries a second coordinator, so its own count is used.
-      case Unavailable refused when !runNotes.usesJavaDriver() -> count(Measure.UNAVAILABLE);
+      case Unavailable refused when !diagnoser.usesJavaDriver() -> count(Measure.UNAVAILABLE);
       case TimedOut timedOut -> count(Measure.TIMEOUTS);
       case FailedOver failover -> count(Measure.FAILOVERS);
       case Speculated speculated -> count(Measure.SPECULATIONS);
@@ -283,9 +291,8 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
                     MetricUnit.COUNT,
                     List.of(new Panel.Line("all servers", List.copyOf(pendingHints)))));
     return new Measurements(
-            Stream.of(Measure.values()).map(measure -> value(measure, end)).toList(),
-            panels,
-            notes())
+            Stream.of(Measure.values()).map(measure -> value(measure, end)).toList(), panels)
+        .withDiagnostics(diagnostics())
         .withInapplicable(
             Stream.of(Measure.values())
                 .filter(measure -> !applies(measure))
@@ -309,38 +316,46 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
     return measure.figure().problemIfAny(amounts.getOrDefault(measure, 0L), noun, fate);
   }
 
-  private List<String> notes() {
-    List<String> notes = new ArrayList<>();
-    movements.note(config.isDynamo()).ifPresent(notes::add);
-    notes.addAll(runNotes.notes());
-    notes.addAll(new ConfiguredQuorumGuarantees(config).notes());
-    explainAnomalies(notes);
-    return notes;
-  }
-
-  private void explainAnomalies(List<String> notes) {
-    if (amounts.containsKey(Measure.FALLBACKS)) {
-      notes.add("Fallback servers stood in for replicas, so reads may miss acknowledged writes.");
+  private List<Diagnostic> diagnostics() {
+    List<Diagnostic> found = new ArrayList<>(diagnoser.diagnose());
+    movements.diagnose(config.isDynamo()).ifPresent(found::add);
+    long lost = amounts.getOrDefault(Measure.LOST_WRITES, 0L);
+    long overwritten = lossCauses.getOrDefault(Excuse.TIMESTAMPS, 0L);
+    long unsynced = lossCauses.getOrDefault(Excuse.UNSYNCED, 0L);
+    // An append that is a lost write is also a lost update.
+    long updates = Math.max(0, amounts.getOrDefault(Measure.LOST_UPDATES, 0L) - lost);
+    if (!config.usesVectorClocks() && isNotableShare(overwritten + updates, lost + updates)) {
+      found.add(
+          QuorumDiagnostics.LOST_WRITES
+              .of(
+                  "the highest timestamp wins, so clock skew loses writes, and concurrent appends lose updates")
+              .withSubject("timestamps"));
     }
-    if (!config.usesVectorClocks()
-        && (lossCauses.contains(Excuse.TIMESTAMPS) || amounts.containsKey(Measure.LOST_UPDATES))) {
-      notes.add(
-          "The highest timestamp wins: clock skew loses writes, and concurrent appends lose updates.");
+    if (isNotableShare(unsynced, lost)) {
+      found.add(
+          QuorumDiagnostics.LOST_WRITES
+              .of(
+                  "a crash loses a replica's writes of up to "
+                      + Durations.format(config.server().commitLogSyncPeriod())
+                      + ", even acknowledged ones")
+              .withSubject("commitlog_sync")
+              .withRemedy("commitlog_sync: batch keeps them"));
     }
-    if (lossCauses.contains(Excuse.UNSYNCED)) {
-      notes.add(
-          "A crash may lose a replica's writes of the last "
-              + Durations.format(config.server().commitLogSyncPeriod())
-              + ", even acknowledged ones.");
+    if (isNotableShare(lossCauses.getOrDefault(Excuse.DEAD_REPLICA, 0L), lost)) {
+      found.add(
+          QuorumDiagnostics.LOST_WRITES
+              .of(
+                  config.replicas() == 1
+                      ? "a dead server's ranges had no other replica, so their rows are lost"
+                      : "a dead server's ranges were copied from one surviving replica, which had missed writes")
+              .withSubject("dead server"));
     }
     if (amounts.containsKey(Measure.RESURRECTED) && amounts.containsKey(Measure.PURGED)) {
-      notes.add(
-          "Tombstones are purged right after gc_grace_seconds; Cassandra waits for a compaction, so fewer deletes may be undone.");
+      found.add(
+          QuorumDiagnostics.EARLY_PURGE.of(
+              "tombstones are purged right after gc_grace_seconds; Cassandra waits for a compaction, so fewer deletes may be undone"));
     }
-    if (amounts.containsKey(Measure.DIVERGENT) && config.repairInterval().isEmpty()) {
-      notes.add(
-          "No anti-entropy runs, so a replica that misses a write and its hint may stay stale.");
-    }
+    return found;
   }
 
   /** Returns whether the run used the feature that a figure is about. */

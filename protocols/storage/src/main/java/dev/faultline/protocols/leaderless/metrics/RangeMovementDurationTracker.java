@@ -1,5 +1,6 @@
 package dev.faultline.protocols.leaderless.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.leaderless.QuorumFact.RingChanged;
@@ -40,8 +41,8 @@ final class RangeMovementDurationTracker {
     return hasMoved;
   }
 
-  Optional<String> note(boolean isDynamo) {
-    return blockedChange.note(isDynamo);
+  Optional<Diagnostic> diagnose(boolean isDynamo) {
+    return blockedChange.diagnose(isDynamo);
   }
 
   MetricValue longest(Metric figure, long end) {

@@ -3,7 +3,6 @@ package dev.faultline.protocols.leaderless.server;
 import static dev.faultline.protocols.storage.StorageCorrection.COMMIT_LOG_LAG_BLOCKS_WRITES;
 
 import dev.faultline.disk.BackgroundSync;
-import dev.faultline.protocols.leaderless.AuditFact.WriteBlocked;
 import dev.faultline.protocols.leaderless.config.ServerSettings;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -59,7 +58,6 @@ final class PeriodicCommitLog {
       // A slow disk counts as an effective fault only if it delays a sync that is awaited.
       server.storage.whenDurable(() -> {});
     }
-    server.context.report(new WriteBlocked());
     blocked.add(new BlockedWrite(server.context.nanoTime(), write));
   }
 

@@ -6,10 +6,11 @@ import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
+import dev.faultline.protocols.leaderless.QuorumDiagnostics;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -65,16 +66,17 @@ public final class ReadFreshnessMetricCollector implements MetricCollector {
 
   @Override
   public Measurements measure(long end) {
-    List<String> notes = new ArrayList<>();
-    notes.add(
-        "t runs from a write's acknowledgement to the start of an uncached read, at its client.");
-    if (failed > 0) {
-      notes.add(
-          "freshness leaves out the probe reads that failed: "
-              + MetricUnit.COUNT.format((double) failed));
+    Measurements measured = new Measurements(List.of(freshAtZero(), timeToFresh()), curve());
+    long probes = failed + byDelay.values().stream().mapToLong(Tally::reads).sum();
+    if ((double) failed <= STALE_TARGET * (double) probes) {
+      return measured;
     }
-    MetricValue timeToFresh = timeToFresh(notes);
-    return new Measurements(List.of(freshAtZero(), timeToFresh), curve(), notes);
+    String text =
+        "freshness leaves out the probe reads that failed: "
+            + NumberFormats.count(failed)
+            + " of "
+            + NumberFormats.count(probes);
+    return measured.withDiagnostics(List.of(QuorumDiagnostics.FAILED_PROBES.of(text)));
   }
 
   private MetricValue freshAtZero() {
@@ -84,8 +86,8 @@ public final class ReadFreshnessMetricCollector implements MetricCollector {
         : AT_ZERO.exactly(first.freshShare());
   }
 
-  /** Finds the time from which all delays meet the target, and notes the counts behind it. */
-  private MetricValue timeToFresh(List<String> notes) {
+  /** Finds the time from which all delays meet the target. */
+  private MetricValue timeToFresh() {
     Tally later = null;
     for (Tally tally : byDelay.reversed().values()) {
       if (tally.reads() < MIN_READS_FOR_TARGET) {
@@ -93,16 +95,9 @@ public final class ReadFreshnessMetricCollector implements MetricCollector {
       }
       if (tally.staleShare() > STALE_TARGET) {
         if (later == null) {
-          notes.add(
-              "too many reads were still stale at the longest delay of 'freshnessProbe'; add a longer one");
           // The reason is part of the signature of a missed gate, so its words must not change.
           return TIME_TO_FRESH.atLeast(tally.delay, "freshnessProbe has no longer delay");
         }
-        notes.add(
-            "t for 99.9 % is interpolated between "
-                + tally.describe()
-                + " and "
-                + later.describe());
         return TIME_TO_FRESH.exactly(crossing(tally, later));
       }
       later = tally;
@@ -165,15 +160,6 @@ public final class ReadFreshnessMetricCollector implements MetricCollector {
 
     double staleShare() {
       return (double) stale / (double) reads();
-    }
-
-    String describe() {
-      return MetricUnit.NANOSECONDS.format((double) delay)
-          + " ("
-          + MetricUnit.COUNT.format((double) stale)
-          + " of "
-          + MetricUnit.COUNT.format((double) reads())
-          + " stale)";
     }
   }
 }

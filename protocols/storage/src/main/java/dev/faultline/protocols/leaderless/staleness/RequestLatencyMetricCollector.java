@@ -47,7 +47,7 @@ public final class RequestLatencyMetricCollector implements MetricCollector {
 
   @Override
   public Measurements measure(long end) {
-    return new Measurements(List.of(p99(READ, reads), p99(WRITE, writes)), List.of(), List.of());
+    return new Measurements(List.of(p99(READ, reads), p99(WRITE, writes)), List.of());
   }
 
   private static MetricValue p99(Metric figure, Latencies latencies) {

@@ -86,7 +86,7 @@ final class QuorumConfigWarnings {
           "driver");
     }
     DriverSettings driver = active.get();
-    boolean hasRegions = CassandraDifferenceWarnings.hasSeveralRegions(run);
+    boolean hasRegions = CassandraDifferenceFinder.hasSeveralRegions(run);
     return Stream.of(
             unless(false, "mode: dynamo, or driver: false", "clientHeartbeat"),
             unless(

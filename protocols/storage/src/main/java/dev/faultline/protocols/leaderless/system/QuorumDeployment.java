@@ -2,6 +2,7 @@ package dev.faultline.protocols.leaderless.system;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.FactCoverageGoal;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Topology;
@@ -36,6 +37,7 @@ import dev.faultline.protocols.leaderless.server.QuorumNode;
 import dev.faultline.protocols.leaderless.staleness.ReadFreshnessMetricCollector;
 import dev.faultline.protocols.leaderless.staleness.RequestLatencyMetricCollector;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlacedReplicaSets;
 import dev.faultline.simulation.Recovery;
@@ -55,7 +57,10 @@ import java.util.stream.IntStream;
 
 /** The servers, clients and checks of one cluster. */
 final class QuorumDeployment
-    implements DeclaredDeployment<QuorumMessage>, MetricCollector.Provider, PlacedReplicaSets {
+    implements DeclaredDeployment<QuorumMessage>,
+        MetricCollector.Provider,
+        DiagnosticProvider,
+        PlacedReplicaSets {
   /** How often each timeout or interval may pass in the recovery. */
   private static final int RECOVERY_ROUNDS = 10;
 
@@ -157,6 +162,11 @@ final class QuorumDeployment
   @Override
   public List<Misfit> misfits(RunSettings run) {
     return QuorumConfigWarnings.misfits(setup, run);
+  }
+
+  @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return CassandraDifferenceFinder.differences(config, run, isDefault);
   }
 
   @Override

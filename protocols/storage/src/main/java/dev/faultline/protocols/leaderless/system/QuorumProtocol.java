@@ -1,11 +1,14 @@
 package dev.faultline.protocols.leaderless.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.cache.CacheSafetyRules;
 import dev.faultline.protocols.cache.flawed.CacheFlaws;
 import dev.faultline.protocols.cache.system.CacheLayerFactory;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.leaderless.QuorumClusterSetup;
+import dev.faultline.protocols.leaderless.QuorumDiagnostics;
 import dev.faultline.protocols.leaderless.QuorumSafetyRules;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.flawed.QuorumFlaws;
@@ -24,7 +27,8 @@ import java.util.stream.Stream;
 
 /** The protocol {@code quorum-store}. */
 @BuiltInProtocol(QuorumProtocol.NAME)
-public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
+public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig>
+    implements ModelScope.Provider {
   static final String NAME = "quorum-store";
 
   public QuorumProtocol() {
@@ -39,6 +43,38 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
   }
 
   @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "Cassandra 5.0 and its Java driver 4, or Dynamo",
+        List.of(
+            "consistency levels and regions",
+            "hints, read repair and anti-entropy",
+            "gossip and membership changes",
+            "the commit log",
+            "the driver's timeouts, retries and failover"),
+        List.of(
+            "compaction",
+            "GC pauses",
+            "data from before the run",
+            "other drivers",
+            "start-up time",
+            "the cost of tombstones",
+            "lightweight transactions, TTLs, batches and scans",
+            "rows with several columns",
+            "changes of the replication factor",
+            "the dynamic snitch",
+            "digest reads",
+            "one copy of a write per remote region",
+            "separate pools for reads and writes",
+            "token allocation"));
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return CacheLayerFactory.withDiagnosticTypes(QuorumDiagnostics.ALL);
+  }
+
+  @Override
   public QuorumConfig defaults() {
     return QuorumConfig.DEFAULT;
   }
@@ -50,7 +86,7 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig> {
 
   @Override
   public List<Misfit> unsuitableDefaults(QuorumConfig config, RunSettings run) {
-    return CassandraDifferenceWarnings.of(config, run);
+    return CassandraDifferenceFinder.unsuitableDefaults(config, run);
   }
 
   @Override

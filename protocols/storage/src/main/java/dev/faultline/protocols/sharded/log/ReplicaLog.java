@@ -23,7 +23,6 @@ import dev.faultline.protocols.sharded.ShardMessage.Wake;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.GroupElection;
 import dev.faultline.values.NodeId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +47,6 @@ public final class ReplicaLog<O, R> implements EmbeddedRaftLog.Host {
 
   /** A failed transfer blocks writes for an election timeout, so attempts are this far apart. */
   private static final int HEARTBEATS_BETWEEN_TRANSFERS = 40;
-
-  private static final long STALL_NANOS = Duration.ofMillis(10).toNanos();
 
   private final Context<ShardMessage> context;
   private final List<NodeId> replicas;
@@ -163,15 +160,7 @@ public final class ReplicaLog<O, R> implements EmbeddedRaftLog.Host {
         done.accept(result);
         return;
       }
-      long committed = context.nanoTime();
-      disk.hold(
-          syncs,
-          () -> {
-            if (context.nanoTime() - committed > STALL_NANOS) {
-              context.report(new LeaderDiskStalled());
-            }
-            done.accept(result);
-          });
+      disk.hold(syncs, () -> done.accept(result));
     }
   }
 

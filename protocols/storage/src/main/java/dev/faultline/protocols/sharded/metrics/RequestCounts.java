@@ -17,7 +17,6 @@ import java.util.Map;
 
 /** Counts the requests of clients, and where they were served. */
 final class RequestCounts {
-  private static final long MIN_REQUESTS_PER_SERVER = 30;
 
   /** Sorted wherever its order matters. */
   private final Map<NodeId, Long> served = new HashMap<>();
@@ -68,22 +67,10 @@ final class RequestCounts {
     return List.of(
         ShardedStoreMetric.REDIRECTS.exactly(redirects),
         ShardedStoreMetric.LOAD_SKEW.ratio(
-            mostServed() * served.size(), total, "no request was served"),
+            Collections.max(served.values()) * served.size(), total, "no request was served"),
         ShardedStoreMetric.SHARDS_PER_QUERY.ratio(shardsQueried, queries, "there were no queries"),
         ShardedStoreMetric.HEDGE_OVERHEAD.ratio(hedges, shardReads, "there were no reads"),
         ShardedStoreMetric.PARTIAL_ANSWERS.ratio(partialAnswers, answers, "no query was answered"));
-  }
-
-  long mostServed() {
-    return Collections.max(served.values());
-  }
-
-  /** Returns the load skew, or 1 if there were too few requests to tell it from chance. */
-  double loadSkew() {
-    long total = served.values().stream().mapToLong(Long::longValue).sum();
-    return total < MIN_REQUESTS_PER_SERVER * served.size()
-        ? 1
-        : (double) mostServed() * served.size() / (double) total;
   }
 
   Panel bars() {

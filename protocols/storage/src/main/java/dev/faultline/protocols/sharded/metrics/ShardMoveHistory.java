@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.protocols.sharded.ShardFact.ChunkSent;
@@ -7,8 +8,8 @@ import dev.faultline.protocols.sharded.ShardFact.MoveFinished;
 import dev.faultline.protocols.sharded.ShardFact.MoveStarted;
 import dev.faultline.protocols.sharded.ShardFact.ShardActivated;
 import dev.faultline.protocols.sharded.ShardFact.ShardFenced;
+import dev.faultline.protocols.sharded.ShardedDiagnostics;
 import dev.faultline.trace.Fact;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -132,25 +133,26 @@ final class ShardMoveHistory {
             .limit(MAX_MOVES_DRAWN)
             .flatMap(move -> phases(move, Math.min(end, move.finished)))
             .toList();
-    return phases.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Panel.Timeline("Shard moves", phases));
+    String title =
+        moves.size() > MAX_MOVES_DRAWN
+            ? "Shard moves, the first " + MAX_MOVES_DRAWN
+            : "Shard moves";
+    return phases.isEmpty() ? Optional.empty() : Optional.of(new Panel.Timeline(title, phases));
   }
 
-  List<String> notes(boolean stoppedEarly) {
-    List<String> notes = new ArrayList<>();
-    if (running > 0 && !stoppedEarly) {
-      notes.add(
-          "The load ended with "
-              + running
-              + " of "
-              + moves.size()
-              + " started moves unfinished, and more may have been waiting. Raise duration, moves.throttle or moves.concurrency.");
+  Optional<Diagnostic> unfinished() {
+    if (running == 0) {
+      return Optional.empty();
     }
-    if (moves.size() > MAX_MOVES_DRAWN) {
-      notes.add("The chart shows the first " + MAX_MOVES_DRAWN + " of " + moves.size() + " moves.");
-    }
-    return notes;
+    return Optional.of(
+        ShardedDiagnostics.UNFINISHED_MOVES
+            .of(
+                "the load ended with "
+                    + running
+                    + " of "
+                    + moves.size()
+                    + " started moves unfinished, and more may have been waiting")
+            .withRemedy("raise duration, moves.throttle or moves.concurrency"));
   }
 
   private static Stream<Panel.Interval> phases(Move move, long end) {

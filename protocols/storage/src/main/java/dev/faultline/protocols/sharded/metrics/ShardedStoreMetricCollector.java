@@ -1,5 +1,6 @@
 package dev.faultline.protocols.sharded.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
@@ -11,6 +12,7 @@ import dev.faultline.protocols.sharded.ShardFact.MembersChanged;
 import dev.faultline.protocols.sharded.ShardFact.ScheduledChangeSkipped;
 import dev.faultline.protocols.sharded.ShardFact.ShardSplit;
 import dev.faultline.protocols.sharded.ShardFact.ShardsMerged;
+import dev.faultline.protocols.sharded.ShardedDiagnostics;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.simulation.Tier;
 import dev.faultline.trace.Fact;
@@ -18,7 +20,6 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -30,10 +31,6 @@ import java.util.stream.Stream;
  */
 public final class ShardedStoreMetricCollector implements MetricCollector {
   private static final int WINDOWS = 40;
-  private static final double NOTABLE_SKEW = 2;
-
-  /** CockroachDB's {@code kv.range_split.load_qps_threshold}; TiKV's is 3 000. */
-  private static final double SPLIT_RATE = 2_500;
 
   private final ShardedConfig config;
   private final long storedBytes;
@@ -119,34 +116,26 @@ public final class ShardedStoreMetricCollector implements MetricCollector {
     List<Panel> panels = new ArrayList<>();
     moves.timeline(end).ifPresent(timeline -> panels.addAll(List.of(timeline, latencyOverTime())));
     panels.add(requests.bars());
-    List<String> notes = new ArrayList<>(moves.notes(/* stoppedEarly= */ end < durationNanos));
-    if (!moves.isEmpty()) {
-      smallSample("during", duringMoves).ifPresent(notes::add);
-      smallSample("outside", outsideMoves).ifPresent(notes::add);
+    List<Diagnostic> found = new ArrayList<>();
+    if (end == durationNanos) {
+      moves.unfinished().ifPresent(found::add);
     }
-    skipped.forEach(number ->
-        notes.add(
-            "Scheduled change "
-                + (number + 1)
-                + ", in order of time, was skipped: it would change nothing, or names a removed server."));
-    if (wouldBalanceByLoad(end - warmUpNanos)) {
-      notes.add(
-          "TiKV and CockroachDB split and move ranges by load, so their load skew would be lower, unless one key or rising keys cause it.");
+    for (int number : skipped) {
+      String change = "scheduled change " + (number + 1);
+      found.add(
+          ShardedDiagnostics.SKIPPED_CHANGE
+              .of(
+                  change
+                      + ", in order of time, was skipped: it would change nothing, or names a removed server")
+              .withSubject(change));
     }
-    return new Measurements(values, panels, notes)
+    return new Measurements(values, panels)
+        .withDiagnostics(found)
         .withInapplicable(
             Stream.of(ShardedStoreMetric.values())
                 .filter(figure -> !applies(figure))
                 .map(ShardedStoreMetric::figure)
                 .toList());
-  }
-
-  /** Real systems leave a skew alone unless it costs CPU time or is at a high rate. */
-  private boolean wouldBalanceByLoad(long measuredNanos) {
-    return config.partitioning().isOrdered()
-        && requests.loadSkew() >= NOTABLE_SKEW
-        && (config.work().isPresent()
-            || (double) requests.mostServed() >= SPLIT_RATE * (double) measuredNanos / 1e9);
   }
 
   /** Returns whether the run used the feature that a figure is about. */
@@ -169,17 +158,6 @@ public final class ShardedStoreMetricCollector implements MetricCollector {
       case HEDGE_OVERHEAD -> config.hedging().isPresent();
       case PARTIAL_ANSWERS -> config.partialAfter().isPresent();
     };
-  }
-
-  private static Optional<String> smallSample(String when, Latencies latencies) {
-    return latencies.count() == 0 || latencies.count() >= 100
-        ? Optional.empty()
-        : Optional.of(
-            "The p99 "
-                + when
-                + " moves is the maximum of a sample of only "
-                + latencies.count()
-                + ".");
   }
 
   private static MetricValue p99(

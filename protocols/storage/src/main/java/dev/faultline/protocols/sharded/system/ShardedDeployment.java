@@ -4,6 +4,8 @@ import static dev.faultline.protocols.storage.StorageCorrection.SHARD_REPLICAS_A
 
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Topology;
@@ -29,12 +31,13 @@ import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.directory.DirectoryAdministrator;
 import dev.faultline.protocols.sharded.directory.DirectoryNode;
 import dev.faultline.protocols.sharded.invariants.ShardInvariants;
-import dev.faultline.protocols.sharded.metrics.ShardedRunNoteCollector;
+import dev.faultline.protocols.sharded.metrics.ShardedDifferenceCollector;
 import dev.faultline.protocols.sharded.metrics.ShardedStoreMetricCollector;
 import dev.faultline.protocols.sharded.server.StorageNode;
 import dev.faultline.protocols.sharded.table.TableService;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceConfigurer;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlacedReplicaSets;
 import dev.faultline.simulation.ReplicaSet;
@@ -57,6 +60,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedClusterSetup 
     implements DeclaredDeployment<ShardMessage>,
         ServiceConfigurer,
         MetricCollector.Provider,
+        DiagnosticProvider,
         PlacedReplicaSets {
   static ShardedDeployment of(ShardedClusterSetup cluster) {
     ShardedConfig config = cluster.config();
@@ -186,7 +190,17 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedClusterSetup 
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
         new ShardedStoreMetricCollector(
-            cluster.config(), cluster.servers(), warmUpNanos, durationNanos),
-        new ShardedRunNoteCollector(cluster.config(), cluster.servers().size(), durationNanos));
+            cluster.config(), cluster.servers(), warmUpNanos, durationNanos));
+  }
+
+  @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return new ShardedDifferenceFinder(cluster.config(), run).differences();
+  }
+
+  @Override
+  public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
+    return List.of(
+        new ShardedDifferenceCollector(cluster.config(), cluster.servers().size(), durationNanos));
   }
 }

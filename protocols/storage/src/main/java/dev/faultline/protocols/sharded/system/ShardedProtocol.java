@@ -1,5 +1,7 @@
 package dev.faultline.protocols.sharded.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.cache.CacheSafetyRules;
 import dev.faultline.protocols.cache.flawed.CacheFlaws;
 import dev.faultline.protocols.cache.system.CacheLayerFactory;
@@ -7,6 +9,7 @@ import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.sharded.ShardOwnershipRules;
 import dev.faultline.protocols.sharded.ShardedClusterSetup;
+import dev.faultline.protocols.sharded.ShardedDiagnostics;
 import dev.faultline.protocols.sharded.config.ConfigValidator;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
 import dev.faultline.protocols.sharded.config.UnusedSettingsFinder;
@@ -28,7 +31,7 @@ import java.util.stream.Stream;
 /** The protocol {@code sharded-store}. */
 @BuiltInProtocol(ShardedProtocol.NAME)
 public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
-    implements Protocol<ShardedConfig> {
+    implements Protocol<ShardedConfig>, ModelScope.Provider {
   static final String NAME = "sharded-store";
 
   public ShardedProtocol() {
@@ -40,6 +43,34 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
                         "A table whose shards are replicated with Raft, and move, split and merge while in use (after Bigtable, Chang and others, 2006, and TiKV).")
                     .services(TableService.NAME)
                     .tiers(Tier.SERVERS, ShardedClusterSetup.DIRECTORY, CacheLayerFactory.TIER))));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "a store like TiKV or CockroachDB, but neither exactly",
+        List.of(
+            "Raft replication and elections",
+            "reads by index or lease",
+            "moves, splits and merges",
+            "cached routes",
+            "hedged and partial queries"),
+        List.of(
+            "transactions",
+            "the storage engine",
+            "balancing by load",
+            "gateway nodes",
+            "automatic replacement of dead servers",
+            "leases that outlast a Raft leader",
+            "reactions to slow or full disks",
+            "clock offsets",
+            "secondary indexes",
+            "compression"));
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return CacheLayerFactory.withDiagnosticTypes(ShardedDiagnostics.ALL);
   }
 
   @Override
@@ -66,7 +97,7 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
   public List<Misfit> unsuitableDefaults(ShardedConfig config, RunSettings run) {
     return Stream.concat(
             WorkloadTableMismatchFinder.ofDefaults(config, run).stream(),
-            new CockroachDifferenceWarnings(config, run).find())
+            new ShardedDifferenceFinder(config, run).unsuitableDefaults())
         .toList();
   }
 

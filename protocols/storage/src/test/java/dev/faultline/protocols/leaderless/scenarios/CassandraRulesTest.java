@@ -157,7 +157,6 @@ class CassandraRulesTest {
           faults=[{ at: 1s, disk: { target: n1, corrupt: 1% } }]     | system.config.mode=dynamo                | SSTable
           faults=[{ at: 1s, clock: { target: n1, jump: -5s } }]      | system.config.write_request_timeout=6s   | internode_timeout
           system.config.valueSize=20MB                               | workload.mix={ get: 100% }               | max_mutation_size
-          system.config.num_tokens=1                                 | system.nodes=3                           | tokens are random
           """)
   void aScenarioThatDependsOnADifferenceIsWarned(String cause, String cure, String subject) {
     assertThat(warnings(cause)).singleElement().asString().contains(subject);
@@ -166,32 +165,6 @@ class CassandraRulesTest {
 
   private static List<String> warnings(String... overrides) {
     return Scenarios.settingWarnings(Scenarios.parse(CLUSTER, overrides));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"QUORUM, 'n1, n2, n3, n4', digest", "ONE, 'n1, n2], us: [n3, n4', one copy"})
-  void trafficThatCassandraSavesIsWarnedOfIfBandwidthIsLimited(
-      String level, String regions, String subject) {
-    String[] cluster = {
-      "system.config={ readConsistency: " + level + ", writeConsistency: ONE }",
-      "network.regions={ eu: [" + regions + "] }"
-    };
-
-    assertThat(warnings(cluster)).noneMatch(warning -> warning.contains("bandwidth"));
-    assertThat(warnings(Scenarios.prepend("network.nodeBandwidth=1Gbit/s", cluster)))
-        .filteredOn(warning -> warning.contains("bandwidth"))
-        .singleElement()
-        .asString()
-        .contains(subject);
-  }
-
-  @Test
-  void oneReplicaInEachRegionNeedsNoMoreBandwidthThanInCassandra() {
-    assertThat(
-            warnings(
-                "system.config={ replication: { eu: 1, us: 1 } }",
-                "network={ nodeBandwidth: 1Gbit/s, regions: { eu: [n1, n2], us: [n3, n4] } }"))
-        .noneMatch(warning -> warning.contains("one copy"));
   }
 
   private static boolean hasNote(StoreRun run, String words) {
@@ -213,9 +186,8 @@ class CassandraRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100ms, 50, true, true", "100ms, 0, true, false", "1ms, 50, false, false"})
-  void droppedRequestsAndTheSharedWorkersAreNamed(
-      String work, int reads, boolean drops, boolean shares) {
+  @CsvSource({"100ms, 50, true", "100ms, 0, true", "1ms, 50, false"})
+  void droppedRequestsAreNamed(String work, int reads, boolean drops) {
     StoreRun run =
         StoreRun.of(
             CLUSTER,
@@ -224,7 +196,6 @@ class CassandraRulesTest {
                 .formatted(work, reads, 100 - reads));
 
     assertThat(hasNote(run, "replicas dropped")).isEqualTo(drops);
-    assertThat(hasNote(run, "a pool for each")).isEqualTo(shares);
   }
 
   @ParameterizedTest
@@ -239,6 +210,20 @@ class CassandraRulesTest {
                 .formatted(stopped));
 
     assertThat(hasNote(run, "unless it is forced")).isEqualTo(isNamed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1ms, true", "0s, false"})
+  void aRepairThatWouldCompeteWithRequestsIsNamed(String work, boolean isNamed) {
+    StoreRun run =
+        StoreRun.of(
+            CLUSTER,
+            "duration=6s",
+            "workload.work=" + work,
+            "system.config={ repairInterval: 2s, hinted_handoff_enabled: false }",
+            "faults=[{ at: 0s, for: 3s, partition: { isolate: n1 } }]");
+
+    assertThat(hasNote(run, "only bandwidth")).isEqualTo(isNamed);
   }
 
   @Test

@@ -42,7 +42,8 @@ class DeadServerTest {
     assertThat(run.figure("lostWrites")).isZero();
     assertThat(run.figure("divergentKeys")).isZero();
     assertThat(run.notes())
-        .anyMatch(note -> note.contains("one surviving replica"))
+        .anyMatch(note -> note.contains("streams all its data"))
+        .noneMatch(note -> note.contains("dead server's ranges"))
         .noneMatch(note -> note.contains("membership change"));
   }
 
@@ -145,7 +146,7 @@ class DeadServerTest {
         run("{ at: 2s, for: 1s, wipe: { target: n1 } }, { at: 6s, remove: { target: n2 } }");
 
     assertThat(run.notes())
-        .anyMatch(note -> note.contains("Replace n1 first"))
+        .anyMatch(note -> note.contains("replace n1 first"))
         .noneMatch(note -> note.contains("restart of n1"));
   }
 

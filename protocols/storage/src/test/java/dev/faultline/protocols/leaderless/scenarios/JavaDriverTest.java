@@ -4,6 +4,8 @@ import static dev.faultline.testkit.scenario.ServiceLevelAssertions.errors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.history.OperationClass;
+import dev.faultline.protocols.leaderless.QuorumDiagnostics;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -214,6 +216,36 @@ class JavaDriverTest {
     assertThat(run.notes()).anyMatch(note -> note.contains("Java driver would"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          faults=[{ at: 1s, crash: { target: n1 } }] | does not retry
+          faults=[{ at: 1s, stop: { target: servers } }] | NoNodeAvailable
+          system.config.driver={ advanced.connection.max-requests-per-connection: 2 } | NodeUnavailable
+          """)
+  void onlyTheErrorThatCausesTheLossesIsExplained(String cause, String words) {
+    assertThat(StoreRun.of(BUSY, cause).result().measurements().diagnostics())
+        .filteredOn(QuorumDiagnostics.DRIVER_ERROR::matches)
+        .singleElement()
+        .asString()
+        .contains(words);
+  }
+
+  @Test
+  void aFewTimeoutsAmongManyRefusalsAreNotExplained() {
+    StoreRun run =
+        StoreRun.of(
+            BUSY,
+            "duration=10s",
+            "system.config={ readConsistency: ALL, writeConsistency: ALL }",
+            "faults=[{ at: 1s, for: 8s, stop: { target: n3 } }]");
+
+    assertThat(run.result().traffic().classes().of(OperationClass.TIMED_OUT)).isPositive();
+    assertThat(run.reports(QuorumDiagnostics.DRIVER_ERROR)).isFalse();
+  }
+
   @Test
   void settingsThatCannotApplyAreReported() {
     assertThat(
@@ -255,7 +287,7 @@ class JavaDriverTest {
   }
 
   @Test
-  void whatHidesARestartedServerThatHearsNoPeerIsNamed() {
+  void aRestartedServerThatHearsNoPeerIsNamed() {
     String quorum =
         """
         duration: 60s
@@ -267,12 +299,8 @@ class JavaDriverTest {
         """;
 
     assertThat(StoreRun.of(quorum).notes())
-        .anyMatch(note -> note.contains("assumed that unreachable peers were up"))
-        .anyMatch(note -> note.contains("after Unavailable"));
+        .anyMatch(note -> note.contains("assumed that unreachable peers were up"));
     assertThat(StoreRun.of(quorum, "faults[1]=null").notes())
         .noneMatch(note -> note.contains("Unavailable"));
-    assertThat(StoreRun.of(quorum, DRIVER + "false").notes())
-        .anyMatch(note -> note.contains("more or fewer requests"))
-        .noneMatch(note -> note.contains("would lose more"));
   }
 }

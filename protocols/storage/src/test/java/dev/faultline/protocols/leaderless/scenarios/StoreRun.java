@@ -2,6 +2,7 @@ package dev.faultline.protocols.leaderless.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
@@ -40,6 +41,10 @@ record StoreRun(RunResult result) {
   long lost() {
     return result.traffic().classes().total()
         - result.traffic().classes().of(OperationClass.SUCCEEDED);
+  }
+
+  boolean reports(DiagnosticType type) {
+    return result.measurements().diagnostics().stream().anyMatch(type::matches);
   }
 
   List<String> notes() {

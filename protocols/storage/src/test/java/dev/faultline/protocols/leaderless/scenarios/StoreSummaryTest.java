@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.protocols.leaderless.QuorumDiagnostics;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,27 +50,38 @@ class StoreSummaryTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "system.config.readConsistency=ONE | Reads may miss",
-        "system.config.read_repair=NONE | Monotonic reads",
         "faults=[{at: 1s, clock: {target: c1, jump: -1h}}] | highest timestamp",
-        "faults=[{at: 1900ms, crash: {target: all}}] | A crash may lose"
+        "faults=[{at: 1900ms, crash: {target: all}}] | a crash loses"
       })
   void aNoteNamesTheWeaknessThatARunHas(String override, String subject) {
     assertThat(calm(override).notes()).anyMatch(note -> note.contains(subject));
   }
 
-  @Test
-  void aNoteExplainsStaleReplicasAndFallbacks() {
-    assertThat(
-            StoreRun.run(
-                    "calm",
-                    "duration=2s",
-                    "system.config.hinted_handoff_enabled=false",
-                    "faults=[{at: 1s, stop: {target: n2}}]",
-                    "workload.keys.count=1000")
-                .notes())
-        .anyMatch(note -> note.contains("anti-entropy"));
-    assertThat(StoreRun.run("sloppy-quorum").notes()).anyMatch(note -> note.contains("Fallback"));
+  @ParameterizedTest
+  @CsvSource({"ALL, true", "QUORUM, false"})
+  void theTimeToRestartIsNamedIfItProlongsAnOutage(String level, boolean isNamed) {
+    StoreRun run =
+        StoreRun.run(
+            "calm",
+            "duration=3s",
+            "system.config.readConsistency=" + level,
+            "faults=[{at: 1s, for: 1s, stop: {target: n2}}]");
+
+    assertThat(run.reports(QuorumDiagnostics.RESTART_TIME)).isEqualTo(isNamed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, true", "100000, false"})
+  void hintsThatMergeAreNamed(int keys, boolean isNamed) {
+    StoreRun run =
+        StoreRun.run(
+            "calm",
+            "duration=15s",
+            "workload.rate=50/s",
+            "workload.keys.count=" + keys,
+            "faults=[{at: 1s, for: 2s, stop: {target: n2}}]");
+
+    assertThat(run.reports(QuorumDiagnostics.HINT_DELIVERY)).isEqualTo(isNamed);
   }
 
   @ParameterizedTest
@@ -98,14 +110,8 @@ class StoreSummaryTest {
             "workload.work=" + work,
             "faults=[{at: 1s, for: 2s, stop: {target: n2}}]");
 
-    assertThat(run.notes().stream().anyMatch(note -> note.contains("Hints take no worker")))
+    assertThat(run.notes().stream().anyMatch(note -> note.contains("hints take no worker")))
         .isEqualTo(isNamed);
-  }
-
-  @Test
-  void thePromisesDoNotCoverACache() {
-    assertThat(StoreRun.run("cache-lost-invalidation").result().measurements().notes())
-        .contains("Uncached reads see acknowledged writes.");
   }
 
   @Test

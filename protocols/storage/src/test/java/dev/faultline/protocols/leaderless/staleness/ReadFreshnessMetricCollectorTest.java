@@ -79,6 +79,11 @@ class ReadFreshnessMetricCollectorTest {
     meter.on(new Probed(0, Probed.Result.FAILED), CLIENT, 15);
     Measurements measured = measure(10_000, 0, 0, 0);
     assertThat(amounts(measured)).containsExactly(1.0, 0.0);
-    assertThat(measured.notes()).anyMatch(note -> note.endsWith("failed: 1"));
+    assertThat(measured.diagnostics()).isEmpty();
+
+    for (int probe = 0; probe < 99; probe++) {
+      meter.on(new Probed(0, Probed.Result.FAILED), CLIENT, 15);
+    }
+    assertThat(meter.measure(20).notes()).singleElement().asString().contains("failed: 100 of");
   }
 }

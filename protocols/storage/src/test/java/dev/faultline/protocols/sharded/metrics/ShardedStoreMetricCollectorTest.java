@@ -76,7 +76,7 @@ class ShardedStoreMetricCollectorTest {
         .contains(
             ShardedStoreMetric.UNAVAILABLE_TIME.unmeasured("no shard move reached that phase"));
     assertThat(String.join(" ", meter.measure(2_000).notes()))
-        .contains("1 of 1 started moves unfinished", "Raise duration", "a sample of only 1.");
+        .contains("1 of 1 started moves unfinished", "raise duration");
   }
 
   @Test
@@ -94,7 +94,7 @@ class ShardedStoreMetricCollectorTest {
   @Test
   void aRunThatStoppedEarlyIsNotAdvisedToRunLonger() {
     commit(100, new MoveStarted(1, SHARD, SERVERS));
-    assertThat(meter.measure(200).notes()).noneMatch(note -> note.contains("Raise duration"));
-    assertThat(meter.measure(2_000).notes()).anyMatch(note -> note.contains("Raise duration"));
+    assertThat(meter.measure(200).notes()).noneMatch(note -> note.contains("raise duration"));
+    assertThat(meter.measure(2_000).notes()).anyMatch(note -> note.contains("raise duration"));
   }
 }

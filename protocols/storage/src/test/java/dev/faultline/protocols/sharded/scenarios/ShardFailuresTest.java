@@ -3,6 +3,7 @@ package dev.faultline.protocols.sharded.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.history.OperationClass;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -35,16 +36,7 @@ class ShardFailuresTest {
     RunResult result = run(stall);
 
     assertThat(timedOut(result)).as("a third of the requests of 3 s").isBetween(40L, 90L);
-    assertThat(result.measurements().notes()).anyMatch(note -> note.contains("slow disk"));
     assertThat(timedOut(run(stall, "semantics=6"))).isZero();
-  }
-
-  @Test
-  void aShortWaitForTheLeadersDiskIsNamedAsADifference() {
-    RunResult result =
-        run("duration=2s", "faults=[{ at: 1s, for: 1s, disk: { target: n1, sync: 30x } }]");
-
-    assertThat(result.measurements().notes()).anyMatch(note -> note.contains("since 8.2"));
   }
 
   @ParameterizedTest
@@ -66,20 +58,30 @@ class ShardFailuresTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, true", "3, false"})
-  void onlyTheDefaultConcurrencyOfMovesIsNoted(int concurrency, boolean isNoted) {
+  @CsvSource({
+    "'n4, n2, n3', sharded-store/move-cost",
+    "'n1, n2, n3', sharded-store/skipped-change"
+  })
+  void aMoveIsReportedAsTooCheapOrAsSkipped(String to, String id) {
     RunResult result =
-        Scenarios.runWithoutViolations(
-            Scenarios.parse(
-                STORE,
-                "system.nodes=4",
-                "system.config.shards=8",
-                "system.config.moves.concurrency=" + concurrency,
-                "faults=[{ at: 1s, remove: { target: n1 } }]"));
+        run(
+            "duration=2s",
+            "system.nodes=4",
+            "system.config.schedule=[{ at: 500ms, move: k1, to: [" + to + "] }]");
 
-    assertThat(result.measurements().notes()).anyMatch(note -> note.contains("Moves cost"));
-    assertThat(result.measurements().notes().toString().contains("moves.concurrency"))
-        .isEqualTo(isNoted);
+    assertThat(result.measurements().diagnostics()).map(Diagnostic::id).containsExactly(id);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"310s, true", "290s, false"})
+  void aServerThatRealSystemsWouldReplaceIsNamed(String duration, boolean isNamed) {
+    RunResult result =
+        run(
+            "duration=" + duration,
+            "workload.rate=1/s",
+            "faults=[{ at: 1s, crash: { target: n1 } }]");
+
+    assertThat(hasNote(result, "more than 5 minutes")).isEqualTo(isNamed);
   }
 
   private static RunResult restartAll(String by, String... overrides) {
@@ -137,19 +139,6 @@ class ShardFailuresTest {
     assertThat(timedOut(result)).isZero();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "3000, system.config.work=1ms, true",
-    "3000, workload.rate=3000/s, true",
-    "3000, workload.rate=60/s, false",
-    "300, system.config.work=1ms, false"
-  })
-  void aHotRangeIsNamedIfRealSystemsWouldSplitIt(int rows, String load, boolean isNamed) {
-    RunResult result = run("duration=2s", "system.config.table.rows=" + rows, load);
-
-    assertThat(hasNote(result, "by load")).isEqualTo(isNamed);
-  }
-
   private static boolean hasNote(RunResult result, String words) {
     return result.measurements().notes().stream().anyMatch(note -> note.contains(words));
   }
@@ -165,7 +154,6 @@ class ShardFailuresTest {
         "slow: { target: leader, by: 50ms } | slow: { target: n1, by: 50ms } | PD",
         "pause: { target: d1 } | pause: { target: n1 } | PD",
         "partition: { isolate: leader } | kill: { target: leader } | PD",
-        "disk: { target: n1, full: true } | disk: { target: n1, fail: true } | full disk",
         "disk: { target: n1, corrupt: 1% } | disk: { target: d1, corrupt: 1% } | corruption",
         "network: { from: n1, latency: 50ms } | network: { from: n1, loss: 1% } | reads: lease",
         "partition: [[n1], [n2]] | partition: [[n1], [clients]] | one-way",
@@ -188,15 +176,14 @@ class ShardFailuresTest {
           network.latency=30ms                                  | workload.mix={ put: 100% }  | reads:
           network.latency=30ms                                  | system.config.replicas=1    | reads:
           network.latency=30ms                                  | system.config.reads=index   | reads:
-          network.regions={ eu: [n1, n2], us: [n3] }            | workload.clients=2          | network.regions:
-          system.config.work=1ms                                | workload.mix={ get: 100% }  | workload.work:
-          workload={ clients: 8, keys: { count: 1 } }           | workload.keys.count=100     | workload.keys:
-          workload={ clients: 8, keys: { count: 1 } }           | workload.think=1s           | workload.keys:
-          workload={ rate: 5000/s, keys: { distribution: hot } } | workload.rate=50/s          | workload.keys:
-          system.config.table.valueSize=10MB                    | workload.mix={ get: 100% }  | workload.mix:
+          system.config.work=1ms                                | workload.mix={ get: 100% }  | followers
+          workload={ clients: 8, keys: { count: 1 } }           | workload.keys.count=100     | one key
+          workload={ clients: 8, keys: { count: 1 } }           | workload.think=1s           | one key
+          workload={ rate: 5000/s, keys: { distribution: hot } } | workload.rate=50/s          | one key
+          system.config.table.valueSize=10MB                    | workload.mix={ get: 100% }  | any size
           """)
   void aLoadThatActsDifferentlyOnRealSystemsIsWarnedOf(String cause, String cure, String subject) {
-    assertThat(warnings(cause)).singleElement().asString().startsWith(subject);
+    assertThat(warnings(cause)).singleElement().asString().contains(subject);
     assertThat(warnings(cause, cure)).isEmpty();
   }
 
@@ -214,18 +201,6 @@ class ShardFailuresTest {
         .singleElement()
         .asString()
         .contains(subject);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"kill, n1, true", "kill, n2, false", "stop, n1, false"})
-  void aServerThatFailsAgainAsLeaderIsNamed(String fault, String target, boolean isNamed) {
-    RunResult result =
-        run(
-            "duration=4s",
-            "faults=[{ at: 1s, for: 1s, kill: { target: n1 } }, { at: 3500ms, %s: { target: %s } }]"
-                .formatted(fault, target));
-
-    assertThat(hasNote(result, "no leases for 30 s")).isEqualTo(isNamed);
   }
 
   @ParameterizedTest

@@ -108,7 +108,7 @@ public final class InDoubtTimeCollector implements FaultAwareMetricCollector {
 
   @Override
   public Measurements measure(long end) {
-    return new Measurements(List.of(longest(Math.min(end, durationNanos))), List.of(), List.of());
+    return new Measurements(List.of(longest(Math.min(end, durationNanos))), List.of());
   }
 
   private MetricValue longest(long cutoff) {

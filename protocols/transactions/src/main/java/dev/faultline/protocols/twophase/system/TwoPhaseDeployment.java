@@ -2,13 +2,14 @@ package dev.faultline.protocols.twophase.system;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.FactCoverageGoal;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.protocols.business.Step;
-import dev.faultline.protocols.business.StepTimeoutMetricCollector;
+import dev.faultline.protocols.business.StepTimeoutCollector;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.DeclaredDeployment;
@@ -32,6 +33,7 @@ import dev.faultline.protocols.twophase.WorkflowTransactionMapper;
 import dev.faultline.protocols.twophase.invariants.TwoPhaseInvariants;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ConsistencyGuarantees;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
@@ -54,7 +56,8 @@ record TwoPhaseDeployment(
     Optional<WorkflowTransactionMapper> workflow)
     implements DeclaredDeployment<TwoPhaseMessage>,
         ConsistencyGuarantees,
-        MetricCollector.Provider {
+        MetricCollector.Provider,
+        DiagnosticProvider {
   private static final Duration LATENCY = Duration.ofMillis(1);
 
   /**
@@ -124,13 +127,17 @@ record TwoPhaseDeployment(
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     MetricCollector inDoubt = new InDoubtTimeCollector(warmUpNanos, durationNanos);
-    return workflow
-        .map(own ->
-            List.of(
-                new WorkflowMetricCollector(warmUpNanos, durationNanos),
-                new StepTimeoutMetricCollector(own.plan(), /* runsLateSteps= */ false),
-                inDoubt))
-        .orElse(List.of(inDoubt));
+    return workflow.isPresent()
+        ? List.of(new WorkflowMetricCollector(warmUpNanos, durationNanos), inDoubt)
+        : List.of(inDoubt);
+  }
+
+  @Override
+  public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
+    return workflow.stream()
+        .<DiagnosticCollector>map(
+            own -> new StepTimeoutCollector(own.plan(), /* runsLateSteps= */ false))
+        .toList();
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.faultline.protocols.twophase.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
+import dev.faultline.protocols.business.WorkflowDiagnostics;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
@@ -84,6 +86,11 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
 
   private static boolean placesOrders(RunSettings run) {
     return run.workload().filter(load -> load.service().equals(OrdersService.NAME)).isPresent();
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return WorkflowDiagnostics.ALL;
   }
 
   @Override

@@ -124,7 +124,6 @@ final class WorkflowMetricCollector implements MetricCollector {
             lockTimes.getCount() == 0
                 ? LONGEST_LOCK_TIME.unmeasured("no lock was released")
                 : LONGEST_LOCK_TIME.exactly(lockTimes.getMax())),
-        List.of(),
         List.of());
   }
 }

@@ -1,8 +1,7 @@
 package dev.faultline.protocols.business;
 
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
@@ -10,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** States what a run assumes about the steps that timed out in it. It has no figures. */
-public final class StepTimeoutMetricCollector implements MetricCollector {
+/** States what a run assumes about the steps that timed out in it. */
+public final class StepTimeoutCollector implements DiagnosticCollector {
   private final Plan plan;
   private final boolean runsLateSteps;
 
@@ -21,14 +20,14 @@ public final class StepTimeoutMetricCollector implements MetricCollector {
   /**
    * @param runsLateSteps whether the protocol accepts steps that are not cancellable
    */
-  public StepTimeoutMetricCollector(Plan plan, boolean runsLateSteps) {
+  public StepTimeoutCollector(Plan plan, boolean runsLateSteps) {
     this.plan = plan;
     this.runsLateSteps = runsLateSteps;
   }
 
   @Override
-  public List<Metric> metrics() {
-    return List.of();
+  public List<Class<? extends Fact>> observes() {
+    return List.of(StepTimedOut.class);
   }
 
   @Override
@@ -39,7 +38,7 @@ public final class StepTimeoutMetricCollector implements MetricCollector {
   }
 
   @Override
-  public Measurements measure(long end) {
+  public List<Diagnostic> diagnose(long end) {
     List<Step> assumed =
         plan.steps().stream()
             .filter(step -> timedOut.contains(step.name()) && step.isCancellable())
@@ -48,22 +47,24 @@ public final class StepTimeoutMetricCollector implements MetricCollector {
                     ? step.undo().isPresent() || plan.isPivot(step)
                     : step.duration().isPresent())
             .toList();
-    return new Measurements(
-        List.of(), List.of(), assumed.isEmpty() ? List.of() : List.of(note(assumed)));
+    return assumed.isEmpty() ? List.of() : List.of(assumption(assumed));
   }
 
-  private String note(List<Step> steps) {
-    String assumption =
+  private Diagnostic assumption(List<Step> steps) {
+    String text =
         "steps that timed out ("
             + steps.stream().map(Step::name).collect(Collectors.joining(", "))
             + ") are assumed never to take effect afterwards";
     if (!runsLateSteps) {
-      return assumption + ", which an outside payment provider does not guarantee";
+      return WorkflowDiagnostics.TIMED_OUT_STEP.of(
+          text + ", which an outside provider does not guarantee");
     }
     boolean haveDurations = steps.stream().allMatch(step -> step.duration().isPresent());
-    return assumption
-        + "; for an outside payment provider, set "
-        + (haveDurations ? "" : "duration and ")
-        + "cancellable: false";
+    return WorkflowDiagnostics.TIMED_OUT_STEP
+        .of(text)
+        .withRemedy(
+            "if one calls an outside provider, give it "
+                + (haveDurations ? "" : "a duration and ")
+                + "cancellable: false");
   }
 }

@@ -1,12 +1,17 @@
 package dev.faultline.protocols.sharded.system;
 
+import static dev.faultline.protocols.sharded.ShardedDiagnostics.CLOCK_SKEW;
+import static dev.faultline.protocols.sharded.ShardedDiagnostics.CORRUPTION;
+import static dev.faultline.protocols.sharded.ShardedDiagnostics.DIRECTORY;
+import static dev.faultline.protocols.sharded.ShardedDiagnostics.PARTIAL_PARTITION;
+import static dev.faultline.protocols.sharded.ShardedDiagnostics.WRITE_COST;
 import static dev.faultline.simulation.Misfit.warningIf;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.SlowSyncs;
 import dev.faultline.fault.Target;
-import dev.faultline.network.Placement;
 import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import dev.faultline.protocols.sharded.config.ShardedConfig;
@@ -23,15 +28,13 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Warns where a scenario acts differently on CockroachDB or TiKV than on the model. */
-record CockroachDifferenceWarnings(ShardedConfig config, RunSettings run) {
+/** Finds, before a run, where CockroachDB or TiKV would behave differently. */
+record ShardedDifferenceFinder(ShardedConfig config, RunSettings run) {
   /** 80 % of the default {@code --max-offset}. */
   private static final Duration TOLERATED_OFFSET = Duration.ofMillis(400);
 
@@ -41,77 +44,68 @@ record CockroachDifferenceWarnings(ShardedConfig config, RunSettings run) {
   /** TiKV's {@code raft-entry-max-size}. */
   private static final long MAX_ENTRY_BYTES = 8L << 20;
 
-  Stream<Misfit> find() {
-    return Stream.concat(ofLoad(), ofFaults());
+  Stream<Misfit> unsuitableDefaults() {
+    return warningIf(
+        config.replicas() > 1 && share(/* ofReads= */ true) > 0 && hasDistantQuorums(),
+        "reads",
+        "not set, so each read waits for a quorum; TiKV and CockroachDB save that round trip, as 'reads: lease' does");
   }
 
-  private Stream<Misfit> ofLoad() {
-    boolean replicates = config.replicas() > 1;
+  List<Diagnostic> differences() {
+    List<Diagnostic> found = new ArrayList<>();
     double writes = share(/* ofReads= */ false);
-    return Stream.of(
-            warningIf(
-                replicates && share(/* ofReads= */ true) > 0 && hasDistantQuorums(),
-                "reads",
-                "not set, so each read waits for a quorum; TiKV and CockroachDB save that round trip, as 'reads: lease' does"),
-            warningIf(
-                replicates && !regions(run.clients()).containsAll(regions(servers())),
-                "network.regions",
-                "shards are also led from regions without clients; CockroachDB moves leases towards the load, so its latency can be lower"),
-            warningIf(
-                replicates && config.work().isPresent() && writes >= 0.5,
-                "workload.work",
-                "only a write's leader does this work; real followers apply the write too, so they saturate sooner"),
-            warningIf(
-                writes * openOnHottestKey() >= 1,
-                "workload.keys",
-                "writes to one key overlap here; TiKV and CockroachDB commit them one at a time, so they are slower"),
-            warningIf(
-                writes > 0 && config.table().valueSize().bytes() > MAX_ENTRY_BYTES,
-                "workload.mix",
-                "writes of any size succeed here; TiKV rejects those above 8 MiB, and CockroachDB those above 64 MiB"))
-        .flatMap(Function.identity());
-  }
-
-  private Stream<Misfit> ofFaults() {
-    return Stream.of(
-            warningIf(
-                ClockSkewEstimate.exceeds(run, TOLERATED_OFFSET),
-                "max-offset",
-                "not simulated, so the offset of a clock does no harm; CockroachDB ends a node whose clock is 400 ms off, and may serve stale reads until then"),
-            warningIf(
-                PlannedFaults.of(run).effects().anyMatch(this::isPartialPartition),
-                "faults",
-                "shards follow their Raft leader here; CockroachDB before 25.2 can lose a range for as long as a partial or one-way partition lasts"),
-            warningIf(
-                PlannedFaults.of(run).stream().anyMatch(fault -> impairs(fault, run)),
-                "faults",
-                "requests with a cached route do not need the directory; in TiDB all transactions stall while PD's leader is slow or unreachable"),
-            warningIf(
-                hitsServers(Effect.FullDisk.class),
-                "faults",
-                "a server with a full disk goes down; TiKV stays up, serves reads and rejects writes"),
-            warningIf(
-                hitsServers(Effect.CorruptDisk.class),
-                "faults",
-                "corruption is found only at a restart; TiKV and CockroachDB also find it when they read the block, so their server fails sooner"))
-        .flatMap(Function.identity());
+    if (config.replicas() > 1 && config.work().isPresent() && writes >= 0.5) {
+      found.add(
+          WRITE_COST
+              .of(
+                  "only the leader does a write's work here; the followers of TiKV and CockroachDB apply it too, so they saturate sooner")
+              .withSubject("work"));
+    }
+    if (writes * openOnHottestKey() >= 1) {
+      found.add(
+          WRITE_COST
+              .of(
+                  "writes to one key overlap here; TiKV and CockroachDB commit them one at a time, so they are slower")
+              .withSubject("workload.keys"));
+    }
+    if (writes > 0 && config.table().valueSize().bytes() > MAX_ENTRY_BYTES) {
+      found.add(
+          WRITE_COST
+              .of(
+                  "writes of any size succeed here; TiKV rejects those above 8 MiB, and CockroachDB those above 64 MiB")
+              .withSubject("table.valueSize"));
+    }
+    PlannedFaults faults = PlannedFaults.of(run);
+    if (ClockSkewEstimate.exceeds(run, TOLERATED_OFFSET)) {
+      found.add(
+          CLOCK_SKEW.of(
+              "the offset of a clock does no harm here; CockroachDB's max-offset ends a node whose clock is 400 ms off, and it may serve stale reads until then"));
+    }
+    if (faults.effects().anyMatch(this::isPartialPartition)) {
+      found.add(
+          PARTIAL_PARTITION.of(
+              "shards follow their Raft leader here; CockroachDB before 25.2 can lose a range for as long as a partial or one-way partition lasts"));
+    }
+    if (faults.stream().anyMatch(fault -> impairs(fault, run))) {
+      found.add(
+          DIRECTORY
+              .of(
+                  "requests with a cached route do not need the directory; in TiDB all transactions stall while PD's leader is slow or unreachable")
+              .withSubject("impaired"));
+    }
+    if (faults
+        .effects()
+        .anyMatch(
+            effect -> effect instanceof Effect.CorruptDisk && aimsAt(effect, Tier.SERVERS, run))) {
+      found.add(
+          CORRUPTION.of(
+              "corruption is found only at a restart; TiKV and CockroachDB also find it when they read the block, so their server fails sooner"));
+    }
+    return found;
   }
 
   private List<NodeId> servers() {
     return Tier.SERVERS.among(run.nodes());
-  }
-
-  private Set<String> regions(List<NodeId> nodes) {
-    Placement placement = run.placement();
-    return nodes.stream()
-        .map(node -> placement.locality(node).region())
-        .collect(Collectors.toSet());
-  }
-
-  private boolean hitsServers(Class<? extends Effect> kind) {
-    return PlannedFaults.of(run)
-        .effects()
-        .anyMatch(effect -> kind.isInstance(effect) && aimsAt(effect, Tier.SERVERS, run));
   }
 
   /** Returns the share of the operations that only read, or that of the others. */
@@ -168,7 +162,7 @@ record CockroachDifferenceWarnings(ShardedConfig config, RunSettings run) {
     };
   }
 
-  /** A directory server that goes down gets a note instead. */
+  /** A directory server that goes down is reported after the run instead. */
   private static boolean impairs(PlannedFault fault, RunSettings run) {
     Effect effect = fault.effect();
     boolean delays =
