@@ -65,11 +65,14 @@ class SettingWarningsTest {
 
   @Test
   void theLibraryGetsNone() throws IOException {
+    // No setting removes these differences from Mosquitto.
+    List<String> inherent = List.of("mqtt/open-files", "mqtt/qos2-latency");
     assertThat(
             LibraryTest.scenarios().stream()
                 .map(LibraryTest::load)
                 .flatMap(each ->
-                    Scenarios.settingWarnings(each).stream()
+                    Scenarios.settingDiagnostics(each).stream()
+                        .filter(warning -> !inherent.contains(warning.id()))
                         .map(warning -> each.name() + ": " + warning)))
         .isEmpty();
   }
