@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
@@ -87,12 +88,11 @@ public record ProgramRun(RunResult result, List<String> log) {
     return result.violations().getFirst();
   }
 
-  /** Returns the sentences of a row that the protocol adds to the summary. */
-  public List<String> summaryRow(String name) {
-    return result.measurements().sections().stream()
-        .flatMap(section -> section.format().rows().stream())
-        .filter(row -> row.name().equals(name))
-        .flatMap(row -> row.items().stream())
+  /** Returns the texts of the run's diagnostics with this id. */
+  public List<String> diagnostics(String id) {
+    return result.measurements().diagnostics().stream()
+        .filter(each -> each.id().equals(id))
+        .map(Diagnostic::text)
         .toList();
   }
 }

@@ -36,9 +36,10 @@ public final class RunDiagnosticFinder {
   /** Leaves out those that compare the run with one without faults. */
   public static List<Diagnostic> withoutSecondRun(CompletedRun run) {
     if (run.scenario().schedule().isPresent()) {
-      return List.of();
+      return weakPasses(run.result()).toList();
     }
     return Stream.of(
+            weakPasses(run.result()),
             run.timeoutWarning().stream().map(CommonDiagnostics.LOAD_TIMEOUT::of),
             ClientLoadDiagnostics.ofBottleneck(run).stream(),
             idleBandwidth(run.result()).stream(),
@@ -55,6 +56,16 @@ public final class RunDiagnosticFinder {
             && run.result().violations().stream().map(Violation::check).allMatch(gates::contains)
         ? ClientLoadDiagnostics.closedLoop(run.result()).map(CommonDiagnostics.CLOSED_LOOP::of)
         : Optional.empty();
+  }
+
+  private static Stream<Diagnostic> weakPasses(RunResult result) {
+    return result.checks().stream()
+        .flatMap(check ->
+            ConsistencyRemarks.of(check).warnings().stream()
+                .map(text ->
+                    CommonDiagnostics.WEAK_EVIDENCE
+                        .of(check.name() + " held with a warning: " + text)
+                        .withSubject(check.name())));
   }
 
   private static Optional<Diagnostic> idleBandwidth(RunResult result) {

@@ -1,6 +1,9 @@
 package dev.faultline.explore;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.DiagnosticPolicy;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.scenario.Expectation;
@@ -23,6 +26,7 @@ import java.util.Optional;
  * @param unselected the checks of the scenario that the user left out
  * @param excess the assumption of the system about time that the search does not respect
  * @param assumptions what a pass depends on, apart from the bounds
+ * @param policy that of the scenario as it is written
  */
 public record Exploration(
     Scenario scenario,
@@ -37,11 +41,23 @@ public record Exploration(
     List<String> reachedGoals,
     List<String> missedGoals,
     Optional<String> excess,
-    List<String> assumptions) {
+    List<String> assumptions,
+    DiagnosticPolicy policy) {
   public Verdict verdict() {
     return counterexample.isPresent()
         ? Verdict.VIOLATION
         : doubts.isEmpty() ? Verdict.PASS : Verdict.UNDECIDED;
+  }
+
+  /** Returns the diagnostics of the search itself, without those of its input. */
+  public Diagnostics diagnostics() {
+    return new Diagnostics(
+        excess.stream()
+            .map(assumption ->
+                CommonDiagnostics.BEYOND_BUDGET.of(
+                    "safety depends on " + assumption + ", which the search ignores"))
+            .toList(),
+        policy);
   }
 
   /** Returns how many steps the scenario's own schedule takes before the search starts. */

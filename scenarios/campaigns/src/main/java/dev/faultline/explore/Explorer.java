@@ -2,6 +2,7 @@ package dev.faultline.explore;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.explore.hash.UnhashableStateException;
 import dev.faultline.explore.model.ModelSystem;
@@ -33,6 +34,7 @@ public final class Explorer {
   private final PreparedRun run;
   private final SelectedChecks checks;
   private final boolean omitsOperations;
+  private final DiagnosticPolicy policy;
   private final SimulationStartListener watchdog;
 
   /**
@@ -59,6 +61,7 @@ public final class Explorer {
     watchdog.onProgress(scenario, Optional.empty());
     this.protocols = protocols;
     this.watchdog = watchdog;
+    this.policy = DiagnosticPolicy.in(scenario.extensions());
     this.bounded = BoundedScenario.of(scenario, protocols, watchdog);
     this.omitsOperations = scenario.operations().size() > bounded.scenario().operations().size();
     this.run = bounded.scenario().prepare(protocols);
@@ -142,7 +145,8 @@ public final class Explorer {
             run.settings(),
             search,
             checks.invariants().stream().anyMatch(Invariant::judgesRest),
-            omitsOperations));
+            omitsOperations),
+        policy);
   }
 
   /** A method of the deployment that throws has a harmless fallback, such as no invariants. */

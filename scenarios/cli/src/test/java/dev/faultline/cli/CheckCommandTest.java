@@ -15,6 +15,7 @@ import dev.faultline.isolation.VersionOrderAssumption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,38 @@ class CheckCommandTest {
   @BeforeEach
   void open() {
     shell = Shell.in(folder);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, '', check/uncertain-input",
+    "nil, '', check/qualified-violation",
+    "nil, ' --jepsen-compatible', check/limited-evidence",
+    "1, '', ''"
+  })
+  void aWarningHasAnIdInTheSummaryAndInJson(String read, String option, String id) {
+    String history =
+        """
+        {:process 0, :type :invoke, :f :read, :value nil}
+        {:process 0, :type :ok, :f :read, :value %s}
+        {:process 0, :type :invoke, :f :write, :value 1}
+        {:process 0, :type :ok, :f :write, :value 1}
+        {:process 0, :type :invoke, :f :read, :value nil}
+        {:process 0, :type :ok, :f :read, :value %s}
+        """
+            .formatted(read.equals("0") ? "0" : "nil", read.equals("nil") ? "nil" : "1");
+    List<String> expected = id.isEmpty() ? List.of() : List.of(id);
+
+    for (String format : List.of("", " --json")) {
+      String out = check(history, "--model register" + option + format).out();
+      assertThat(
+              Pattern.compile("[\\[\"](check/[a-z-]+)")
+                  .matcher(out)
+                  .results()
+                  .map(found -> found.group(1))
+                  .distinct())
+          .containsExactlyElementsOf(expected);
+    }
   }
 
   @Test

@@ -291,7 +291,9 @@ class ExploreCommandTest {
             "--max-depth=1",
             "--beyond-budget");
 
-    assertThat(answer.out()).containsPattern("budget +exceeded: safety depends on");
+    assertThat(answer.out())
+        .containsPattern("warning +safety depends on")
+        .contains("[faults/beyond-budget]");
   }
 
   static void assertRefused(Answer answer, String problem) {

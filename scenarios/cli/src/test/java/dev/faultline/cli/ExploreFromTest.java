@@ -52,7 +52,25 @@ class ExploreFromTest {
     Answer answer = explore("--from " + TOLD_EARLY + " --event 8", bounds.toString());
 
     assertThat(answer.out()).contains("1 duplicate");
-    assertThat(answer.err()).contains("supplies only the bounds");
+    assertThat(answer.err()).contains("supplies only the bounds", "[input/interpretation]");
+    assertThat(explore("--json --from " + TOLD_EARLY + " --event 8", bounds.toString()).out())
+        .contains("\"input/interpretation\"");
+  }
+
+  @Test
+  void aDiagnosticThatIsAnErrorFailsASearchThatPasses() {
+    Path bounds =
+        shell.write(
+            "bounds.yaml",
+            "{ duration: 1s, system: { protocol: raft }, explore: { duplicates: 1 } }");
+    String search = "--from " + TOLD_EARLY + " --event 8 --set system.flaw=none --set diagnostics.";
+    Answer strict = explore(search + "error=[input]", bounds.toString());
+    Answer lenient = explore(search + "ignore=[input]", bounds.toString());
+
+    assertThat(strict.out()).startsWith("PASS ");
+    assertThat(strict.code()).isEqualTo(ExitCode.NOT_AS_EXPECTED);
+    assertThat(lenient.err()).isEmpty();
+    assertThat(lenient.code()).isZero();
   }
 
   @Test

@@ -34,6 +34,15 @@ class ToleratesCommandTest {
   }
 
   @Test
+  void aSettingThatIsIgnoredGetsAWarning() {
+    String command = "kafka --nodes 3 --seeds 1 --no-files --set bounds.events=100";
+
+    assertThat(tolerates(command.split(" ")).err()).isEmpty();
+    assertThat(tolerates((command + " --set network.tcp=false").split(" ")).err())
+        .contains("warning: network.tcp", "[input/ignored]");
+  }
+
+  @Test
   void raftBearsWhatItDeclaresAndNoMore() {
     Answer answer =
         tolerates(

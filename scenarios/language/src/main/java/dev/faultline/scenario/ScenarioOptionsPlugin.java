@@ -1,5 +1,6 @@
 package dev.faultline.scenario;
 
+import dev.faultline.diagnostic.Diagnostic;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +20,11 @@ public interface ScenarioOptionsPlugin {
    */
   Option trailingArguments();
 
-  /** Returns notes on those other arguments that no {@code --} precedes, which may be mistakes. */
-  List<String> notesOnWords(List<String> words);
+  /**
+   * Returns diagnostics of those other arguments that no {@code --} precedes, which may be
+   * mistakes.
+   */
+  List<Diagnostic> diagnoseWords(List<String> words);
 
   /** Returns the protocol of the scenarios that the options describe. */
   String protocol();
@@ -56,11 +60,16 @@ public interface ScenarioOptionsPlugin {
   /**
    * The text of a scenario.
    *
-   * @param notes tell the user of options that do not have their usual effect
-   * @param campaignNotes do so only in a campaign
+   * @param diagnostics of the options that do not have their usual effect
+   * @param campaignDiagnostics those that apply only to a campaign
+   * @param remarks say where to find output that an option asks for
    */
   record Translation(
-      String name, List<Line> lines, List<String> notes, List<String> campaignNotes) {
+      String name,
+      List<Line> lines,
+      List<Diagnostic> diagnostics,
+      List<Diagnostic> campaignDiagnostics,
+      List<String> remarks) {
     public String text() {
       return lines.stream().map(line -> line.text() + "\n").collect(Collectors.joining());
     }

@@ -143,6 +143,11 @@ public final class CommonDiagnostics {
           "checks/uncovered-problem",
           Kind.UNCHECKED_PROBLEM,
           "Operations or data were lost, or something else went wrong that no gate covers.");
+  public static final DiagnosticType OTHER_RUN =
+      new DiagnosticType(
+          "explore/other-run",
+          Kind.WEAK_EVIDENCE,
+          "A search starts within a run that differs from the one that was named.");
   public static final DiagnosticType NOTE =
       new DiagnosticType(
           "figures/note",
@@ -180,6 +185,7 @@ public final class CommonDiagnostics {
           WEAK_EVIDENCE,
           WORST_CASE,
           UNCHECKED,
+          OTHER_RUN,
           NOTE);
 
   private CommonDiagnostics() {}

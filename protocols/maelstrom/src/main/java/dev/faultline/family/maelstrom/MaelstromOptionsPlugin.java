@@ -1,5 +1,8 @@
 package dev.faultline.family.maelstrom;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.maelstrom.system.MaelstromDiagnostics;
 import dev.faultline.scenario.ScenarioOptionsPlugin;
 import java.util.List;
 import java.util.Map;
@@ -28,27 +31,29 @@ public final class MaelstromOptionsPlugin implements ScenarioOptionsPlugin {
   }
 
   @Override
-  public List<String> notesOnWords(List<String> words) {
+  public List<Diagnostic> diagnoseWords(List<String> words) {
     if (words.isEmpty()) {
       return List.of();
     }
-    String advice =
+    String text =
+        "'" + String.join(" ", words) + "' is no option, so the node gets it as arguments";
+    return List.of(
         words.stream()
             .map(MISTYPED_OPTION::matcher)
             .filter(Matcher::matches)
             .findFirst()
             .map(word ->
-                "'"
-                    + word.group()
-                    + "' has a typographic dash; did you mean --"
-                    + word.group(1)
-                    + "?")
-            .orElse("if that is meant, put -- before it");
-    return List.of(
-        "'"
-            + String.join(" ", words)
-            + "' is no option, so the node gets it as arguments; "
-            + advice);
+                CommonDiagnostics.INPUT_IGNORED.of(
+                    text
+                        + "; '"
+                        + word.group()
+                        + "' has a typographic dash; did you mean --"
+                        + word.group(1)
+                        + "?"))
+            .orElseGet(() ->
+                MaelstromDiagnostics.OPTION_MEANING
+                    .of(text)
+                    .withRemedy("if that is meant, put -- before it")));
   }
 
   @Override

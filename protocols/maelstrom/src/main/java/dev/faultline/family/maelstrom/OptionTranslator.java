@@ -25,8 +25,12 @@ import static dev.faultline.family.maelstrom.MaelstromOption.WORKLOAD;
 
 import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.check.ConsistencyModel;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
+import dev.faultline.maelstrom.system.MaelstromDiagnostics;
 import dev.faultline.maelstrom.system.MaelstromProtocol;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
 import dev.faultline.maelstrom.workload.TopologyKind;
@@ -61,8 +65,9 @@ final class OptionTranslator {
   private final int nodes;
   private final List<Line> lines = new ArrayList<>();
   private final FuzzSectionBuilder fuzz;
-  private final List<String> notes = new ArrayList<>();
-  private final List<String> campaignNotes = new ArrayList<>();
+  private final List<Diagnostic> diagnostics = new ArrayList<>();
+  private final List<Diagnostic> campaignDiagnostics = new ArrayList<>();
+  private final List<String> remarks = new ArrayList<>();
 
   OptionTranslator(OptionValues values) {
     this.values = values;
@@ -114,7 +119,7 @@ final class OptionTranslator {
     boolean hasGate = checks(hasLoad);
     lines.addAll(fuzz.build(faults, hasGate));
     logs();
-    return new Translation(name, lines, notes, campaignNotes);
+    return new Translation(name, lines, diagnostics, campaignDiagnostics, remarks);
   }
 
   private void system(NodeCommand command) {
@@ -137,9 +142,9 @@ final class OptionTranslator {
     List<String> names =
         IntStream.range(0, nodes).limit(values.items(NODES).size()).mapToObj(i -> "n" + i).toList();
     if (values.hasAny(NODES) && values.hasAny(NODE_COUNT)) {
-      notes.add(NODES + " has no effect: " + NODE_COUNT + " overrides it");
+      noEffect(NODES, "has no effect: " + NODE_COUNT + " overrides it");
     } else if (!values.items(NODES).equals(names)) {
-      notes.add(NODES + " gives only the number of nodes: their names begin with n0");
+      diagnostics.add(meaning(NODES, "gives only the number of nodes: their names begin with n0"));
     }
   }
 
@@ -152,7 +157,7 @@ final class OptionTranslator {
   /** Tells the user of an option that the workload does not use, in Maelstrom either. */
   private boolean isUsed(MaelstromOption option, boolean isUsed) {
     if (!isUsed) {
-      notes.add(option + " has no effect on the workload " + workload.name());
+      noEffect(option, "has no effect on the workload " + workload.name());
     }
     return isUsed;
   }
@@ -163,7 +168,7 @@ final class OptionTranslator {
         values.word(LATENCY_DIST, List.of("constant", "uniform", "exponential"));
     if (mean.isZero()) {
       shape.ifPresent(
-          any -> notes.add(LATENCY_DIST + " has no effect without a " + LATENCY + " above 0"));
+          any -> noEffect(LATENCY_DIST, "has no effect without a " + LATENCY + " above 0"));
       return;
     }
     if (mean.compareTo(MaelstromDeployment.MIN_LATENCY) < 0) {
@@ -197,7 +202,8 @@ final class OptionTranslator {
     Optional<Integer> clients = values.text(CONCURRENCY).map(this::clients);
     Optional<Integer> keys = values.count(KEY_COUNT);
     if (stated.filter(rate -> rate.signum() == 0).isPresent()) {
-      notes.add(RATE + " 0: the nodes get only init, and without clients the run is undecided");
+      diagnostics.add(
+          meaning(RATE, "0: the nodes get only init, and without clients the run is undecided"));
       return false;
     }
     String rate = stated.map(BigDecimal::toPlainString).orElse("5") + "/s";
@@ -237,17 +243,18 @@ final class OptionTranslator {
     }
     if (kinds.isEmpty() || kinds.contains("none")) {
       if (values.hasAny(NEMESIS_INTERVAL)) {
-        notes.add(NEMESIS_INTERVAL + " has no effect without faults in " + NEMESIS);
+        noEffect(NEMESIS_INTERVAL, "has no effect without faults in " + NEMESIS);
       }
       return List.of();
     }
     if (values.hasAny(NEMESIS_INTERVAL)) {
-      campaignNotes.add(
-          NEMESIS_INTERVAL
-              + " holds in the seeds that run the test as written; the others draw their own intervals");
+      campaignDiagnostics.add(
+          meaning(
+              NEMESIS_INTERVAL,
+              "holds in the seeds that run the test as written; the others draw their own intervals"));
     }
     if (kinds.contains("partition") && nodes == 1) {
-      notes.add(NEMESIS + " partition has no effect on one node, as clients are never cut off");
+      noEffect(NEMESIS, "partition has no effect on one node, as clients are never cut off");
     }
     add(NEMESIS, "faults:");
     kinds.forEach(kind -> add(NEMESIS_INTERVAL, "  - " + fault(kind, interval)));
@@ -309,16 +316,28 @@ final class OptionTranslator {
 
   private void logs() {
     if (values.hasAny(LOG_STDERR)) {
-      notes.add(
+      remarks.add(
           LOG_STDERR
               + " prints nothing here: a run writes each node's standard error to logs/ and report.html");
     }
     Stream.of(LOG_NET_SEND, LOG_NET_RECV)
         .filter(values::hasAny)
         .forEach(option ->
-            notes.add(
+            remarks.add(
                 option
                     + " prints nothing here: report.html and the command 'trace' show the messages of a run"));
+  }
+
+  private void noEffect(MaelstromOption option, String predicate) {
+    diagnostics.add(about(option, CommonDiagnostics.SETTING_NO_EFFECT, predicate));
+  }
+
+  private static Diagnostic meaning(MaelstromOption option, String predicate) {
+    return about(option, MaelstromDiagnostics.OPTION_MEANING, predicate);
+  }
+
+  private static Diagnostic about(MaelstromOption option, DiagnosticType type, String predicate) {
+    return type.of(option + " " + predicate).withSubject(option.toString());
   }
 
   private Duration seconds(MaelstromOption option, int usual) {

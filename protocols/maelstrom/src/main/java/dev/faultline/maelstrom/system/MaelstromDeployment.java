@@ -2,6 +2,7 @@ package dev.faultline.maelstrom.system;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Invariant;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.history.Operation;
 import dev.faultline.maelstrom.message.Message;
@@ -18,6 +19,7 @@ import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.ConsistencyGuarantees;
 import dev.faultline.simulation.DefaultLatencies;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.ObservedByClients;
 import dev.faultline.simulation.OnDemandNodes;
@@ -44,6 +46,7 @@ public record MaelstromDeployment(
     implements Deployment<Message>,
         ConsistencyGuarantees,
         DefaultLatencies,
+        DiagnosticProvider,
         MetricCollector.Provider,
         ObservedByClients,
         OnDemandNodes,
@@ -137,7 +140,12 @@ public record MaelstromDeployment(
 
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(new TrafficCollector(), new SetUpTimeCollector(durationNanos));
+    return List.of(new TrafficCollector());
+  }
+
+  @Override
+  public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
+    return List.of(new SetUpTimeCollector(durationNanos));
   }
 
   /** Only availability depends on how many nodes are stopped, and no node promises any. */

@@ -1,5 +1,6 @@
 package dev.faultline.maelstrom.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.maelstrom.process.ProcessLauncher;
 import dev.faultline.maelstrom.supervisor.PtraceLauncher;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
@@ -65,6 +66,11 @@ public final class MaelstromProtocol implements Protocol<MaelstromConfig> {
   @Override
   public List<Tier> tiers() {
     return List.of(new Tier(Tier.SERVERS.name(), Tier.SERVERS.letter(), DEFAULT_NODES, 1));
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return MaelstromDiagnostics.ALL;
   }
 
   @Override

@@ -1,8 +1,7 @@
 package dev.faultline.maelstrom.system;
 
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.simulation.SetUpPhase.SetUpCompleted;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -10,7 +9,7 @@ import dev.faultline.values.NumberFormats;
 import java.util.List;
 
 /** Says when the set-up has taken a notable part of the duration, which in Maelstrom follows it. */
-final class SetUpTimeCollector implements MetricCollector {
+final class SetUpTimeCollector implements DiagnosticCollector {
   private static final double NOTABLE_SHARE = 0.05;
 
   private final long durationNanos;
@@ -18,11 +17,6 @@ final class SetUpTimeCollector implements MetricCollector {
 
   SetUpTimeCollector(long durationNanos) {
     this.durationNanos = durationNanos;
-  }
-
-  @Override
-  public List<Metric> metrics() {
-    return List.of();
   }
 
   @Override
@@ -38,17 +32,20 @@ final class SetUpTimeCollector implements MetricCollector {
   }
 
   @Override
-  public Measurements measure(long end) {
+  public List<Diagnostic> diagnose(long end) {
     boolean hasFailed = completed == Long.MAX_VALUE && end != durationNanos;
     if (hasFailed || completed < NOTABLE_SHARE * (double) durationNanos) {
-      return Measurements.NONE;
+      return List.of();
     }
-    String note =
+    return List.of(
         completed < durationNanos
-            ? "The load and the faults began at "
-                + NumberFormats.moment(completed)
-                + ", when all nodes were set up."
-            : "The set-up of the nodes outlasted the duration, so there was no load and no fault; raise duration or --time-limit.";
-    return new Measurements(List.of(), List.of(), List.of(note));
+            ? MaelstromDiagnostics.SLOW_SET_UP.of(
+                "the load and the faults began at "
+                    + NumberFormats.moment(completed)
+                    + ", when all nodes were set up")
+            : MaelstromDiagnostics.UNFINISHED_SET_UP
+                .of(
+                    "the set-up of the nodes outlasted the duration, so there was no load and no fault")
+                .withRemedy("raise duration or --time-limit"));
   }
 }

@@ -122,7 +122,7 @@ final class TrafficCollector implements MetricCollector {
 
   @Override
   public Measurements measure(long end) {
-    Measurements measured = new Measurements(values(), List.of(), List.of());
+    Measurements measured = new Measurements(values(), List.of());
     if (firstMalformed == null) {
       return measured.withInapplicable(List.of(MALFORMED));
     }

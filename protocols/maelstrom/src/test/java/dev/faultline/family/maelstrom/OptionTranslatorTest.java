@@ -53,7 +53,7 @@ class OptionTranslatorTest {
         "-w txn-rw-register --node-count 2 --concurrency 2n --rate 1000 --consistency-models read-committed --availability total --nemesis partition"
       })
   void aCommandOfTheGuideOrTheChallengesNeedsNoRemark(String options) {
-    assertThat(MaelstromCommands.translate(options).notes()).isEmpty();
+    assertThat(MaelstromCommands.translate(options).diagnostics()).isEmpty();
     assertThat(
             ScenarioDiagnostics.of(load(options), cluster.protocols()).stream()
                 .map(Diagnostic::sentence)
@@ -157,12 +157,10 @@ class OptionTranslatorTest {
     "-w echo --nodes n0 --node-count 2, --nodes has no effect",
     "-w lin-kv --rate 0 --concurrency 2n, --rate 0: ",
     "-w echo --jepsen-compatible, --jepsen-compatible has no effect on the workload echo",
-    "-w echo --node-count 1 --nemesis partition, --nemesis partition has no effect on one node",
-    "-w echo --log-stderr, --log-stderr prints nothing",
-    "-w echo --log-net-recv, --log-net-recv prints nothing"
+    "-w echo --node-count 1 --nemesis partition, --nemesis partition has no effect on one node"
   })
-  void anOptionWithoutItsUsualEffectGetsANote(String options, String note) {
-    assertThat(MaelstromCommands.translate(options).notes())
+  void anOptionWithoutItsUsualEffectGetsADiagnostic(String options, String note) {
+    assertThat(MaelstromCommands.translate(options).diagnostics())
         .singleElement()
         .asString()
         .startsWith(note);
@@ -171,6 +169,16 @@ class OptionTranslatorTest {
                 .map(Diagnostic::sentence)
                 .toList())
         .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--log-stderr", "--log-net-recv"})
+  void anOptionForLogsSaysWhereTheyAre(String option) {
+    assertThat(MaelstromCommands.translate(option).remarks())
+        .singleElement()
+        .asString()
+        .startsWith(option + " prints nothing");
+    assertThat(MaelstromCommands.translate(option).diagnostics()).isEmpty();
   }
 
   @Test
@@ -195,22 +203,23 @@ class OptionTranslatorTest {
   @Test
   void aWordThatIsNoOptionGetsANote() {
     MaelstromOptionsPlugin plugin = new MaelstromOptionsPlugin();
-    assertThat(plugin.notesOnWords(List.of())).isEmpty();
-    assertThat(plugin.notesOnWords(List.of("raft/calm")))
+    assertThat(plugin.diagnoseWords(List.of())).isEmpty();
+    assertThat(plugin.diagnoseWords(List.of("raft/calm")))
         .singleElement()
         .asString()
         .contains("'raft/calm' is no option");
-    assertThat(plugin.notesOnWords(List.of("–-nemesis", "partition")))
+    assertThat(plugin.diagnoseWords(List.of("–-nemesis", "partition")))
         .singleElement()
         .asString()
-        .endsWith("did you mean --nemesis?");
+        .endsWith("did you mean --nemesis? [input/ignored]");
   }
 
   @Test
   void aCampaignSaysWhereTheIntervalOfTheNemesisHolds() {
-    assertThat(MaelstromCommands.translate("--nemesis partition").campaignNotes()).isEmpty();
+    assertThat(MaelstromCommands.translate("--nemesis partition").campaignDiagnostics()).isEmpty();
     assertThat(
-            MaelstromCommands.translate("--nemesis partition --nemesis-interval 3").campaignNotes())
+            MaelstromCommands.translate("--nemesis partition --nemesis-interval 3")
+                .campaignDiagnostics())
         .singleElement()
         .asString()
         .startsWith("--nemesis-interval holds");

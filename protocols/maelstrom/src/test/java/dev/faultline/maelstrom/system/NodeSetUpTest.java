@@ -101,7 +101,16 @@ class NodeSetUpTest {
         .allMatch(operation ->
             operation.intended() > 6_000_000_000L
                 && operation.completed() - operation.intended() < 1_000_000);
-    assertThat(result.measurements().notes()).singleElement().asString().contains("began at 6.0");
+    assertThat(result.measurements().diagnostics())
+        .singleElement()
+        .asString()
+        .contains("began at 6.0", "[maelstrom/slow-set-up]");
+  }
+
+  @Test
+  void aQuickSetUpGetsNoDiagnostic() {
+    assertThat(new FakeCluster(NodeSetUpTest::echoes).run(ECHO).measurements().diagnostics())
+        .isEmpty();
   }
 
   @Test
@@ -110,7 +119,10 @@ class NodeSetUpTest {
         slowToStart().run(ECHO + "duration: 5s\nfaults: [{ at: 1s, pause: { target: n0 } }]");
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
-    assertThat(result.measurements().notes()).singleElement().asString().contains("raise duration");
+    assertThat(result.measurements().diagnostics())
+        .singleElement()
+        .asString()
+        .contains("raise duration", "[maelstrom/unfinished-set-up]");
     assertThat(result.idleFaults())
         .singleElement()
         .asString()

@@ -5,7 +5,6 @@ import static dev.faultline.program.kernel.ProgramCorrection.INTERFACES_SUPPORT_
 import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.SimulatedKernel;
-import dev.faultline.program.wire.NoticeKind;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -79,7 +78,6 @@ public final class DnsInterceptors {
     if (kernel.calls().isUnavailable()) {
       throw new IOException(kernel.unsupported("ICMP"));
     }
-    kernel.calls().notice(NoticeKind.REACHABILITY, "");
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(
           new InetSocketAddress(InetAddress.getByAddress(address), ECHO_PORT),

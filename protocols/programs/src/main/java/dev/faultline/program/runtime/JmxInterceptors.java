@@ -10,7 +10,6 @@ import dev.faultline.program.kernel.PerProcessStatic;
 import dev.faultline.program.kernel.RealMachineAccess;
 import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.kernel.SimulatedKernel;
-import dev.faultline.program.wire.NoticeKind;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.lang.management.PlatformManagedObject;
@@ -164,10 +163,8 @@ public final class JmxInterceptors {
                   .getValue();
           case "MaxHeapSize" -> Long.toString(kernel.spec().memory().heapBytes());
           case "MaxDirectMemorySize" -> Long.toString(kernel.spec().memory().directBytes());
-          default -> {
-            kernel.calls().notice(NoticeKind.VM_OPTION, name);
-            throw new IllegalArgumentException("VM option \"" + name + "\" does not exist");
-          }
+          default ->
+              throw new IllegalArgumentException("VM option \"" + name + "\" does not exist");
         };
     return new VMOption(name, value, false, VMOption.Origin.DEFAULT);
   }

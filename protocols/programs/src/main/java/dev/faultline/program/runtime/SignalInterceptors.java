@@ -4,7 +4,6 @@ import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.PerProcessStatic;
 import dev.faultline.program.kernel.SimulatedKernel;
-import dev.faultline.program.wire.NoticeKind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +66,6 @@ public final class SignalInterceptors {
     if (RESERVED.contains(signal)) {
       return REFUSED;
     }
-    kernel.calls().notice(NoticeKind.SIGNAL_HANDLER, "");
     long previous =
         dispositions.getOrDefault(signal, TERMINATING.contains(signal) ? JAVA_HANDLER : DEFAULT);
     dispositions.put(signal, disposition);

@@ -4,12 +4,15 @@ import static dev.faultline.program.kernel.ProgramCorrection.ANTITHESIS_SDK_IS_S
 
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.program.wire.AssertionKind;
 import dev.faultline.program.wire.GuestAssertion;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.trace.CoverageGoalFact;
 import dev.faultline.trace.ScenarioDefinedFact;
 import dev.faultline.values.Semantics;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,6 +26,11 @@ import java.util.stream.Stream;
  * @param ignored the setting {@code ignoredAssertions}
  */
 record AssertionGoals(List<GuestAssertion> catalog, List<String> ignored) {
+  static final DiagnosticType UNCHECKED =
+      new DiagnosticType(
+          "program/unchecked-assertions",
+          Diagnostic.Kind.WEAK_EVIDENCE,
+          "The program has assertions, but the scenario's `semantics` is too old to check those of Antithesis's SDK.");
 
   /** A {@code sometimes} was true, or a {@code reachable} was reached. */
   record AssertionReached(String name) implements ScenarioDefinedFact, CoverageGoalFact {
@@ -105,23 +113,23 @@ record AssertionGoals(List<GuestAssertion> catalog, List<String> ignored) {
     return catalog.stream().filter(assertion -> !assertion.matches(ignored));
   }
 
-  Stream<Misfit> warnings(Semantics semantics) {
-    Stream<Misfit> unmatched =
-        ignored.stream()
-            .filter(prefix -> catalog.stream().noneMatch(each -> each.matches(List.of(prefix))))
-            .map(prefix ->
-                new Misfit(
-                    "ignoredAssertions",
-                    "no constant message or class of an assertion begins with '" + prefix + "'",
-                    false));
-    return ANTITHESIS_SDK_IS_SIMULATED.appliesIn(semantics) || catalog.isEmpty()
-        ? unmatched
-        : Stream.concat(
-            unmatched,
-            Stream.of(
-                new Misfit(
-                    "semantics",
-                    "is below 6, so assertions of Antithesis's SDK are not checked",
-                    false)));
+  List<Diagnostic> diagnose(Semantics semantics) {
+    List<Diagnostic> found = new ArrayList<>();
+    for (String prefix : ignored) {
+      if (catalog.stream().noneMatch(each -> each.matches(List.of(prefix)))) {
+        found.add(
+            CommonDiagnostics.SETTING_NO_EFFECT
+                .of(
+                    "ignoredAssertions: no constant message or class of an assertion begins with '"
+                        + prefix
+                        + "'")
+                .withSubject("ignoredAssertions"));
+      }
+    }
+    if (!ANTITHESIS_SDK_IS_SIMULATED.appliesIn(semantics) && !catalog.isEmpty()) {
+      found.add(
+          UNCHECKED.of("semantics is below 6, so assertions of Antithesis's SDK are not checked"));
+    }
+    return found;
   }
 }

@@ -1,37 +1,43 @@
 package dev.faultline.program.system;
 
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
-import dev.faultline.figures.MetricReportSection;
-import dev.faultline.figures.MetricReportSection.Row;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.program.wire.NoticeKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.NodeId;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Lists the notices of all processes in the run's summary, each kind once. */
-final class NoticeCollector implements MetricCollector {
+/** Turns the notices of all processes into diagnostics, one for each kind. */
+final class NoticeCollector implements DiagnosticCollector {
+  static final DiagnosticType NOT_FOUND =
+      new DiagnosticType(
+          "program/not-found",
+          Diagnostic.Kind.EXPLANATION,
+          "The program looked for native code, another program or a module that the simulated machine lacks.");
+  static final DiagnosticType SIMPLIFIED_API =
+      new DiagnosticType(
+          "program/simplified-api",
+          Diagnostic.Kind.EXPLANATION,
+          "The program used JFR events, a `ThreadMXBean` or a `WatchService`, which do less than on a real JVM.");
+  static final DiagnosticType SIMULATOR_EXCEPTION =
+      new DiagnosticType(
+          "program/simulator-exception",
+          Diagnostic.Kind.DIFFERENCE,
+          "The program logged an exception that names a class of the simulator.");
 
   private static final int MAX_SUBJECTS = 4;
 
   record Noticed(NoticeKind kind, String subject) implements SilentFact {}
 
-  private record Summary(List<Row> rows) implements MetricReportSection.Format {}
-
   private final Map<NoticeKind, Set<String>> subjects = new EnumMap<>(NoticeKind.class);
   private final Set<String> blamingNodes = new LinkedHashSet<>();
-
-  @Override
-  public List<Metric> metrics() {
-    return List.of();
-  }
 
   @Override
   public List<Class<? extends Fact>> observes() {
@@ -48,31 +54,26 @@ final class NoticeCollector implements MetricCollector {
   }
 
   @Override
-  public Measurements measure(long end) {
-    List<String> harmless = new ArrayList<>();
-    List<Row> rows = new ArrayList<>();
-    subjects.forEach((kind, names) -> {
-      String sentence = kind.description() + listed(names);
-      if (kind == NoticeKind.SIMULATOR_CLASS) {
-        rows.add(
-            Row.sentences(
-                "warning",
-                List.of(
-                    sentence
-                        + " in the log of "
-                        + String.join(", ", blamingNodes)
-                        + "; a violation in this run is probably a defect of Faultline, not of the program")));
-      } else {
-        harmless.add(sentence);
-      }
-    });
-    if (!harmless.isEmpty()) {
-      rows.add(Row.sentences("tolerated", harmless));
-    }
-    return rows.isEmpty()
-        ? Measurements.NONE
-        : Measurements.NONE.withSection(
-            MetricReportSection.of(List.of()).withFormat(new Summary(rows)));
+  public List<Diagnostic> diagnose(long end) {
+    return subjects.entrySet().stream()
+        .map(each -> diagnostic(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  private Diagnostic diagnostic(NoticeKind kind, Set<String> names) {
+    String text = kind.description() + listed(names);
+    Diagnostic found =
+        switch (kind) {
+          case NATIVE_LIBRARY, NATIVE_FUNCTION, CHILD_PROCESS, JDK_MODULE -> NOT_FOUND.of(text);
+          case FLIGHT_RECORDER, THREAD_MONITORING, WATCH_SERVICE -> SIMPLIFIED_API.of(text);
+          case SIMULATOR_CLASS ->
+              SIMULATOR_EXCEPTION.of(
+                  text
+                      + " in the log of "
+                      + String.join(", ", blamingNodes)
+                      + "; a violation in this run is probably a defect of Faultline, not of the program");
+        };
+    return found.withSubject(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 
   private static String listed(Set<String> subjects) {

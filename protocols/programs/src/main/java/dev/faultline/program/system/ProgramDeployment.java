@@ -2,6 +2,8 @@ package dev.faultline.program.system;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.node.Context;
 import dev.faultline.program.AsyncClientAdapter;
@@ -24,6 +26,7 @@ import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.AssertionFactSource;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.FinalChecker;
 import dev.faultline.simulation.Misfit;
@@ -42,6 +45,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -65,6 +69,7 @@ public record ProgramDeployment(
         ServerTraits,
         AssertionFactSource,
         MetricCollector.Provider,
+        DiagnosticProvider,
         SocketDeployment {
 
   @Override
@@ -113,9 +118,20 @@ public record ProgramDeployment(
     return List.of();
   }
 
+  /** There are none, but a provider of collectors has another recovery phase. */
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
+    return List.of();
+  }
+
+  @Override
+  public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
     return List.of(new NoticeCollector());
+  }
+
+  @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return assertions().diagnose(run.semantics());
   }
 
   @Override
@@ -192,11 +208,9 @@ public record ProgramDeployment(
 
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    return Stream.of(
+    return Stream.concat(
             ConfigWarnings.of(specs, run).stream(),
-            ConfigWarnings.ofWorkerOptions(PatchedJdk.environmentOptions()).stream(),
-            assertions().warnings(run.semantics()))
-        .flatMap(warnings -> warnings)
+            ConfigWarnings.ofWorkerOptions(PatchedJdk.environmentOptions()).stream())
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.program.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.program.AsyncClientAdapter;
 import dev.faultline.program.config.AssertionCatalog;
 import dev.faultline.program.config.ConfigValidator;
@@ -77,6 +78,15 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
   /** Returns a copy whose processes see only the class path of their configuration. */
   public ProgramProtocol withoutClassPath() {
     return new ProgramProtocol(loader, List.of(), hostInWorker, asyncClients);
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return List.of(
+        NoticeCollector.NOT_FOUND,
+        NoticeCollector.SIMPLIFIED_API,
+        NoticeCollector.SIMULATOR_EXCEPTION,
+        AssertionGoals.UNCHECKED);
   }
 
   @Override

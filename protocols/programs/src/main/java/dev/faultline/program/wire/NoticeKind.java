@@ -1,16 +1,13 @@
 package dev.faultline.program.wire;
 
-/** What a run's summary says about a program, although the run continues. */
+/** What a run's diagnostics say about a program, although the run continues. */
 public enum NoticeKind {
-  SIGNAL_HANDLER("signal handlers were installed; only stop sends a signal, TERM"),
   NATIVE_LIBRARY("native libraries were not found"),
   NATIVE_FUNCTION("native functions were not found"),
   CHILD_PROCESS("programs for child processes were not found"),
   JDK_MODULE("modules of the JDK were not found"),
   FLIGHT_RECORDER("JFR events were not recorded"),
-  REACHABILITY("isReachable connected to TCP port 7, as for a user other than root"),
   THREAD_MONITORING("ThreadMXBean reported no locks, CPU time, contention or allocation"),
-  VM_OPTION("JVM options were not found"),
   WATCH_SERVICE("a WatchService looked for changes once a second"),
   SIMULATOR_CLASS("a logged exception names a class of the simulator");
 

@@ -123,12 +123,12 @@ class FailureAttributionTest {
     ProgramRun run = run(behaviour);
 
     assertThat(run.violation().check()).isEqualTo("program/" + check);
-    assertThat(run.summaryRow("warning")).isEmpty();
+    assertThat(run.diagnostics("program/simulator-exception")).isEmpty();
   }
 
   @Test
   void aLoggedClassOfTheSimulatorIsAWarning() {
-    assertThat(run("log").withoutViolation().summaryRow("warning"))
+    assertThat(run("log").withoutViolation().diagnostics("program/simulator-exception"))
         .singleElement()
         .asString()
         .contains(OURS, "log of n1", "defect of Faultline");

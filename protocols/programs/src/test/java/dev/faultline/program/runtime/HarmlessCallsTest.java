@@ -107,6 +107,7 @@ class HarmlessCallsTest {
 
     assertThat(run.withoutViolation().log())
         .containsExactly("n1 SIGTERM handler", "n1 hook", "n2 hook");
+    assertThat(run.result().measurements().diagnostics()).isEmpty();
   }
 
   @GuestTest(STOP)
@@ -121,13 +122,15 @@ class HarmlessCallsTest {
   }
 
   @Test
-  void theSummaryListsEachKindOnce() {
-    assertThat(ProgramRun.of(Probes.class, TWO_NODES).withoutViolation().summaryRow("tolerated"))
+  void eachKindOfNoticeIsOneDiagnostic() {
+    ProgramRun run = ProgramRun.of(Probes.class, TWO_NODES).withoutViolation();
+
+    assertThat(run.diagnostics("program/not-found"))
         .containsExactly(
-            "signal handlers were installed; only stop sends a signal, TERM",
             "native libraries were not found (zstd_64)",
-            "programs for child processes were not found (uname)",
-            "JFR events were not recorded");
+            "programs for child processes were not found (uname)");
+    assertThat(run.diagnostics("program/simplified-api"))
+        .containsExactly("JFR events were not recorded");
   }
 
   @GuestTest

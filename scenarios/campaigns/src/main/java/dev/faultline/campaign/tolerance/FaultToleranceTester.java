@@ -2,6 +2,9 @@ package dev.faultline.campaign.tolerance;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.metrics.AvailabilityThreshold;
@@ -72,6 +75,16 @@ public class FaultToleranceTester {
     return load(List.of());
   }
 
+  /**
+   * Returns the diagnostics of reading the settings. The others depend on the faults, which differ
+   * in each condition and exceed the budget on purpose.
+   */
+  public Diagnostics diagnostics() {
+    List<Diagnostic> found = new ArrayList<>();
+    Scenario calm = load(new ScenarioLoader(protocols).reportingTo(found::add), List.of());
+    return ScenarioDiagnostics.redacted(calm, protocols, found);
+  }
+
   /** Runs the protocol under one fault condition, once per seed, and summarizes the results. */
   public Cell run(Condition condition, SimulationStartListener listener) {
     SeedRunner runner = new SeedRunner(protocols).withListener(listener);
@@ -102,6 +115,10 @@ public class FaultToleranceTester {
   }
 
   private Scenario load(List<String> more) {
+    return load(new ScenarioLoader(protocols), more);
+  }
+
+  private Scenario load(ScenarioLoader loader, List<String> more) {
     List<String> all = new ArrayList<>(settings);
     all.addAll(more);
     String text =
@@ -116,7 +133,7 @@ public class FaultToleranceTester {
             protocol,
             servers,
             clients());
-    return new ScenarioLoader(protocols).parse(text, protocol, all);
+    return loader.parse(text, protocol, all);
   }
 
   private String clients() {

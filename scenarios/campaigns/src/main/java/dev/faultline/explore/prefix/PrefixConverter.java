@@ -1,6 +1,9 @@
 package dev.faultline.explore.prefix;
 
 import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRequest;
@@ -64,9 +67,11 @@ public final class PrefixConverter {
     requireInRange(event, result);
     List<Event> named = outline.events();
     Event last = named.getLast();
-    List<String> remarks = new ArrayList<>();
+    List<Diagnostic> found = new ArrayList<>();
     if (differsFromRecording(original, result)) {
-      remarks.add("the run differs from the recorded one, so its events may have other numbers");
+      found.add(
+          CommonDiagnostics.OTHER_RUN.of(
+              "the run differs from the recorded one, so its events may have other numbers"));
     }
     if (!changed.withoutExploreSection().equals(original.withoutExploreSection())) {
       outline = new RunOutline(event, last.time());
@@ -74,10 +79,13 @@ public final class PrefixConverter {
       OptionalLong departure = firstDifference(named, outline.events(), Event::hasTriggerOf);
       if (departure.isPresent()) {
         last = lastUntil(last.time(), outline, result);
-        remarks.add(
-            "the changes alter the run from event "
-                + departure.getAsLong()
-                + " on, so the search starts at the same time in a different run; an earlier event or a shrunk failure avoids that");
+        found.add(
+            CommonDiagnostics.OTHER_RUN
+                .of(
+                    "the changes alter the run from event "
+                        + departure.getAsLong()
+                        + " on, so the search starts at the same time in a different run")
+                .withRemedy("an earlier event or a shrunk failure avoids that"));
       } else if (violation(result).orElse(Long.MAX_VALUE) <= event) {
         requireInRange(event, result);
       }
@@ -85,7 +93,7 @@ public final class PrefixConverter {
     Scenario scenario = scheduled(changed, record(changed, outline, last), outline);
     verify(scenario, outline.events().subList(0, (int) last.number()));
     boolean setsExpectation = overrides.stream().anyMatch(each -> each.startsWith("expect"));
-    return new RunPrefix(setsExpectation ? scenario : expectingPass(scenario), remarks);
+    return new RunPrefix(setsExpectation ? scenario : expectingPass(scenario), found);
   }
 
   /**
@@ -212,6 +220,10 @@ public final class PrefixConverter {
                       .get(ExploreSection.class)
                       .orElse(ExploreSection.EMPTY)
                       .withDefaultOperations(0));
+      scenario
+          .extensions()
+          .get(DiagnosticPolicy.class)
+          .ifPresent(policy -> draft.extensions = draft.extensions.with(policy));
       draft.duration = schedule.duration();
       draft.faults = List.of();
       draft.recovery = Healing.NONE;

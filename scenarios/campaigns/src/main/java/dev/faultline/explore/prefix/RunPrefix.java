@@ -1,5 +1,8 @@
 package dev.faultline.explore.prefix;
 
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticPolicy;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.Scenario;
 import java.util.List;
 
@@ -7,6 +10,11 @@ import java.util.List;
  * The beginning of a run, as a scenario with a schedule that the engine has confirmed.
  *
  * @param scenario lists the operations of the schedule, and then the next ones of the run
- * @param remarks how the run differs from the one that the user has named
+ * @param diagnostics how the run differs from the one that the user has named
  */
-public record RunPrefix(Scenario scenario, List<String> remarks) {}
+public record RunPrefix(Scenario scenario, List<Diagnostic> diagnostics) {
+  /** Returns a line for each diagnostic that the scenario does not ignore. */
+  public List<String> remarks() {
+    return new Diagnostics(diagnostics, DiagnosticPolicy.in(scenario.extensions())).lines();
+  }
+}

@@ -180,7 +180,10 @@ class PrefixConverterTest {
     long event = runUntil(RAFT, time).events();
     RunPrefix altered = convert(RAFT, event, "system.config.heartbeat=10ms");
 
-    assertThat(altered.remarks()).singleElement().asString().contains("alter the run from event");
+    assertThat(altered.remarks())
+        .singleElement()
+        .asString()
+        .contains("alter the run from event", "[explore/other-run]");
     assertThat(altered.scenario().duration()).isBetween(time.minusMillis(60), time.plusMillis(1));
     assertThat(convert(RAFT, event, "system.flaw=R04").remarks()).isEmpty();
   }

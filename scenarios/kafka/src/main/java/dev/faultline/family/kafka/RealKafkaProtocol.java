@@ -1,5 +1,6 @@
 package dev.faultline.family.kafka;
 
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.family.kafka.guest.ProducerApplication;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.history.Outcome;
@@ -59,6 +60,11 @@ final class RealKafkaProtocol implements Protocol<ProgramConfig> {
   @Override
   public List<Tier> tiers() {
     return model.tiers();
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return programs.diagnosticTypes();
   }
 
   @Override

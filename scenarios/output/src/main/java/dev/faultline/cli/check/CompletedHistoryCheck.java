@@ -5,6 +5,8 @@ import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ResultJson;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.histories.HistoryFormat;
 import dev.faultline.histories.HistoryReader;
@@ -200,10 +202,16 @@ public record CompletedHistoryCheck(
             () -> report.findings().stream().map(Finding::title).collect(Collectors.joining(", ")));
   }
 
-  /** Returns the warnings of reading and of all checks. */
+  /** Returns the diagnostics of reading and of all checks. */
+  Diagnostics diagnostics() {
+    return Diagnostics.NONE
+        .and(input.warnings().stream().map(HistoryDiagnostics::ofInput).toList())
+        .and(reports.stream().flatMap(report -> HistoryDiagnostics.of(report).stream()).toList());
+  }
+
+  /** Returns the {@link #diagnostics} as text, each once even if several models have it. */
   public List<String> warnings() {
-    Stream<String> ofChecks = reports.stream().flatMap(report -> report.warnings().stream());
-    return Stream.concat(input.warnings().stream(), ofChecks).distinct().toList();
+    return diagnostics().all().stream().map(Diagnostic::toString).distinct().toList();
   }
 
   public HistoryCheckView view() {
@@ -222,7 +230,18 @@ public record CompletedHistoryCheck(
   }
 
   private HistoryReportView view(HistoryReport report) {
-    return HistoryReportView.of(report, new OperationLocator(this::process, this::lines));
+    HistoryReportView view =
+        HistoryReportView.of(report, new OperationLocator(this::process, this::lines));
+    List<Note> notes =
+        Stream.concat(
+                view.notes().stream().filter(note -> !note.isWarning()),
+                HistoryDiagnostics.of(report).stream().map(CompletedHistoryCheck::note))
+            .toList();
+    return new HistoryReportView(view.model(), view.verdict(), view.findings(), notes);
+  }
+
+  private static Note note(Diagnostic warning) {
+    return Note.warning(warning.toString());
   }
 
   private String process(Operation operation) {
@@ -259,7 +278,7 @@ public record CompletedHistoryCheck(
     if (!assumptions.isEmpty()) {
       notes.add(new Note("assumed", String.join(", ", assumptions)));
     }
-    input.warnings().forEach(warning -> notes.add(Note.warning(warning)));
+    input.warnings().forEach(warning -> notes.add(note(HistoryDiagnostics.ofInput(warning))));
     return notes;
   }
 }

@@ -2,12 +2,14 @@ package dev.faultline.cli.check;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
+import dev.faultline.cli.record.DiagnosticsJson;
 import dev.faultline.cli.record.HistoryReportJson;
 import dev.faultline.cli.record.JsonHelpers;
 import dev.faultline.cli.record.MeasurementsJson;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.history.Operation;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.core.JsonGenerator;
 
 /** The result of {@code check} as one JSON object, for {@code --json} and {@code result.json}. */
@@ -58,6 +60,7 @@ public record HistoryCheckJson(CompletedHistoryCheck check, JsonGenerator json) 
     JsonHelpers.objects(
         json, "checks", check.reports(), new HistoryReportJson(json, this::location)::members);
     JsonHelpers.strings(json, "warnings", check.input().warnings());
+    DiagnosticsJson.write(json, check.diagnostics(), Optional.empty());
     json.writeStringProperty("replay", check.command());
   }
 

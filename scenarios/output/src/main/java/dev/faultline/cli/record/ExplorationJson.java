@@ -1,5 +1,6 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.explore.Exploration;
 import dev.faultline.explore.search.SearchBounds;
@@ -26,19 +27,23 @@ public final class ExplorationJson {
 
   /** Returns the JSON object and a newline. */
   public static String of(
-      Exploration exploration, long nanos, String version, Optional<Stored> stored) {
+      Exploration exploration,
+      Diagnostics diagnostics,
+      long nanos,
+      String version,
+      Optional<Stored> stored) {
     return JsonHelpers.document(
-        json -> new ExplorationJson(exploration, json).write(nanos, version, stored));
+        json -> new ExplorationJson(exploration, json).write(diagnostics, nanos, version, stored));
   }
 
-  private void write(long nanos, String version, Optional<Stored> stored) {
+  private void write(Diagnostics diagnostics, long nanos, String version, Optional<Stored> stored) {
     SearchResult search = exploration.search();
     json.writeStringProperty("scenario", exploration.scenario().name());
     json.writeStringProperty("seed", Long.toString(exploration.scenario().seed()));
     json.writeStringProperty("version", version);
     json.writeStringProperty("verdict", ResultJson.word(exploration.verdict()));
     json.writeStringProperty("expected", exploration.scenario().expect().inWords());
-    json.writeBooleanProperty("asExpected", exploration.asExpected());
+    json.writeBooleanProperty("asExpected", exploration.asExpected() && !diagnostics.hasErrors());
     json.writeStringProperty("end", word(search.end()));
     json.writeNumberProperty("states", search.states());
     json.writeNumberProperty("transitions", search.transitions());
@@ -51,6 +56,7 @@ public final class ExplorationJson {
     JsonHelpers.strings(json, "assumptions", exploration.assumptions());
     exploration.excess().ifPresent(excess -> json.writeStringProperty("beyondBudget", excess));
     JsonHelpers.strings(json, "undecided", exploration.doubts());
+    DiagnosticsJson.write(json, diagnostics, Optional.empty());
     exploration
         .counterexample()
         .ifPresentOrElse(found -> counterexample(found, stored), this::checks);

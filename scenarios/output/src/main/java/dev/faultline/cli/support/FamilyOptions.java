@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioOptionsPlugin;
 import dev.faultline.scenario.ScenarioOptionsPlugin.Option;
@@ -116,8 +117,8 @@ public final class FamilyOptions implements IModelTransformer {
         return Optional.empty();
       }
       try {
-        List<String> notes = family.notesOnWords(beforeDoubleDash(command, arguments));
-        return Optional.of(new TranslatedScenario(family.translate(given), words(given), notes));
+        List<Diagnostic> ofWords = family.diagnoseWords(beforeDoubleDash(command, arguments));
+        return Optional.of(new TranslatedScenario(family.translate(given), words(given), ofWords));
       } catch (IllegalArgumentException e) {
         throw new ParameterException(command.commandLine(), e.getMessage(), e);
       }

@@ -56,14 +56,15 @@ public final class SelectedScenario {
     this.protocols = classPath.protocols();
     this.file = file;
     this.overrides = options.overrides();
-    // The parent JVM has printed the same notes.
-    Consumer<String> notes = OptimizingJvmLauncher.isChild() ? note -> {} : environment::remark;
+    // The parent JVM has printed the same remarks.
+    Consumer<String> remarks = OptimizingJvmLauncher.isChild() ? line -> {} : environment::remark;
     ScenarioLoader loader = new ScenarioLoader(protocols).reportingTo(ofInput::add);
     Scenario loaded =
         options
             .translated()
-            .map(translated -> translated.load(loader, overrides, notes))
+            .map(translated -> translated.load(loader, overrides, remarks))
             .orElseGet(() -> loader.load(file, overrides));
+    options.translated().ifPresent(translated -> ofInput.addAll(translated.diagnostics()));
     this.options = options;
     this.hangTimeout = hangTimeout;
     Scenario seeded = seeded(loaded);
@@ -120,7 +121,7 @@ public final class SelectedScenario {
     return diagnostics().except(CommonDiagnostics.BEYOND_BUDGET::matches);
   }
 
-  /** Returns only those of the loader, for a command that does not run the scenario as it is. */
+  /** Returns only those of the input, for a command that does not run the scenario as it is. */
   public Diagnostics inputDiagnostics() {
     return ScenarioDiagnostics.redacted(scenario, protocols, ofInput);
   }

@@ -2,6 +2,7 @@ package dev.faultline.cli.support;
 
 import dev.faultline.cli.record.ChecksumComment;
 import dev.faultline.cli.record.OutputFiles;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
@@ -28,12 +29,14 @@ public final class TranslatedScenario implements AutoCloseable {
   private final Translation translation;
   private final List<String> arguments;
   private final Path file;
-  private List<String> unsentNotes;
+  private final List<Diagnostic> diagnostics;
+  private List<String> unsentRemarks;
 
-  TranslatedScenario(Translation translation, List<String> arguments, List<String> notes)
+  TranslatedScenario(Translation translation, List<String> arguments, List<Diagnostic> ofWords)
       throws IOException {
     this.translation = translation;
-    this.unsentNotes = Stream.concat(notes.stream(), translation.notes().stream()).toList();
+    this.diagnostics = Stream.concat(ofWords.stream(), translation.diagnostics().stream()).toList();
+    this.unsentRemarks = translation.remarks();
     this.arguments = List.copyOf(arguments);
     this.file = Files.createTempFile("faultline-", ".yaml");
     file.toFile().deleteOnExit();
@@ -45,20 +48,26 @@ public final class TranslatedScenario implements AutoCloseable {
     return arguments;
   }
 
-  public List<String> campaignNotes() {
-    return translation.campaignNotes();
+  /** Returns the diagnostics of the options for a single run. */
+  List<Diagnostic> diagnostics() {
+    return diagnostics;
+  }
+
+  /** Returns the diagnostics of the options for a campaign. */
+  public List<Diagnostic> campaignDiagnostics() {
+    return Stream.concat(diagnostics.stream(), translation.campaignDiagnostics().stream()).toList();
   }
 
   public Path file() {
     return file;
   }
 
-  /** Loads the file and, once, passes on the notes. An error names the option, not a key. */
-  public Scenario load(ScenarioLoader loader, List<String> overrides, Consumer<String> notes) {
+  /** Loads the file and, once, passes on the remarks. An error names the option, not a key. */
+  public Scenario load(ScenarioLoader loader, List<String> overrides, Consumer<String> remarks) {
     try {
       Scenario loaded = loader.load(file, overrides);
-      unsentNotes.forEach(notes);
-      unsentNotes = List.of();
+      unsentRemarks.forEach(remarks);
+      unsentRemarks = List.of();
       return loaded;
     } catch (ScenarioException e) {
       Optional<InputException> inFile =

@@ -251,12 +251,7 @@ public final class ExplorationSummary {
               + NumberFormats.count(exploration.prefixSteps(), "step")
               + " of the schedule");
     }
-    exploration
-        .excess()
-        .ifPresent(assumption ->
-            rows.row(
-                "budget",
-                "exceeded: safety depends on " + assumption + ", which the search ignores"));
+    DiagnosticPrinter.writeAll(rows, exploration.diagnostics());
   }
 
   private String slowDisks() {

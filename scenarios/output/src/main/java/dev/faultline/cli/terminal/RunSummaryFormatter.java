@@ -1,13 +1,13 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.ClientLoadDiagnostics;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.ConsistencyRemarks;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.MetricReportSection;
@@ -286,7 +286,7 @@ public final class RunSummaryFormatter {
     if (!held.isEmpty()) {
       lines.add("held       " + counted(held));
     }
-    result.checks().forEach(check -> lines.addAll(remarks(check)));
+    result.checks().forEach(check -> lines.addAll(allowedAnomalies(check)));
     if (!waived.isEmpty()) {
       lines.add("in part    " + counted(waived));
       waivers.forEach(waiver -> lines.add("  " + waiver));
@@ -301,12 +301,9 @@ public final class RunSummaryFormatter {
         WorstSloGateMeasurement.of(result).stream().map(RunSummaryFormatter::worstSpan).toList());
   }
 
-  /** Returns the allowed anomalies and the warnings of a consistency model that held. */
-  private static List<String> remarks(CheckResult check) {
-    if (check.verdict() != Verdict.PASS || ConsistencyModel.named(check.name()).isEmpty()) {
-      return List.of();
-    }
-    return check.why().stream()
+  /** Returns the allowed anomalies of a consistency model that held. */
+  private static List<String> allowedAnomalies(CheckResult check) {
+    return ConsistencyRemarks.of(check).allowed().stream()
         .flatMap(why -> Rows.wrap(check.name() + ": " + why, Rows.VALUE_WIDTH - 2).stream())
         .map("  "::concat)
         .toList();

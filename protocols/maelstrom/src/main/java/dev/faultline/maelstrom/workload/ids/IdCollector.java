@@ -46,7 +46,6 @@ final class IdCollector implements HistoryMetricCollector {
             ATTEMPTED.exactly(ids.attempted()),
             ACKNOWLEDGED.exactly(ids.acknowledged()),
             DUPLICATED.exactly(ids.duplicates().size())),
-        List.of(),
         List.of());
   }
 }

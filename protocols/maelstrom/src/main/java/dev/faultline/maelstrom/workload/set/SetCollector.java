@@ -93,7 +93,7 @@ final class SetCollector implements HistoryMetricCollector {
     List<MetricValue> ofLost =
         latencies("lost", lost, hasSettled ? "no element was lost" : NO_FINAL_READ);
     values.addAll(ofLost);
-    return new Measurements(values, List.of(), List.of())
+    return new Measurements(values, List.of())
         .withInapplicable(
             lost.length == 0 ? ofLost.stream().map(MetricValue::metric).toList() : List.of());
   }

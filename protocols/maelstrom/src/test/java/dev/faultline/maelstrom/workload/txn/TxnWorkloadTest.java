@@ -10,6 +10,10 @@ import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.maelstrom.message.ErrorCode;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.testing.FakeCluster;
@@ -235,5 +239,41 @@ class TxnWorkloadTest {
             + "operations: [{ at: 1s, client: c1, txn: { steps: [%s] } }]".formatted(steps);
 
     assertThatThrownBy(() -> UNREPLICATED.load(yaml)).hasMessageContaining(message);
+  }
+
+  @Test
+  void aViolationThatElleMissesIsAWarningOfTheRun() {
+    FakeCluster readsZero =
+        new FakeCluster(node ->
+            node.answer(
+                "txn",
+                in -> {
+                  JsonNode txn = in.get("txn").deepCopy();
+                  for (JsonNode step : txn) {
+                    if (step.get(0).asString().equals("r")) {
+                      ((ArrayNode) step).set(2, 0);
+                    }
+                  }
+                  return Json.body("txn_ok").set("txn", txn);
+                }));
+
+    assertThat(weakPasses(readsZero))
+        .singleElement()
+        .asString()
+        .contains("read-committed held", "finds a violation: garbage-read")
+        .doesNotContain("Seen and allowed");
+    assertThat(weakPasses(UNREPLICATED)).isEmpty();
+  }
+
+  private static List<Diagnostic> weakPasses(FakeCluster cluster) {
+    Scenario scenario =
+        cluster.load("workload: { service: txn-rw-register }\nchecks: [read-committed]", AS_JEPSEN);
+    RunResult result = cluster.run(scenario);
+    assertThat(result.verdict()).isEqualTo(Verdict.PASS);
+    return RunDiagnosticFinder.withoutSecondRun(
+            new CompletedRun(scenario, result, List.of(), false, 0))
+        .stream()
+        .filter(CommonDiagnostics.WEAK_EVIDENCE::matches)
+        .toList();
   }
 }

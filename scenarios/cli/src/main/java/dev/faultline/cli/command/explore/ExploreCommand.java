@@ -10,6 +10,9 @@ import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.terminal.ExplorationSummary;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SearchProgress;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.explore.Exploration;
 import dev.faultline.explore.Explorer;
@@ -91,11 +94,18 @@ public final class ExploreCommand implements Callable<Integer> {
     SelectedScenario selected =
         new SelectedScenario(environment, start.options(), hangTimeout.duration());
     environment.report(selected.inputDiagnostics());
+    List<Diagnostic> found = new ArrayList<>();
     Scenario scenario =
-        bounds.applyTo(start.scenario(environment, selected, beyondBudget, hangTimeout.duration()));
+        bounds.applyTo(
+            start.scenario(
+                environment, selected, beyondBudget, hangTimeout.duration(), found::add));
+    Diagnostics ofStart = ScenarioDiagnostics.redacted(scenario, selected.protocols(), found);
+    environment.report(ofStart);
     long began = System.nanoTime();
     Exploration exploration = explore(scenario, selected.protocols(), limits);
-    return report(exploration, System.nanoTime() - began, selected.protocols());
+    Diagnostics all =
+        selected.inputDiagnostics().and(ofStart.all()).and(exploration.diagnostics().all());
+    return report(exploration, all, System.nanoTime() - began, selected.protocols());
   }
 
   private Exploration explore(Scenario scenario, Protocols protocols, SearchLimits limits) {
@@ -118,8 +128,11 @@ public final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  private int report(Exploration exploration, long nanos, Protocols protocols) {
-    List<Integer> codes = new ArrayList<>(List.of(code(exploration)));
+  private int report(
+      Exploration exploration, Diagnostics diagnostics, long nanos, Protocols protocols) {
+    List<Integer> codes =
+        new ArrayList<>(
+            List.of(diagnostics.hasErrors() ? ExitCode.NOT_AS_EXPECTED : code(exploration)));
     if (!json) {
       environment.print(ExplorationSummary.of(exploration, nanos, environment.ink()));
     }
@@ -137,6 +150,7 @@ public final class ExploreCommand implements Callable<Integer> {
         json
             ? ExplorationJson.of(
                 exploration,
+                diagnostics,
                 nanos,
                 environment.version(),
                 written.map(found ->

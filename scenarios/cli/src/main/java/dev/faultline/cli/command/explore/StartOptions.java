@@ -5,6 +5,8 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.RunOptions;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.explore.model.NotExplorableException;
 import dev.faultline.explore.prefix.PrefixConverter;
 import dev.faultline.explore.prefix.RunPrefix;
@@ -15,6 +17,7 @@ import dev.faultline.scenario.ScenarioLoader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -63,19 +66,24 @@ final class StartOptions {
     }
   }
 
-  /** Returns the selected scenario, or with {@code --from} the beginning of its run. */
+  /**
+   * Returns the selected scenario, or with {@code --from} the beginning of its run.
+   *
+   * @param found receives the diagnostics of that beginning
+   */
   Scenario scenario(
       CliEnvironment environment,
       SelectedScenario selected,
       boolean beyondBudget,
-      Duration hangTimeout) {
+      Duration hangTimeout,
+      Consumer<Diagnostic> found) {
     if (event == null) {
       return selected.scenario();
     }
     long last = event;
     Scenario original =
         options().overrides().isEmpty() ? selected.scenario() : selected.withoutOverrides();
-    Scenario changed = toSearch(environment, selected);
+    Scenario changed = toSearch(environment, selected, found);
     try {
       RunPrefix prefix =
           WatchdogTaskRunner.call(
@@ -83,30 +91,38 @@ final class StartOptions {
               watchdog ->
                   new PrefixConverter(selected.protocols(), beyondBudget, watchdog)
                       .convert(original, changed, options().overrides(), last));
-      prefix.remarks().forEach(environment::remark);
+      prefix.diagnostics().forEach(found);
       return prefix.scenario();
     } catch (NotExplorableException e) {
       throw new ScenarioException(from + ": " + e.getMessage());
     }
   }
 
-  private Scenario toSearch(CliEnvironment environment, SelectedScenario selected) {
+  private Scenario toSearch(
+      CliEnvironment environment, SelectedScenario selected, Consumer<Diagnostic> found) {
     Scenario changed = selected.scenario();
     if (scenario == null) {
       return changed;
     }
-    ExploreSection bounds = boundsOf(scenario, environment, selected);
+    ExploreSection bounds = boundsOf(scenario, environment, selected, found);
     return changed.edited(draft -> draft.extensions = draft.extensions.with(bounds));
   }
 
   private ExploreSection boundsOf(
-      String file, CliEnvironment environment, SelectedScenario selected) {
+      String file,
+      CliEnvironment environment,
+      SelectedScenario selected,
+      Consumer<Diagnostic> found) {
     Scenario bounded =
         new ScenarioLoader(selected.protocols())
             .load(environment.findScenario(file), overridesOfBounds());
     if (!bounded.system().equals(selected.scenario().system())) {
-      environment.remark(
-          file + " supplies only the bounds; the system is that of --from, which --set changes");
+      found.accept(
+          CommonDiagnostics.INPUT_READ
+              .of(
+                  file
+                      + " supplies only the bounds; the system is that of --from, which --set changes")
+              .withSubject(file));
     }
     return bounded
         .extensions()

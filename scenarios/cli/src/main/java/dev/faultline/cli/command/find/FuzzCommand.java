@@ -309,7 +309,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
           translated
               .get()
               .load(loader.reportingTo(found::add), options.overrides, environment::remark);
-      translated.get().campaignNotes().forEach(environment::remark);
+      found.addAll(translated.get().campaignDiagnostics());
       found.addAll(
           ofOverrides(scenario.name(), translated.get().file(), scenario, loader, protocols));
       announce(scenario.name(), ScenarioDiagnostics.redacted(scenario, protocols, found));

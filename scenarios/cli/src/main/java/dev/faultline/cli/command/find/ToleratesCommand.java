@@ -15,6 +15,7 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.ToleranceMatrix;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -117,6 +118,8 @@ public final class ToleratesCommand implements Callable<Integer> {
     Protocols protocols = classPath.protocols();
     FaultToleranceTester trials =
         new FaultToleranceTester(protocol, nodes, settings, protocols, seeds);
+    Diagnostics diagnostics = trials.diagnostics();
+    environment.report(diagnostics);
     environment.interruption().listen();
     ToleranceCampaign campaign = new ToleranceCampaign(environment, jobs, hangTimeout.duration());
     List<Row> rows = campaign.rows(trials);
@@ -132,7 +135,7 @@ public final class ToleratesCommand implements Callable<Integer> {
       print("\n  interrupted: " + rows.size() + " of " + all + " assumptions were tried\n");
     }
     print(write(examples, protocols));
-    return code(rows);
+    return diagnostics.hasErrors() ? ExitCode.NOT_AS_EXPECTED : code(rows);
   }
 
   private void require(String option, long value, long most) {

@@ -1,0 +1,30 @@
+package dev.faultline.execution;
+
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Verdict;
+import java.util.Optional;
+
+/**
+ * What the check of a consistency model says about its pass. A {@link CheckResult} has both parts
+ * in one text, which {@link dev.faultline.check.ConsistencyValidation} writes.
+ *
+ * @param allowed a sentence on the anomalies that occurred and that the model allows
+ * @param warnings the sentences on what limits the verdict
+ */
+public record ConsistencyRemarks(Optional<String> allowed, Optional<String> warnings) {
+  private static final String ALLOWED = "Seen and allowed: ";
+
+  /** Returns the remarks; none for another kind of check, or another verdict. */
+  public static ConsistencyRemarks of(CheckResult check) {
+    boolean held =
+        check.verdict() == Verdict.PASS && ConsistencyModel.named(check.name()).isPresent();
+    String text = held ? check.why().orElse("") : "";
+    int split = text.startsWith(ALLOWED) ? (text + " ").indexOf(". ") + 1 : 0;
+    return new ConsistencyRemarks(part(text.substring(0, split)), part(text.substring(split)));
+  }
+
+  private static Optional<String> part(String text) {
+    return text.isBlank() ? Optional.empty() : Optional.of(text.strip());
+  }
+}
