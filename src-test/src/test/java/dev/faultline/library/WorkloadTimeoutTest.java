@@ -86,6 +86,23 @@ class WorkloadTimeoutTest {
   }
 
   @Test
+  void aFewTimeoutsAmongManyOtherLossesAreNotReported() {
+    CompletedRun run =
+        run(
+            load(
+                """
+                duration: 30s
+                system: { protocol: quorum-store, nodes: 3, config: { readConsistency: QUORUM, writeConsistency: QUORUM } }
+                network: { tcp: true }
+                workload: { clients: 2, rate: 20/s, open: unlimited, keys: { count: 1000 } }
+                faults: [{ at: 10s, for: 15s, stop: { target: n3 } }, { at: 15s, for: 10s, stop: { target: n2 } }]
+                """));
+
+    assertThat(timedOut(run)).isPositive();
+    assertThat(run.timeoutWarning()).isEmpty();
+  }
+
+  @Test
   void theWarningNamesTheSystemsSettings() {
     assertThat(run(load(SLOW_READS)).timeoutWarning().orElseThrow())
         .contains("workload.timeout is 2 s,", "read_request_timeout (5 s)");

@@ -1,5 +1,6 @@
 package dev.faultline.execution;
 
+import dev.faultline.check.ConsistencyRemarks;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
@@ -39,11 +40,10 @@ public final class RunDiagnosticFinder {
       return weakPasses(run.result()).toList();
     }
     return Stream.of(
-            weakPasses(run.result()),
             run.timeoutWarning().stream().map(CommonDiagnostics.LOAD_TIMEOUT::of),
             ClientLoadDiagnostics.ofBottleneck(run).stream(),
             idleBandwidth(run.result()).stream(),
-            run.result().measurements().diagnostics().stream(),
+            ofSystem(run.result()).stream(),
             worstCases(run))
         .flatMap(each -> each)
         .toList();
@@ -56,6 +56,11 @@ public final class RunDiagnosticFinder {
             && run.result().violations().stream().map(Violation::check).allMatch(gates::contains)
         ? ClientLoadDiagnostics.closedLoop(run.result()).map(CommonDiagnostics.CLOSED_LOOP::of)
         : Optional.empty();
+  }
+
+  /** Returns those of the system and its checkers, which also hold for a seed of a campaign. */
+  public static List<Diagnostic> ofSystem(RunResult result) {
+    return Stream.concat(weakPasses(result), result.measurements().diagnostics().stream()).toList();
   }
 
   private static Stream<Diagnostic> weakPasses(RunResult result) {

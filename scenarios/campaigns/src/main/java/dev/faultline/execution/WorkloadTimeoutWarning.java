@@ -29,6 +29,9 @@ final class WorkloadTimeoutWarning {
   /** Fewer timeouts in a run without faults are the tail of its latency. */
   private static final double NOTABLE_SHARE = 0.01;
 
+  /** Timeouts that are a smaller share of the losses do not explain them. */
+  private static final double SHARE_OF_LOSSES = 0.1;
+
   /** Allows for the precision of a histogram. */
   private static final double PRECISION = 0.99;
 
@@ -58,7 +61,9 @@ final class WorkloadTimeoutWarning {
     boolean noneSucceeded = measured.counts().of(OperationClass.SUCCEEDED) == 0;
     boolean isUnexplained =
         result.faults().isEmpty() && timedOut > NOTABLE_SHARE * (double) measured.counts().total();
-    if (!noneSucceeded && !(equalsDefault && (!longer.isEmpty() || isUnexplained))) {
+    long lost = measured.counts().counted() - measured.counts().counted(OperationClass.SUCCEEDED);
+    boolean isRelevant = equalsDefault && timedOut >= SHARE_OF_LOSSES * (double) lost;
+    if (!noneSucceeded && !(isRelevant && (!longer.isEmpty() || isUnexplained))) {
       return Optional.empty();
     }
     String observation =

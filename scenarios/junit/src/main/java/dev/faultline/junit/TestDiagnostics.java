@@ -53,7 +53,7 @@ final class TestDiagnostics {
               ? RunDiagnosticFinder.withoutSecondRun(completed)
               : RunDiagnosticFinder.all(completed));
     } else if (BaseScenarioSeedSelector.includes(scenario, run.seed())) {
-      ofRuns.add(run.result().measurements().diagnostics());
+      ofRuns.add(RunDiagnosticFinder.ofSystem(run.result()));
     }
   }
 

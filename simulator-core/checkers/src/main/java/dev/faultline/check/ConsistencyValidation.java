@@ -2,11 +2,9 @@ package dev.faultline.check;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Checks a run's history against a consistency model, whose key is the name of the check. */
 public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel model)
@@ -38,7 +36,7 @@ public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel mod
   private Judgement judgement(HistoryReport report, long end) {
     return switch (report.verdict()) {
       case PASS ->
-          new Judgement(Verdict.PASS, report.operations(), remarks(report), Optional.empty());
+          new Judgement(Verdict.PASS, report.operations(), ConsistencyRemarks.text(report), Optional.empty());
       case UNDECIDED ->
           undecided(
               report.operations(), report.reason().orElse("the checker gave up without a verdict"));
@@ -57,16 +55,6 @@ public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel mod
     return new Judgement(Verdict.UNDECIDED, operations, Optional.of(why), Optional.empty());
   }
 
-  private static Optional<String> remarks(HistoryReport report) {
-    List<String> remarks = new ArrayList<>(report.warnings());
-    if (!report.allowed().isEmpty()) {
-      remarks.addFirst(
-          report.allowed().stream()
-              .map(Finding::title)
-              .collect(Collectors.joining(", ", "Seen and allowed: ", ".")));
-    }
-    return remarks.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", remarks));
-  }
 
   /** Reports the most severe finding, at the time when the last of its operations returned. */
   private Violation violation(HistoryReport report, long end) {

@@ -1,5 +1,6 @@
 package dev.faultline.fault;
 
+import java.util.Optional;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,8 +24,9 @@ public record Affected(List<NodeId> nodes, boolean isolated) {
     if (CustomFaultEffect.unwrap(effect) instanceof ConnectionReset reset) {
       return between(reset.from(), reset.to());
     }
-    if (LinkTargets.ends(effect).orElse(null) instanceof LinkTargets.Ends ends) {
-      return between(ends.from(), ends.to());
+    Optional<LinkTargets.Ends> ends = LinkTargets.ends(effect);
+    if (ends.isPresent()) {
+      return between(ends.get().from(), ends.get().to());
     }
     return switch (effect) {
       case Effect.Partition(Cut.Bridge cut) -> new Affected(List.of(), true);

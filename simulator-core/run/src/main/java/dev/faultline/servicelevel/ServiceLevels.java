@@ -356,7 +356,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private DipFinder dipFinder(Optional<ServiceLevels> rerun) {
     return rerun
         .map(other -> dipsByRerun.computeIfAbsent(other, any -> new DipFinder(this, () -> other)))
-        .orElseGet(dips::get);
+        .orElseGet(dips);
   }
 
   public BlockedClients blockedClients() {

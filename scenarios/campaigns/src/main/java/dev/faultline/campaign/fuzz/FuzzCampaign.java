@@ -1,5 +1,6 @@
 package dev.faultline.campaign.fuzz;
 
+import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.campaign.Campaign;
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
@@ -317,7 +318,7 @@ public final class FuzzCampaign {
               scenario, plan.settings().seeds().first(search.counts().total()))
           .ifPresent(seed ->
               listener.afterSearch(
-                  runner.run(firstDraw(seed)).result().measurements().diagnostics()));
+                  RunDiagnosticFinder.ofSystem(runner.run(firstDraw(seed)).result())));
     }
   }
 

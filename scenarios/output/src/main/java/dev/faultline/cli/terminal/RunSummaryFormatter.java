@@ -7,7 +7,7 @@ import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.ClientLoadDiagnostics;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.execution.ConsistencyRemarks;
+import dev.faultline.check.ConsistencyRemarks;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.MetricReportSection;

@@ -1,5 +1,6 @@
 package dev.faultline.cli.command.run;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.campaign.HangException;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.PartialLogWriter;
@@ -24,7 +25,6 @@ import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
-import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -172,13 +172,18 @@ final class SingleSeedRunner {
     }
   }
 
+  /** JSON is often filtered, which must not hide that the run is not the one that was asked for. */
+  private void reportBesideJson(CompletedRun run) {
+    List<Diagnostic> ofScenario = run.ofScenario().get().all();
+    environment.report(
+        run.diagnostics()
+            .except(each -> !ofScenario.contains(each) && !CommonDiagnostics.CLIENTS_BEHIND.matches(each)));
+  }
+
   private void printResult(CompletedRun run, String replay) {
     if (settings.json()) {
       environment.print(ResultJson.of(run, environment.version(), replay));
-      environment.report(
-          run.diagnostics()
-              .except(each ->
-                  each.kind() == Diagnostic.Kind.EXPLANATION || UncheckedProblem.hasOwnRows(each)));
+      reportBesideJson(run);
     } else if (printsVerdictEarly(run)) {
       environment.print(RunSummaryFormatter.details(run, environment.ink()));
     } else {

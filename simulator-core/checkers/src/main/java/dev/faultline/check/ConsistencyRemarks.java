@@ -1,19 +1,31 @@
-package dev.faultline.execution;
+package dev.faultline.check;
 
-import dev.faultline.check.CheckResult;
-import dev.faultline.check.ConsistencyModel;
-import dev.faultline.check.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.Optional;
 
 /**
  * What the check of a consistency model says about its pass. A {@link CheckResult} has both parts
- * in one text, which {@link dev.faultline.check.ConsistencyValidation} writes.
+ * in one text, because that stable record cannot grow; only this class writes and splits it.
  *
  * @param allowed a sentence on the anomalies that occurred and that the model allows
  * @param warnings the sentences on what limits the verdict
  */
 public record ConsistencyRemarks(Optional<String> allowed, Optional<String> warnings) {
   private static final String ALLOWED = "Seen and allowed: ";
+
+  /** Returns the text for the result of a check that passed. */
+  static Optional<String> text(HistoryReport report) {
+    List<String> remarks = new ArrayList<>(report.warnings());
+    if (!report.allowed().isEmpty()) {
+      remarks.addFirst(
+          report.allowed().stream()
+              .map(Finding::title)
+              .collect(Collectors.joining(", ", ALLOWED, ".")));
+    }
+    return remarks.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", remarks));
+  }
 
   /** Returns the remarks; none for another kind of check, or another verdict. */
   public static ConsistencyRemarks of(CheckResult check) {
