@@ -47,17 +47,35 @@ class ImportCommandTest extends ImportFixture {
             imported(SHOP)
                 .lines()
                 .map(String::strip)
-                .filter(line -> line.matches("# (ignored|left out): .*"))
-                .map(line -> line.substring(line.indexOf(": ") + 2)))
+                .filter(line -> line.matches("(# ignored: |# left out: |- ').*")))
         .containsExactlyInAnyOrder(
-            "CronJob backup?seed: 7: pods without a Deployment or StatefulSet are not simulated",
-            "Secret web: Secrets are not read",
-            "HorizontalPodAutoscaler web: spec.metrics[0]",
-            "1 address in MAIL_ADDR of web: its host is not a workload of these manifests",
-            "spec.template.spec.priorityClassName",
-            "spec.template.spec.containers[0].livenessProbe",
-            "1 address in HOOK of monitoring-svc: a call to web would close a cycle",
-            "spec.template.spec.containers[1].resources.limits.memory");
+            "- 'CronJob backup?seed: 7' # pods without a Deployment or StatefulSet are not simulated",
+            "# left out: Secret web: Secrets are not read",
+            "- 'HorizontalPodAutoscaler web: spec.metrics[0]' # only CPU utilization adds pods",
+            "- '1 address in MAIL_ADDR of web' # its host is not a workload of these manifests",
+            "- 'web: priorityClassName'",
+            "- 'web: containers[0].livenessProbe'",
+            "- '1 address in HOOK of monitoring-svc' # a call to web would close a cycle",
+            "- 'web: containers[1].resources.limits.memory'");
+  }
+
+  @Test
+  void aRunNamesWhatIsLeftOutAndKeepsItsFingerprint() {
+    String scenario = imported(SHOP);
+    String with = run(scenario, "--set", "faults=[]", "--set", "duration=5s").out();
+    String without =
+        run(scenario, "--set", "faults=[]", "--set", "duration=5s", "--set", "imported=null").out();
+
+    assertThat(with).contains("[services/not-imported]");
+    assertThat(without).doesNotContain("not-imported");
+    assertThat(with)
+        .contains(
+            without
+                .lines()
+                .filter(line -> line.contains("fingerprint"))
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst(".*(fingerprint +\\w+).*", "$1"));
   }
 
   @Test
@@ -156,7 +174,8 @@ class ImportCommandTest extends ImportFixture {
         "env: [{ name: DB_HOST, value: 10.0.0.1 }, { name: BIND_ADDR, value: 0.0.0.0 }]";
     assertThat(imported(workload("api", 1, variables)))
         .contains(
-            "DB_HOST of api: its host is not", "BIND_ADDR of api: it is an address of the workload")
+            "DB_HOST of api' # its host is not",
+            "BIND_ADDR of api: it is an address of the workload")
         .doesNotContain("10.0.0.1");
   }
 
@@ -321,8 +340,8 @@ class ImportCommandTest extends ImportFixture {
             "requests: { cpu: 300m }",
             "preStop: 9s",
             "after the sleep of preStop",
-            "ignored: spec.template.spec.initContainers[0]\n",
-            "ignored: spec.template.spec.containers[0].ports",
+            ": initContainers[0]'\n",
+            ": containers[0].ports",
             "its sidecar needs no resources")
         .doesNotContain("initContainers[1]");
   }

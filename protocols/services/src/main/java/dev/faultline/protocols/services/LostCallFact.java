@@ -11,11 +11,8 @@ public sealed interface LostCallFact extends SilentFact {
   /** An ingress proxy that knew another pod has waited longer than nginx does for a connection. */
   record WaitedForOnePod(int service, boolean isAnyCutOff) implements LostCallFact {}
 
-  /** A mesh proxy has given up connecting to a pod. */
-  record ConnectTimedOut(int edge) implements LostCallFact {}
-
-  /** An attempt has timed out at a pod that no longer responds, while other pods do. */
-  record PodUnresponsive(int edge) implements LostCallFact {}
+  /** A database has refused a call for want of a connection. */
+  record ConnectionsExhausted(int service) implements LostCallFact {}
 
   /** A call has ended at the default timeout of an edge. */
   record DefaultTimeoutReached(int edge) implements LostCallFact {}

@@ -19,14 +19,8 @@ public sealed interface RunNoteFact extends SilentFact {
   record VolumeMoved(int service) implements RunNoteFact {}
 
   /** A pod of a StatefulSet is evicted from a host whose kubelet cannot confirm its deletion. */
-  record ReplicaStuck(NodeId pod) implements RunNoteFact {}
-
-  /** A drain evicts a ready pod while one on another drained host is still terminating. */
-  record DrainedTogether(int service) implements RunNoteFact {}
+  record ReplicaStuck(int service) implements RunNoteFact {}
 
   /** A rollout starts while the autoscaler keeps more replicas than the scenario states. */
   record ReplicasKept(int service, int replicas) implements RunNoteFact {}
-
-  /** A database has refused a call for want of a connection. */
-  record ConnectionsExhausted(int service) implements RunNoteFact {}
 }

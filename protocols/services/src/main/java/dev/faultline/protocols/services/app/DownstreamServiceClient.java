@@ -6,7 +6,6 @@ import dev.faultline.protocols.balancer.AttemptTransport;
 import dev.faultline.protocols.balancer.RequestAttemptSender;
 import dev.faultline.protocols.balancer.RetryingCaller;
 import dev.faultline.protocols.balancer.calls.CallSettings;
-import dev.faultline.protocols.services.LostCallFact;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Cancel;
 import dev.faultline.protocols.services.ServicesMessage.OpenConnections;
@@ -38,7 +37,6 @@ final class DownstreamServiceClient implements CallSender, AttemptTransport<Outb
   private final PodSelector pods;
   private final RequestAttemptSender<OutboundCall> sender;
   private final RetryingCaller<OutboundCall> caller;
-  private final UnresponsivePodDetector unresponsive = new UnresponsivePodDetector();
 
   /** The spans of the open attempts of sampled calls; never iterated. */
   private final Map<AttemptId, OpenSpan> spans = new HashMap<>();
@@ -175,9 +173,6 @@ final class DownstreamServiceClient implements CallSender, AttemptTransport<Outb
   public void ended(NodeId to, long sequence, Answer answer) {
     endSpan(to, sequence, Tracer.describe(answer, edge.settings().mesh().isPresent()));
     pods.attemptEnded(to, answer);
-    if (unresponsive.attemptEnded(to, answer, pods.count())) {
-      context.report(new LostCallFact.PodUnresponsive(firstGraphEdge()));
-    }
   }
 
   private void endSpan(NodeId to, long sequence, String error) {

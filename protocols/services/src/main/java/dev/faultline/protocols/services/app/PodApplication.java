@@ -12,6 +12,7 @@ import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.balancer.DuplicateFilter;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
+import dev.faultline.protocols.services.LostCallFact;
 import dev.faultline.protocols.services.RunNoteFact;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Cancel;
@@ -220,7 +221,7 @@ public final class PodApplication
       counters.arrived(arrived);
     }
     if (connections.isPresent() && !connections.get().acquire(from, arrived)) {
-      context.report(new RunNoteFact.ConnectionsExhausted(service.index()));
+      context.report(new LostCallFact.ConnectionsExhausted(service.index()));
       count(false, 0);
       context.send(from, request.response(Answer.QUEUE_FULL));
       return;

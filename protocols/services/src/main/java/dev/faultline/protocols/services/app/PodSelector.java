@@ -15,7 +15,6 @@ import dev.faultline.protocols.balancer.health.HostSet;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Policy;
 import dev.faultline.protocols.balancer.policy.Status;
-import dev.faultline.protocols.services.LostCallFact;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.config.MeshSettings;
@@ -92,11 +91,7 @@ final class PodSelector implements HostSet {
                     context,
                     own.connectTimeout(),
                     settings.http2().isPresent(),
-                    pod -> {
-                      context.report(
-                          new LostCallFact.ConnectTimedOut(edge.backends().getFirst().edge()));
-                      fail.accept(pod, Answer.REFUSED);
-                    }))
+                    pod -> fail.accept(pod, Answer.REFUSED)))
             .orElse(null);
   }
 
@@ -112,11 +107,6 @@ final class PodSelector implements HostSet {
 
   Policy policy() {
     return policy;
-  }
-
-  /** Returns the number of endpoints at the latest pick. */
-  int count() {
-    return pods.size();
   }
 
   /** Returns whether connections outlast their calls, and so the removal of their endpoints. */

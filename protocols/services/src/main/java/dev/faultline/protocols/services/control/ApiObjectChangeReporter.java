@@ -104,18 +104,6 @@ final class ApiObjectChangeReporter {
     }
   }
 
-  /** Reports an eviction that is about to be stored. A budget would pace any kind of drain. */
-  void reportEviction(Pod pod) {
-    if (pod.isHealthy()
-        && plan.service(pod.service()).spec().disruptionBudget().isEmpty()
-        && state.pods(pod.service()).stream()
-            .filter(other -> !other.isActive() && !other.host().equals(pod.host()))
-            .flatMap(other -> other.host().stream())
-            .anyMatch(host -> state.host(host).isCordoned())) {
-      context.report(new RunNoteFact.DrainedTogether(pod.service()));
-    }
-  }
-
   private boolean movesVolume(Pod pod) {
     return plan.service(pod.service())
             .spec()

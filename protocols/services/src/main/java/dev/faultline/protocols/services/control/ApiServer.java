@@ -152,7 +152,6 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
   private void onEvict(NodeId name) {
     Stored stored = objects.get(name);
     if (stored != null && stored.object() instanceof Pod pod && pod.isActive() && mayEvict(pod)) {
-      reporter.reportEviction(pod);
       store(List.of(pod.terminating()));
       if (pod.isHealthy()) {
         ServiceDeployment deployment = state.deployment(pod.service());

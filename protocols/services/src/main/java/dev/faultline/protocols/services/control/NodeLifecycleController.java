@@ -125,7 +125,7 @@ final class NodeLifecycleController {
       List<Pod> evicted = shared.state().pods().filter(this::mustEvict).toList();
       evicted.stream()
           .filter(this::blocksItsReplacement)
-          .forEach(pod -> context.report(new RunNoteFact.ReplicaStuck(pod.name())));
+          .forEach(pod -> context.report(new RunNoteFact.ReplicaStuck(pod.service())));
       if (!evicted.isEmpty()) {
         context.report(
             new Telemetry.Logged(

@@ -100,9 +100,7 @@ public final class RolloutAndDrainMetricCollector implements MetricCollector {
       }
     }
     Measurements all =
-        new Measurements(values, List.of(), List.of())
-            .withInapplicable(unused)
-            .withProblems(problems);
+        new Measurements(values, List.of()).withInapplicable(unused).withProblems(problems);
     List<Long> routine =
         commands.values().stream().filter(this::isRoutine).map(Command::from).toList();
     return routine.isEmpty()

@@ -2,11 +2,10 @@ package dev.faultline.protocols.services.metrics;
 
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.Telemetry.CallEnded;
-import dev.faultline.figures.Caveats;
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.protocols.balancer.calls.RetryPolicy;
+import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.ServicesFact.AlertFired;
 import dev.faultline.protocols.services.config.AlertRule;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
@@ -19,18 +18,13 @@ import java.util.BitSet;
 import java.util.List;
 
 /** Names the differences from real proxies and histograms that successful calls depend on. */
-public final class CallNoteCollector implements MetricCollector {
+public final class CallNoteCollector implements DiagnosticCollector {
 
   /** Of fewer retried calls, hardly any would meet the same pod in every attempt. */
   private static final int MIN_RETRIED = 20;
 
   /** Prometheus's default buckets grow by a factor of up to 2.5. */
   private static final int BUCKET_FACTOR = 3;
-
-  private enum Topic {
-    SAME_POD,
-    BUCKETS
-  }
 
   /** An alert on latency with one window, as {@code histogram_quantile} is imported. */
   private static final class LatencyAlert {
@@ -101,11 +95,6 @@ public final class CallNoteCollector implements MetricCollector {
             .isPresent();
   }
 
-  @Override
-  public List<Metric> metrics() {
-    return List.of();
-  }
-
   /** Only systems with such retries or alerts pay for the fact of each call. */
   @Override
   public List<Class<? extends Fact>> observes() {
@@ -127,23 +116,27 @@ public final class CallNoteCollector implements MetricCollector {
   }
 
   @Override
-  public Measurements measure(long end) {
-    Caveats<Topic> notes = new Caveats<>();
+  public List<Diagnostic> diagnose(long end) {
+    List<Diagnostic> found = new ArrayList<>();
     if (retried >= MIN_RETRIED) {
-      notes.add(
-          Topic.SAME_POD,
-          "retries of the ingress avoided the pods that had failed; ingress-nginx can pick the same pod again and lose more, as with retries.host: any");
+      found.add(
+          ServicesDiagnostics.INGRESS_RETRIES
+              .of(
+                  "retries of the ingress avoided the pods that had failed; ingress-nginx can pick the same pod again and lose more")
+              .withSubject("retries.host")
+              .withRemedy("to match it, set retries.host: any"));
     }
     alerts.stream()
         .filter(LatencyAlert::wasSilentNearItsBound)
-        .forEach(alert ->
-            notes.add(
-                Topic.BUCKETS,
+        .findFirst()
+        .map(alert ->
+            ServicesDiagnostics.HISTOGRAM_BUCKETS.of(
                 "the alert "
                     + alert.name
                     + " did not fire, but latencies exceeded a third of its threshold of "
                     + Durations.format(alert.boundNanos)
-                    + "; histogram_quantile interpolates, so a real one can fire unless a bucket ends at the threshold"));
-    return new Measurements(List.of(), List.of(), notes.sentences());
+                    + "; histogram_quantile interpolates, so a real one can fire unless a bucket ends at the threshold"))
+        .ifPresent(found::add);
+    return found;
   }
 }

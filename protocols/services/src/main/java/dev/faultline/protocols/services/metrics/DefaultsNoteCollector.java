@@ -3,43 +3,40 @@ package dev.faultline.protocols.services.metrics;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.PodNames;
 import dev.faultline.callgraph.Telemetry.PodPlaced;
-import dev.faultline.callgraph.Telemetry.ReplicasChanged;
 import dev.faultline.callgraph.Telemetry.Restarted;
-import dev.faultline.figures.Caveats;
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.protocols.services.LostCallFact;
-import dev.faultline.protocols.services.NameLists;
+import dev.faultline.protocols.services.RunNoteFact.ReplicaStuck;
+import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.ServicesFact.HostNotReady;
-import dev.faultline.protocols.services.ServicesFact.Scaled;
-import dev.faultline.protocols.services.config.AutoscalerSpec;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
-import dev.faultline.protocols.services.config.MeshSettings;
 import dev.faultline.protocols.services.config.ProcessSpec;
 import dev.faultline.protocols.services.config.ServiceSpec;
+import dev.faultline.protocols.services.metrics.AvailabilityTracker.Outage;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
+import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Names the defaults of the model on which the losses of a run depend, if real ones differ. */
-public final class DefaultsNoteCollector implements MetricCollector {
-
-  private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
+public final class DefaultsNoteCollector implements DiagnosticCollector {
 
   /** The seconds that a real pod takes to start are a large part of a shorter outage. */
   private static final long SHORT_OUTAGE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -50,89 +47,52 @@ public final class DefaultsNoteCollector implements MetricCollector {
   /** A cloud controller and the garbage collector of pods need about this long themselves. */
   private static final long NODE_DELETION_NANOS = Duration.ofMinutes(1).toNanos();
 
-  /** The share of the lost requests from which their cause gets a note. */
-  private static final double NOTABLE_SHARE = 0.25;
-
-  private enum Topic {
-    INGRESS_RETRIES,
-    CONNECT_TIMEOUT,
-    MESH_CONNECT_TIMEOUT,
-    DEFAULT_TIMEOUT,
-    STARTUP,
-    NODE_DELETION,
-    CUSTOM_METRIC
-  }
-
-  /** A time in which a service has no ready pod. */
-  private record Outage(int service, long from, boolean isOfCrashedHost) {}
+  /** The moment at which the crashed host of a pod was marked as not ready. */
+  private record Marking(int service, long time) {}
 
   private final ResolvedCallGraph plan;
   private final long durationNanos;
-  private final Caveats<Topic> notes = new Caveats<>();
+  private final AvailabilityTracker availability;
   private final Map<NodeId, PodPlaced> pods = new LinkedHashMap<>();
 
   /** Never iterated. */
   private final Set<NodeId> crashed = new HashSet<>();
 
-  private final Map<Integer, Outage> outages = new TreeMap<>();
+  /** Never iterated. */
+  private final Set<Marking> markings = new HashSet<>();
 
-  /** The services that had a pod on a host that crashed or was marked as not ready. */
-  private final BitSet onLostHost = new BitSet();
+  /** When a host of each service first crashed or was marked as not ready; never iterated. */
+  private final Map<Integer, Long> lostHostAt = new HashMap<>();
 
-  /** The services of the crashed hosts that were marked as not ready at {@link #markedNanos}. */
-  private final BitSet onMarkedHost = new BitSet();
+  /** When each service got a new pod or container; never iterated. */
+  private final Map<Integer, NavigableSet<Long>> starts = new HashMap<>();
 
-  /** When each service last got a new pod or container; 0 if it still has its first ones. */
-  private final long[] lastStarts;
-
-  /** The short outages in which a pod started at once, with their ends. */
-  private final SequencedMap<Outage, Long> briefOutages = new LinkedHashMap<>();
-
-  /** The services that had no ready pod for longer than a short outage. */
-  private final BitSet longDown = new BitSet();
-
-  /** The lost requests by the second in which they ended. */
-  private final NavigableMap<Long, Long> lostBySecond = new TreeMap<>();
-
-  /** The edges of the call graph on which a mesh proxy has given up connecting. */
-  private final BitSet connectTimeouts = new BitSet();
+  /** When a pod of each StatefulSet last got stuck on a dead host; never iterated. */
+  private final Map<Integer, Long> stuckAt = new HashMap<>();
 
   private final long[] defaultTimeouts;
-  private long markedNanos = -1;
+  private final long[] withoutConnection;
   private long notRetried;
   private long waitedForUnreachable;
-  private long lost;
 
-  public DefaultsNoteCollector(ResolvedCallGraph plan, long durationNanos) {
+  public DefaultsNoteCollector(
+      ResolvedCallGraph plan, long durationNanos, AvailabilityTracker availability) {
     this.plan = plan;
     this.durationNanos = durationNanos;
-    this.lastStarts = new long[plan.graph().services().size()];
+    this.availability = availability;
     this.defaultTimeouts = new long[plan.graph().edges().size()];
-  }
-
-  @Override
-  public List<Metric> metrics() {
-    return List.of();
+    this.withoutConnection = new long[plan.graph().services().size()];
   }
 
   @Override
   public List<Class<? extends Fact>> observes() {
     return List.of(
         LostCallFact.class,
+        ReplicaStuck.class,
         PodPlaced.class,
         Restarted.class,
         Crashed.class,
-        HostNotReady.class,
-        ReplicasChanged.class,
-        Scaled.class);
-  }
-
-  @Override
-  public void onOperation(long scheduled, long ended, boolean succeeded) {
-    if (!succeeded) {
-      lost++;
-      lostBySecond.merge(ended / SECOND_NANOS, 1L, Long::sum);
-    }
+        HostNotReady.class);
   }
 
   @Override
@@ -143,225 +103,196 @@ public final class DefaultsNoteCollector implements MetricCollector {
     switch (fact) {
       case LostCallFact.NotRetried call -> notRetried++;
       case LostCallFact.WaitedForOnePod(int service, boolean isAnyCutOff) ->
-          waitedForUnreachable += isAnyCutOff || onLostHost.get(service) ? 1 : 0;
+          waitedForUnreachable += isAnyCutOff || lostHostAt.containsKey(service) ? 1 : 0;
       case LostCallFact.DefaultTimeoutReached(int edge) -> defaultTimeouts[edge]++;
-      case LostCallFact.ConnectTimedOut(int edge) -> connectTimeouts.set(edge);
+      case LostCallFact.ConnectionsExhausted(int service) -> withoutConnection[service]++;
+      case ReplicaStuck(int service) -> stuckAt.put(service, time);
       case PodPlaced placed when placed.host().isEmpty() -> pods.remove(placed.pod());
-      case PodPlaced placed -> placed(placed, time);
-      case Restarted restart -> lastStarts[restart.service()] = time;
+      case PodPlaced placed -> {
+        if (pods.put(placed.pod(), placed) == null) {
+          serviceOf(placed).ifPresent(service -> startsOf(service).add(time));
+        }
+      }
+      case Restarted restart -> startsOf(restart.service()).add(time);
       case Crashed crash when !pods.containsKey(node) -> {
         crashed.add(node);
-        onLostHost.or(servicesOn(node));
+        servicesOn(node).forEach(service -> lostHostAt.putIfAbsent(service, time));
       }
       case HostNotReady(NodeId host) -> marked(host, time);
-      case ReplicasChanged change -> replicasChanged(change, time);
-      case Scaled scaled when scaled.to() > scaled.from() -> scaledUp(scaled.service().name());
-      default -> {} // The crash of a container, scaling down, or an unresponsive pod.
+      default -> {} // The crash of a container.
     }
   }
 
-  private void placed(PodPlaced pod, long time) {
-    if (pods.put(pod.pod(), pod) == null) {
-      PodNames.serviceOf(pod.pod().name())
-          .ifPresent(name -> lastStarts[plan.service(name).index()] = time);
-    }
+  private NavigableSet<Long> startsOf(int service) {
+    return starts.computeIfAbsent(service, any -> new TreeSet<>());
   }
 
-  private BitSet servicesOn(NodeId host) {
-    BitSet services = new BitSet();
-    pods.values().stream()
+  private Optional<Integer> serviceOf(PodPlaced pod) {
+    return PodNames.serviceOf(pod.pod().name()).map(name -> plan.service(name).index());
+  }
+
+  private List<Integer> servicesOn(NodeId host) {
+    return pods.values().stream()
         .filter(pod -> pod.host().filter(host::equals).isPresent())
-        .flatMap(pod -> PodNames.serviceOf(pod.pod().name()).stream())
-        .forEach(name -> services.set(plan.service(name).index()));
-    return services;
+        .flatMap(pod -> serviceOf(pod).stream())
+        .toList();
   }
 
   private void marked(NodeId host, long time) {
-    BitSet services = servicesOn(host);
-    onLostHost.or(services);
-    if (time != markedNanos) {
-      markedNanos = time;
-      onMarkedHost.clear();
-    }
-    if (crashed.contains(host)) {
-      onMarkedHost.or(services);
+    for (int service : servicesOn(host)) {
+      lostHostAt.putIfAbsent(service, time);
+      if (crashed.contains(host)) {
+        markings.add(new Marking(service, time));
+      }
     }
   }
 
-  private void replicasChanged(ReplicasChanged change, long time) {
-    int service = change.service();
-    if (change.ready() > 0) {
-      Optional.ofNullable(outages.remove(service)).ifPresent(outage -> note(outage, time));
-    } else {
-      outages.putIfAbsent(
-          service, new Outage(service, time, time == markedNanos && onMarkedHost.get(service)));
+  @Override
+  public List<Diagnostic> diagnose(long end) {
+    if (!availability.hasLosses()) {
+      return List.of();
     }
+    List<Outage> outages = availability.outages(end);
+    return Stream.of(
+            ingressRetries().stream(),
+            outages.stream().flatMap(outage -> nodeDeletion(outage).stream()).limit(1),
+            startup(outages).stream(),
+            plan.services().stream().flatMap(service -> connectionPool(service).stream()).limit(1),
+            plan.edges().flatMap(edge -> defaultTimeout(edge).stream()).limit(1))
+        .flatMap(each -> each)
+        .toList();
   }
 
-  private void note(Outage outage, long end) {
-    ServiceSpec spec = plan.service(outage.service()).spec();
-    String name = plan.service(outage.service()).name();
-    long nanos = end - outage.from();
-    if (nanos >= SHORT_OUTAGE_NANOS) {
-      longDown.set(outage.service());
+  private List<Diagnostic> ingressRetries() {
+    List<Diagnostic> found = new ArrayList<>();
+    if (availability.explainsLosses(notRetried)) {
+      found.add(
+          ServicesDiagnostics.INGRESS_RETRIES
+              .of(
+                  "the ingress did not retry refused or reset connections; ingress-nginx does by default, except for a POST or PATCH that it has sent, and loses less")
+              .withSubject("retries")
+              .withRemedy(
+                  "to match it, set retries: { on: [timeout, refused, reset], host: any }"));
     }
-    if (outage.isOfCrashedHost()
-        && spec.statefulSet().isEmpty()
-        && Math.min(nanos, Duration.ofSeconds(spec.pod().tolerationSeconds()).toNanos())
+    if (availability.explainsLosses(waitedForUnreachable)) {
+      found.add(
+          ServicesDiagnostics.INGRESS_RETRIES
+              .of(
+                  "the ingress waited for unreachable pods until its timeout; ingress-nginx tries another pod if it cannot connect in 5s, and loses less")
+              .withSubject("attemptTimeout")
+              .withRemedy("to match it, set retries and an attemptTimeout"));
+    }
+    return found;
+  }
+
+  private Optional<Diagnostic> nodeDeletion(Outage outage) {
+    ResolvedService service = plan.service(outage.service());
+    long toleration = service.spec().pod().tolerationSeconds();
+    if (!availability.explainsLosses(List.of(outage), 0, 0)) {
+      return Optional.empty();
+    }
+    long stuck = stuckAt.getOrDefault(outage.service(), -1L);
+    if (stuck >= outage.from() && stuck <= outage.to()) {
+      return Optional.of(
+          ServicesDiagnostics.NODE_DELETION.of(
+              "a pod of "
+                  + service.name()
+                  + " stays terminating, without a replacement, until its host returns; Kubernetes replaces it sooner if a cloud controller or an operator deletes the Node or the pod"));
+    }
+    if (markings.contains(new Marking(outage.service(), outage.from()))
+        && service.spec().statefulSet().isEmpty()
+        && Math.min(outage.nanos(), Duration.ofSeconds(toleration).toNanos())
             > NODE_DELETION_NANOS) {
-      notes.add(
-          Topic.NODE_DELETION,
-          name
-              + " gets no new pod for "
-              + spec.pod().tolerationSeconds()
-              + " s after its host is marked as not ready; if the instance was terminated, a cloud controller deletes the Node, and the outage is shorter");
-    } else if (nanos < SHORT_OUTAGE_NANOS
-        && !onLostHost.get(outage.service())
-        && includesStart(outage)
-        && startsAtOnce(spec.process())) {
-      briefOutages.put(outage, end);
+      return Optional.of(
+          ServicesDiagnostics.NODE_DELETION.of(
+              service.name()
+                  + " gets no new pod for "
+                  + toleration
+                  + " s after its host is marked as not ready; if the real instance was terminated, a cloud controller deletes the Node, and the outage is shorter"));
     }
+    return Optional.empty();
   }
 
   /** A brief outage is no news beside a long one, or beside greater losses of another cause. */
-  private void noteStartup() {
-    long lag = plan.config().cluster().endpointPropagation().longest().toNanos();
-    NavigableMap<Long, Long> explained = new TreeMap<>();
-    briefOutages.keySet().removeIf(outage -> longDown.get(outage.service()));
-    briefOutages.forEach((outage, end) ->
-        explained.putAll(
-            lostBySecond.subMap(
-                (outage.from() - STATUS_DELAY_NANOS) / SECOND_NANOS,
-                true,
-                (end + lag) / SECOND_NANOS,
-                true)));
-    if (isNotable(explained.values().stream().mapToLong(count -> count).sum())) {
-      notes.add(
-          Topic.STARTUP,
-          plan.service(briefOutages.firstEntry().getKey().service()).name()
-              + " had no ready pod only briefly, since its startupTime is 0s; a real pod takes seconds to start, so the outage is longer");
-    }
-  }
-
-  /** Istio's default is longer than most callers wait, so that its retry comes too late. */
-  private void noteMeshConnectTimeouts() {
-    Duration usual = MeshSettings.DEFAULT.connectTimeout();
-    List<String> edges =
-        plan.edges()
-            .filter(edge -> connectTimeouts.get(edge.backends().getFirst().edge()))
-            .filter(edge ->
-                edge.settings()
-                    .mesh()
-                    .filter(mesh ->
-                        mesh.connectTimeout().equals(usual)
-                            && mesh.retries().attempts() > 0
-                            && mesh.retries()
-                                .perTryTimeout()
-                                .filter(time -> time.compareTo(usual) < 0)
-                                .isEmpty())
-                    .isPresent())
-            .map(edge -> edge.caller() + " → " + edge.name())
-            .distinct()
+  private Optional<Diagnostic> startup(List<Outage> outages) {
+    BitSet longDown = new BitSet();
+    outages.stream()
+        .filter(outage -> outage.nanos() >= SHORT_OUTAGE_NANOS)
+        .forEach(outage -> longDown.set(outage.service()));
+    List<Outage> brief =
+        outages.stream()
+            .filter(outage -> !longDown.get(outage.service()) && endsWithInstantStart(outage))
             .toList();
-    if (!edges.isEmpty()) {
-      notes.add(
-          Topic.MESH_CONNECT_TIMEOUT,
-          "the mesh waited "
-              + Durations.format(usual)
-              + " for connections to unreachable pods, as Istio does; with a shorter mesh.connectTimeout it retries sooner on "
-              + NameLists.inLine(edges));
-    }
+    long lag = plan.config().cluster().endpointPropagation().longest().toNanos();
+    return brief.stream()
+        .findFirst()
+        .filter(any -> availability.explainsLosses(brief, STATUS_DELAY_NANOS, lag))
+        .map(outage ->
+            ServicesDiagnostics.STARTUP_TIME.of(
+                plan.service(outage.service()).name()
+                    + " had no ready pod only briefly, since its startupTime is 0s; a real pod takes seconds to start, so the outage is longer"));
   }
 
   /** A pod that only passes its readiness probe again has not started anew. */
-  private boolean includesStart(Outage outage) {
-    return lastStarts[outage.service()] > Math.max(0, outage.from() - STATUS_DELAY_NANOS);
-  }
-
-  private static boolean startsAtOnce(ProcessSpec process) {
-    return process.onStart().isEmpty()
+  private boolean endsWithInstantStart(Outage outage) {
+    ProcessSpec process = plan.service(outage.service()).spec().process();
+    Long start = startsOf(outage.service()).floor(outage.to());
+    return outage.isOver()
+        && lostHostAt.getOrDefault(outage.service(), Long.MAX_VALUE) > outage.to()
+        && start != null
+        && start > Math.max(0, outage.from() - STATUS_DELAY_NANOS)
+        && process.onStart().isEmpty()
         && process.startupTime().equals(ProcessSpec.DEFAULT.startupTime());
   }
 
-  private void scaledUp(String service) {
-    if (plan.service(service)
-        .spec()
-        .autoscaler()
-        .flatMap(AutoscalerSpec::busyThreads)
-        .isPresent()) {
-      notes.add(
-          Topic.CUSTOM_METRIC,
-          "the autoscaler of "
-              + service
-              + " saw busyThreads within 15 s; a custom metric waits for a scrape, so the real one scales up later");
+  private Optional<Diagnostic> connectionPool(ResolvedService database) {
+    return Optional.of(database.name())
+        .filter(any -> availability.explainsLosses(withoutConnection[database.index()]))
+        .map(name ->
+            ServicesDiagnostics.CONNECTION_POOL.of(
+                "calls failed at once when "
+                    + name
+                    + " had no connection left; a pool such as HikariCP waits for one of its own, so fewer would fail in pods that have some"));
+  }
+
+  /** An edge with a mesh gets a warning before the run. */
+  private Optional<Diagnostic> defaultTimeout(ResolvedCallEdge edge) {
+    long calls = edge.backends().stream().mapToLong(each -> defaultTimeouts[each.edge()]).sum();
+    if (calls == 0 || edge.settings().mesh().isPresent()) {
+      return Optional.empty();
     }
+    return withoutDefaultTimeout(edge, calls)
+        .map(effect ->
+            ServicesDiagnostics.DEFAULT_TIMEOUT
+                .of(
+                    "calls from "
+                        + edge.caller()
+                        + " to "
+                        + edge.name()
+                        + " gave up at their timeout of "
+                        + Durations.format(CallEdgeSettings.DEFAULT.timeout())
+                        + "; "
+                        + effect)
+                .withSubject(edge.path() + ".timeout"));
   }
 
   /**
    * The timeout matters if a user would have waited longer, or if the calls that it ended could
-   * have held all threads of their caller. An edge with a mesh gets a warning before the run.
+   * have held all threads of their caller.
    */
-  private void noteDefaultTimeout(ResolvedCallEdge edge) {
-    Duration usual = CallEdgeSettings.DEFAULT.timeout();
-    long calls = edge.backends().stream().mapToLong(each -> defaultTimeouts[each.edge()]).sum();
-    if (calls == 0 || edge.settings().mesh().isPresent()) {
-      return;
-    }
-    String start =
-        "calls from "
-            + edge.caller()
-            + " to "
-            + edge.name()
-            + " gave up at their timeout of "
-            + Durations.format(usual)
-            + "; ";
+  private Optional<String> withoutDefaultTimeout(ResolvedCallEdge edge, long calls) {
     if (edge.caller().equals(CallGraph.INGRESS)) {
-      if (isNotable(calls - waitedForUnreachable)) {
-        notes.add(
-            Topic.DEFAULT_TIMEOUT,
-            start + "ingress-nginx waits 60s for each attempt by default, so it can lose less");
-      }
-      return;
+      return Optional.of("ingress-nginx waits 60s for each attempt by default, so it can lose less")
+          .filter(any -> availability.explainsLosses(calls - waitedForUnreachable));
+    }
+    long usual = CallEdgeSettings.DEFAULT.timeout().toNanos();
+    if (availability.explainsLosses(calls)
+        && plan.routes().stream().anyMatch(route -> route.timeoutNanos() > usual)) {
+      return Optional.of(
+          "many real clients have none, so slow calls would succeed, and hung ones keep their threads");
     }
     ServiceSpec caller = plan.service(edge.caller()).spec();
-    if (plan.routes().stream().anyMatch(route -> route.timeoutNanos() > usual.toNanos())) {
-      notes.add(
-          Topic.DEFAULT_TIMEOUT,
-          start
-              + "many clients have none, so slow calls would succeed, and hung ones keep their threads");
-    } else if (calls >= (long) caller.replicas() * caller.process().threads().most()) {
-      notes.add(
-          Topic.DEFAULT_TIMEOUT,
-          start + "many clients have none, and would run out of threads and lose more");
-    }
-  }
-
-  private boolean isNotable(long calls) {
-    return (double) calls >= NOTABLE_SHARE * (double) lost;
-  }
-
-  @Override
-  public Measurements measure(long end) {
-    if (lost == 0) {
-      return Measurements.NONE;
-    }
-    if (isNotable(notRetried)) {
-      notes.add(
-          Topic.INGRESS_RETRIES,
-          "the ingress did not retry refused or reset connections; ingress-nginx does by default, except for a POST or PATCH that it has sent, and loses less, as with retries: { on: [timeout, refused, reset], host: any }");
-    }
-    if (isNotable(waitedForUnreachable)) {
-      notes.add(
-          Topic.CONNECT_TIMEOUT,
-          "the ingress waited for unreachable pods until its timeout; ingress-nginx tries another pod if it cannot connect in 5s, and loses less, as with retries and an attemptTimeout");
-    }
-    for (Outage open : outages.values()) {
-      note(open, Math.min(end, durationNanos));
-      briefOutages.remove(open);
-    }
-    noteStartup();
-    noteMeshConnectTimeouts();
-    plan.edges().forEach(this::noteDefaultTimeout);
-    return new Measurements(List.of(), List.of(), notes.sentences());
+    return Optional.of("many real clients have none, and would run out of threads and lose more")
+        .filter(any -> calls >= (long) caller.replicas() * caller.process().threads().most());
   }
 }

@@ -1,12 +1,13 @@
 package dev.faultline.protocols.services.metrics;
 
+import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.PodNames;
 import dev.faultline.callgraph.Telemetry.ReplicasChanged;
-import dev.faultline.figures.Caveats;
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.protocols.services.ApiObject.Routing;
+import dev.faultline.protocols.services.RunNoteFact.ResolutionDelayed;
+import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.ServicesFact.EndpointChanged;
 import dev.faultline.protocols.services.ServicesFact.PodTerminating;
 import dev.faultline.protocols.services.TrafficFact.AttemptSent;
@@ -24,9 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Notes where the pods that get calls differ, or would differ, from the ready ones. */
-public final class EndpointNoteCollector implements MetricCollector {
+public final class EndpointNoteCollector implements DiagnosticCollector {
 
   /** A propagation that can take this long stands for a cloud load balancer. */
   private static final long SLOW_PROPAGATION_NANOS = Duration.ofSeconds(5).toNanos();
@@ -34,24 +37,16 @@ public final class EndpointNoteCollector implements MetricCollector {
   /** Calls that outlast the propagation of a removal by less than this matter little. */
   private static final long NOTABLE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private enum Topic {
-    REGISTRATION,
-    KEPT_CONNECTIONS
-  }
-
   private final ResolvedCallGraph plan;
   private final long durationNanos;
   private final long propagationNanos;
-  private final Caveats<Topic> notes = new Caveats<>();
+  private final AvailabilityTracker availability;
 
   /** The services behind what seems to be a load balancer, without a registration delay. */
   private final BitSet behindBalancer = new BitSet();
 
   /** The edges whose connections stay on their pods, by their index; never iterated. */
   private final Map<Integer, ResolvedCallEdge> keepingConnections = new HashMap<>();
-
-  /** When the ready pods became so, unless they have been since time 0. */
-  private final Map<NodeId, Long> added = new LinkedHashMap<>();
 
   /** When the pods that are neither ready nor terminating left the endpoints; never iterated. */
   private final Map<NodeId, Long> removed = new HashMap<>();
@@ -62,7 +57,14 @@ public final class EndpointNoteCollector implements MetricCollector {
   /** The services of which a ready pod has begun to terminate since their pods were counted. */
   private final BitSet replacing = new BitSet();
 
-  public EndpointNoteCollector(ResolvedCallGraph plan, long durationNanos) {
+  /** The calls that went to pods which were not ready, by the text that explains them. */
+  private final Map<String, Long> staleCalls = new LinkedHashMap<>();
+
+  private @Nullable Diagnostic registration;
+
+  public EndpointNoteCollector(
+      ResolvedCallGraph plan, long durationNanos, AvailabilityTracker availability) {
+    this.availability = availability;
     this.plan = plan;
     this.durationNanos = durationNanos;
     this.propagationNanos = plan.config().cluster().endpointPropagation().longest().toNanos();
@@ -83,17 +85,16 @@ public final class EndpointNoteCollector implements MetricCollector {
         });
   }
 
-  @Override
-  public List<Metric> metrics() {
-    return List.of();
-  }
-
   /** Only systems that keep connections pay for the facts of each attempt. */
   @Override
   public List<Class<? extends Fact>> observes() {
     List<Class<? extends Fact>> facts =
         new ArrayList<>(
-            List.of(EndpointChanged.class, PodTerminating.class, ReplicasChanged.class));
+            List.of(
+                EndpointChanged.class,
+                PodTerminating.class,
+                ReplicasChanged.class,
+                ResolutionDelayed.class));
     if (!keepingConnections.isEmpty()) {
       facts.add(AttemptSent.class);
     }
@@ -109,6 +110,10 @@ public final class EndpointNoteCollector implements MetricCollector {
       if (!removed.isEmpty()) {
         sent(attempt, time);
       }
+    } else if (fact instanceof ResolutionDelayed(NodeId caller)) {
+      countStaleCall(
+          PodNames.serviceOf(caller.name()).orElse(CallGraph.INGRESS)
+              + " knew none of the ready pods until it could resolve their name again, as with gRPC's DNS resolver and http2.minResolutionInterval");
     } else if (fact instanceof PodTerminating(NodeId pod)) {
       terminating.add(pod);
       removed.remove(pod);
@@ -122,12 +127,8 @@ public final class EndpointNoteCollector implements MetricCollector {
 
   private void changed(NodeId pod, boolean isReady, long time) {
     if (isReady) {
-      added.put(pod, time);
       removed.remove(pod);
-      return;
-    }
-    added.remove(pod);
-    if (terminating.remove(pod)) {
+    } else if (terminating.remove(pod)) {
       serviceOf(pod).filter(behindBalancer::get).ifPresent(replacing::set);
     } else {
       removed.put(pod, time);
@@ -140,16 +141,18 @@ public final class EndpointNoteCollector implements MetricCollector {
 
   private void noteIfAllAreNew(ReplicasChanged change, long time) {
     long recent =
-        added.entrySet().stream()
-            .filter(pod -> time - pod.getValue() < propagationNanos)
-            .filter(pod -> serviceOf(pod.getKey()).equals(Optional.of(change.service())))
+        availability
+            .readyAfter(time - propagationNanos)
+            .filter(pod -> serviceOf(pod).equals(Optional.of(change.service())))
             .count();
-    if (change.ready() > 0 && recent >= change.ready()) {
-      notes.add(
-          Topic.REGISTRATION,
-          "the ingress added the new pods of "
-              + plan.service(change.service()).name()
-              + " as fast as it removed the old ones; a cloud load balancer without readiness gates adds them later, and has no target meanwhile, as with ingress.registrationDelay");
+    if (registration == null && change.ready() > 0 && recent >= change.ready()) {
+      registration =
+          ServicesDiagnostics.TARGET_REGISTRATION
+              .of(
+                  "the ingress added the new pods of "
+                      + plan.service(change.service()).name()
+                      + " as fast as it removed the old ones; a cloud load balancer without readiness gates adds them later, and has no target meanwhile")
+              .withRemedy("to match it, set ingress.registrationDelay");
     }
   }
 
@@ -159,22 +162,29 @@ public final class EndpointNoteCollector implements MetricCollector {
         || time - removed.getOrDefault(attempt.to(), time) <= propagationNanos + NOTABLE_NANOS) {
       return;
     }
-    removed.remove(attempt.to());
     boolean neverPings =
         edge.settings().http2().filter(http2 -> http2.keepaliveTime().isEmpty()).isPresent();
-    notes.add(
-        Topic.KEPT_CONNECTIONS,
+    countStaleCall(
         edge.caller()
-            + " kept calling "
-            + attempt.to()
-            + " on an open connection after it had left the endpoints, as real clients do"
+            + " kept calling pods of "
+            + edge.name()
+            + " on open connections after they had left the endpoints, as real clients do"
             + (neverPings
                 ? "; without http2.keepaliveTime, one to a silent pod lasts 15 minutes"
                 : ""));
   }
 
+  private void countStaleCall(String explanation) {
+    staleCalls.merge(explanation, 1L, Long::sum);
+  }
+
   @Override
-  public Measurements measure(long end) {
-    return new Measurements(List.of(), List.of(), notes.sentences());
+  public List<Diagnostic> diagnose(long end) {
+    Optional<Diagnostic> stale =
+        staleCalls.entrySet().stream()
+            .max(Map.Entry.comparingByValue())
+            .filter(cause -> availability.explainsLosses(cause.getValue()))
+            .map(cause -> ServicesDiagnostics.STALE_ENDPOINTS.of(cause.getKey()));
+    return Stream.concat(Stream.ofNullable(registration), stale.stream()).toList();
   }
 }

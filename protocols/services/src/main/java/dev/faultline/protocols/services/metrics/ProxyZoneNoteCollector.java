@@ -1,9 +1,9 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.protocols.services.ProxyStarted;
+import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.trace.Crashed;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Says that ingress proxies survived the crash of their zone, if that hides most of the losses. */
-public final class ProxyZoneNoteCollector implements MetricCollector {
+public final class ProxyZoneNoteCollector implements DiagnosticCollector {
 
   /** About the shortest time in which the health check of a load balancer removes a target. */
   private static final long HEALTH_CHECK_NANOS = Duration.ofSeconds(15).toNanos();
@@ -43,11 +43,6 @@ public final class ProxyZoneNoteCollector implements MetricCollector {
                 edge.retries().isPresent()
                     || edge.hedging().isPresent()
                     || edge.mesh().isPresent());
-  }
-
-  @Override
-  public List<Metric> metrics() {
-    return List.of();
   }
 
   @Override
@@ -84,18 +79,17 @@ public final class ProxyZoneNoteCollector implements MetricCollector {
   }
 
   @Override
-  public Measurements measure(long end) {
+  public List<Diagnostic> diagnose(long end) {
     if (lost * hostsByProxy.size() >= untilHealthCheck * survivors.size()) {
-      return Measurements.NONE;
+      return List.of();
     }
-    return new Measurements(
-        List.of(),
-        List.of(),
-        List.of(
-            "the ingress proxy "
-                + survivors.getFirst()
-                + " outlived its zone; a real one loses its requests until a load balancer's health check removes it, as with partition: { isolate: "
-                + survivors.getFirst()
-                + " } for that long"));
+    NodeId proxy = survivors.getFirst();
+    return List.of(
+        ServicesDiagnostics.INGRESS_ZONE
+            .of(
+                "the ingress proxy "
+                    + proxy
+                    + " outlived its zone; a real one loses its requests until a load balancer's health check removes it")
+            .withRemedy("add partition: { isolate: " + proxy + " } for that long"));
   }
 }

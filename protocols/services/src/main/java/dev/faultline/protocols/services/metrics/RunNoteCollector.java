@@ -1,31 +1,31 @@
 package dev.faultline.protocols.services.metrics;
 
 import dev.faultline.callgraph.PodNames;
-import dev.faultline.callgraph.Telemetry.CallEnded;
-import dev.faultline.callgraph.Telemetry.ReplicasChanged;
-import dev.faultline.figures.Caveats;
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.protocols.services.RunNoteFact;
+import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.ServicesFact.PodTerminating;
+import dev.faultline.protocols.services.ServicesFact.Scaled;
 import dev.faultline.protocols.services.TrafficFact.RequestServed;
+import dev.faultline.protocols.services.config.AutoscalerSpec;
+import dev.faultline.protocols.services.metrics.AvailabilityTracker.Outage;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NumberFormats;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Names the differences from the real systems on which the fault phase of a run depends. */
-public final class RunNoteCollector implements MetricCollector {
+/** Names the differences from the real systems that make the fault phase of a run too mild. */
+public final class RunNoteCollector implements DiagnosticCollector {
 
   /** Istio's default {@code terminationDrainDuration}. */
   private static final long SIDECAR_DRAIN_NANOS = Duration.ofSeconds(5).toNanos();
@@ -33,31 +33,15 @@ public final class RunNoteCollector implements MetricCollector {
   /** After this long, gRPC's backoff, which starts at 1 s and grows by 1.6, exceeds 5 s. */
   private static final long LONG_OUTAGE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** Fewer unused responses than this, or than a tenth of all, waste little capacity. */
-  private static final int MIN_UNUSED_RESPONSES = 20;
-
-  /** Each gets one note, for its first occurrence. */
-  private enum Topic {
-    SIDECAR,
-    RESOLUTION,
-    RECONNECTION,
-    CANCELLATION,
-    PROBE,
-    VOLUME,
-    STUCK_REPLICA,
-    DRAIN,
-    REPLICAS,
-    CONNECTIONS
-  }
-
   private final ResolvedCallGraph plan;
   private final long durationNanos;
-  private final Caveats<Topic> notes = new Caveats<>();
+  private final AvailabilityTracker availability;
+
+  /** The first of each id. */
+  private final Map<String, Diagnostic> found = new LinkedHashMap<>();
 
   /** The services on either end of an edge with a mesh; never iterated. */
   private final Set<String> withSidecar = new HashSet<>();
-
-  private final BitSet grpcEdges = new BitSet();
 
   /** The services to which a gRPC client connects without a proxy. */
   private final BitSet grpcServers = new BitSet();
@@ -65,17 +49,11 @@ public final class RunNoteCollector implements MetricCollector {
   /** When the sidecar of each terminating pod would end; never iterated. */
   private final Map<NodeId, Long> sidecarEnds = new HashMap<>();
 
-  /** Since when a service has had no ready pod; never iterated. */
-  private final Map<Integer, Long> downSince = new HashMap<>();
-
-  private final long[] served;
-  private final long[] succeeded;
-
-  public RunNoteCollector(ResolvedCallGraph plan, long durationNanos) {
+  public RunNoteCollector(
+      ResolvedCallGraph plan, long durationNanos, AvailabilityTracker availability) {
     this.plan = plan;
     this.durationNanos = durationNanos;
-    this.served = new long[plan.graph().edges().size()];
-    this.succeeded = new long[served.length];
+    this.availability = availability;
     plan.edges().forEach(this::classify);
   }
 
@@ -85,32 +63,20 @@ public final class RunNoteCollector implements MetricCollector {
       if (hasMesh) {
         withSidecar.add(edge.caller());
         withSidecar.add(name(backend.service()));
-      }
-      if (edge.settings().http2().isPresent()) {
-        grpcEdges.set(backend.edge());
-        if (!hasMesh && !edge.hasTrafficRouter() && !edge.isOfIngressProxy()) {
-          grpcServers.set(backend.service());
-        }
+      } else if (edge.settings().http2().isPresent()
+          && !edge.hasTrafficRouter()
+          && !edge.isOfIngressProxy()) {
+        grpcServers.set(backend.service());
       }
     }
   }
 
-  @Override
-  public List<Metric> metrics() {
-    return List.of();
-  }
-
-  /** Only systems with a mesh or gRPC pay for the facts of each call. */
+  /** Only systems with a mesh pay for the fact of each request. */
   @Override
   public List<Class<? extends Fact>> observes() {
-    return withSidecar.isEmpty() && grpcEdges.isEmpty()
-        ? List.of(RunNoteFact.class)
-        : List.of(
-            RunNoteFact.class,
-            PodTerminating.class,
-            ReplicasChanged.class,
-            RequestServed.class,
-            CallEnded.class);
+    return withSidecar.isEmpty()
+        ? List.of(RunNoteFact.class, Scaled.class)
+        : List.of(RunNoteFact.class, Scaled.class, PodTerminating.class, RequestServed.class);
   }
 
   @Override
@@ -118,89 +84,62 @@ public final class RunNoteCollector implements MetricCollector {
     if (time >= durationNanos) {
       return;
     }
-    if (fact instanceof RequestServed(int edge)) {
-      served[edge]++;
-      if (time > sidecarEnds.getOrDefault(node, Long.MAX_VALUE)) {
-        notes.add(
-            Topic.SIDECAR,
-            node
-                + " served requests over 5 s into its termination; Istio's sidecar ends then, so they would fail unless it is a native sidecar or has a longer terminationDrainDuration");
-      }
-    } else if (fact instanceof CallEnded call) {
-      succeeded[call.edge()] += call.succeeded() ? 1 : 0;
-    } else if (fact instanceof PodTerminating(NodeId pod)) {
-      if (PodNames.serviceOf(pod.name()).filter(withSidecar::contains).isPresent()) {
-        sidecarEnds.put(pod, time + SIDECAR_DRAIN_NANOS);
-      }
-    } else if (fact instanceof ReplicasChanged change && grpcServers.get(change.service())) {
-      replicasChanged(change, time);
-    } else if (fact instanceof RunNoteFact event) {
-      note(event);
-    }
-  }
-
-  private void replicasChanged(ReplicasChanged change, long time) {
-    if (change.ready() == 0) {
-      downSince.putIfAbsent(change.service(), time);
-      return;
-    }
-    Long since = downSince.remove(change.service());
-    if (since != null && time - since > LONG_OUTAGE_NANOS) {
-      notes.add(
-          Topic.RECONNECTION,
-          "callers reconnect at once when "
-              + name(change.service())
-              + " has a ready pod again; gRPC backs off for up to 2 minutes, so the real outage is longer");
-    }
-  }
-
-  private void note(RunNoteFact event) {
-    switch (event) {
-      case RunNoteFact.ResolutionDelayed(NodeId caller) ->
-          notes.add(
-              Topic.RESOLUTION,
-              caller
-                  + " knew none of the ready pods until it could resolve their name again, as with gRPC's DNS resolver; a client that watches the endpoints (http2.minResolutionInterval: 0s) loses less");
+    switch (fact) {
+      case RequestServed request when time > sidecarEnds.getOrDefault(node, Long.MAX_VALUE) ->
+          add(
+              ServicesDiagnostics.SIDECAR_TERMINATION.of(
+                  node
+                      + " served requests over 5 s into its termination; Istio's sidecar ends then, so they would fail unless it is a native sidecar or has a longer terminationDrainDuration"));
+      case PodTerminating(NodeId pod)
+          when PodNames.serviceOf(pod.name()).filter(withSidecar::contains).isPresent() ->
+          sidecarEnds.put(pod, time + SIDECAR_DRAIN_NANOS);
+      case Scaled scaled when scaled.to() > scaled.from() && readsCustomMetric(scaled.service()) ->
+          add(
+              ServicesDiagnostics.CUSTOM_METRIC.of(
+                  "the autoscaler of "
+                      + scaled.service()
+                      + " saw busyThreads within 15 s; in Kubernetes a custom metric waits for a scrape, so it scales up later"));
       case RunNoteFact.ProbeBypassedQueue probe ->
-          notes.add(
-              Topic.PROBE,
-              "the "
-                  + probe.probe().name().toLowerCase(Locale.ROOT)
-                  + " probe of "
-                  + name(probe.service())
-                  + " passed while requests waited longer than its timeout for a thread; if it shares their threads it would fail, so give it an endpoint");
+          add(
+              ServicesDiagnostics.PROBE_THREADS
+                  .of(
+                      "the "
+                          + probe.probe().name().toLowerCase(Locale.ROOT)
+                          + " probe of "
+                          + name(probe.service())
+                          + " passed while requests waited longer than its timeout for a thread; a real one that shares their threads would fail")
+                  .withRemedy("if yours does, give it an endpoint"));
       case RunNoteFact.VolumeMoved(int service) ->
-          notes.add(
-              Topic.VOLUME,
-              "a volume of "
-                  + name(service)
-                  + " moved to another host at once; the real pod starts later, so add the time to detach and attach it (over 6 minutes from a dead host) to startupTime");
-      case RunNoteFact.ReplicaStuck(NodeId pod) ->
-          notes.add(
-              Topic.STUCK_REPLICA,
-              pod
-                  + " stays terminating, without a replacement, until its host returns; it is replaced sooner if a cloud controller or an operator deletes the Node or the pod");
-      case RunNoteFact.DrainedTogether(int service) ->
-          notes.add(
-              Topic.DRAIN,
-              "pods of "
-                  + name(service)
-                  + " were evicted from several hosts at once; draining one host after another, as one kubectl drain does, can lose less");
+          add(
+              ServicesDiagnostics.VOLUME_ATTACHMENT
+                  .of(
+                      "a volume of "
+                          + name(service)
+                          + " moved to another host at once; in Kubernetes the pod starts later")
+                  .withRemedy(
+                      "add the time to detach and attach it (over 6 minutes from a dead host) to startupTime"));
       case RunNoteFact.ReplicasKept(int service, int replicas) ->
-          notes.add(
-              Topic.REPLICAS,
-              "the rollout of "
-                  + name(service)
-                  + " kept the autoscaler's "
-                  + replicas
-                  + " replicas; kubectl apply of a manifest that sets replicas resets them, and can lose more");
-      case RunNoteFact.ConnectionsExhausted(int service) ->
-          notes.add(
-              Topic.CONNECTIONS,
-              "calls failed at once when "
-                  + name(service)
-                  + " had no connection left; a pool such as HikariCP waits for one of its own, so fewer would fail in pods that have some");
+          add(
+              ServicesDiagnostics.ROLLOUT_REPLICAS.of(
+                  "the rollout of "
+                      + name(service)
+                      + " kept the autoscaler's "
+                      + replicas
+                      + " replicas; kubectl apply of a manifest that sets replicas resets them, and can lose more"));
+      default -> {} // A request, a termination or a scaling that the real systems handle alike.
     }
+  }
+
+  private boolean readsCustomMetric(NodeId service) {
+    return plan.service(service.name())
+        .spec()
+        .autoscaler()
+        .flatMap(AutoscalerSpec::busyThreads)
+        .isPresent();
+  }
+
+  private void add(Diagnostic diagnostic) {
+    found.putIfAbsent(diagnostic.id(), diagnostic);
   }
 
   private String name(int service) {
@@ -208,19 +147,22 @@ public final class RunNoteCollector implements MetricCollector {
   }
 
   @Override
-  public Measurements measure(long end) {
-    grpcEdges.stream()
-        .forEach(edge -> {
-          long unused = served[edge] - succeeded[edge];
-          if (unused >= Math.max(MIN_UNUSED_RESPONSES, served[edge] / 10)) {
-            notes.add(
-                Topic.CANCELLATION,
-                plan.graph().edges().get(edge).to()
-                    + " finished "
-                    + NumberFormats.count(unused, "request")
-                    + " for callers that had given up; gRPC cancels those, so a server that checks for it has less load");
-          }
-        });
-    return new Measurements(List.of(), List.of(), notes.sentences());
+  public List<Diagnostic> diagnose(long end) {
+    for (Outage outage : availability.outages(end)) {
+      if (grpcServers.get(outage.service())
+          && outage.isOver()
+          && outage.nanos() > LONG_OUTAGE_NANOS) {
+        add(
+            ServicesDiagnostics.GRPC_RECONNECTION.of(
+                "callers reconnect at once when "
+                    + name(outage.service())
+                    + " has a ready pod again; gRPC backs off for up to 2 minutes, so the real outage is longer"));
+      }
+    }
+    // Scaling up later matters only if capacity was short.
+    return found.values().stream()
+        .filter(
+            each -> availability.hasLosses() || !ServicesDiagnostics.CUSTOM_METRIC.matches(each))
+        .toList();
   }
 }

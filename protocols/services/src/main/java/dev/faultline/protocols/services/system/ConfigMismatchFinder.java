@@ -9,10 +9,8 @@ import dev.faultline.protocols.services.config.ClusterSpec;
 import dev.faultline.protocols.services.config.Cpu;
 import dev.faultline.protocols.services.config.Memory;
 import dev.faultline.protocols.services.config.PodSpec;
-import dev.faultline.protocols.services.config.Probe;
 import dev.faultline.protocols.services.config.Resources;
 import dev.faultline.protocols.services.config.Slo;
-import dev.faultline.protocols.services.config.StatefulSetSpec;
 import dev.faultline.protocols.services.config.TopologyKey;
 import dev.faultline.protocols.services.control.PodPlacer;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
@@ -58,8 +56,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
       SuspiciousValueWarnings.addMinutesOfCpu(service, misfits);
       SuspiciousValueWarnings.addReplicasOutsideAutoscaler(service, misfits);
       addMissingPods(service, misfits);
-      addForcedRollback(service, misfits);
-      if (isRolledOut(service, Release::neverReady)
+      if (isRolledOut(run, service, Release::neverReady)
           && service.spec().pod().readinessProbe().isEmpty()) {
         misfits.add(
             new Misfit(
@@ -77,7 +74,6 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
               .ifPresent(slo -> addOtherObjective(slo, misfits));
         });
     misfits.addAll(new EdgeWarnings(plan, run).all());
-    addMemoryLimits(misfits);
     plan.config()
         .cluster()
         .autoscaler()
@@ -89,8 +85,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
                     "expected at most system.nodes, which is the largest size of the cluster and is "
                         + run.nodes().size(),
                     true)));
-    misfits.addAll(new HostFaultWarnings(plan, run, initial).all());
-    misfits.addAll(new ControlPlaneFaultWarnings(plan, run).all());
+    addAbsentHosts(misfits);
     if (run.service().isPresent()) {
       misfits.add(
           new Misfit(
@@ -106,22 +101,6 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
               true));
     }
     return misfits;
-  }
-
-  /** A limit beside a request gets the warning of a setting without effect instead. */
-  private void addMemoryLimits(List<Misfit> misfits) {
-    plan.services().stream()
-        .filter(service -> {
-          Resources resources = service.spec().pod().resources();
-          return resources.limits().memory().isPresent() && resources.requests().memory().isEmpty();
-        })
-        .findFirst()
-        .ifPresent(service ->
-            misfits.add(
-                new Misfit(
-                    path(service) + ".resources.limits.memory",
-                    "memory use is not simulated, so no pod is killed at its limit, which only counts as its request; the fault kill stands for an OOM kill",
-                    false)));
   }
 
   private Misfit unschedulable(ResolvedService service, long pending, long zones) {
@@ -236,31 +215,24 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
         || PodNames.serviceOf(node.toString()).filter(services::contains).isPresent();
   }
 
-  /** See "Forced rollback" in Kubernetes' documentation of StatefulSets. */
-  private void addForcedRollback(ResolvedService service, List<Misfit> misfits) {
-    boolean isOrdered =
-        service
-            .spec()
-            .statefulSet()
-            .filter(set ->
-                set.podManagementPolicy() == StatefulSetSpec.PodManagementPolicy.ORDERED_READY)
-            .isPresent();
-    Optional<Probe> probe = service.spec().pod().readinessProbe();
-    Predicate<Release> mayBeUnready =
-        release ->
-            release.crashAfter().isPresent()
-                || (release.neverReady() && probe.isPresent())
-                || (!release.defects().isEmpty() && probe.flatMap(Probe::endpoint).isPresent());
-    if (isOrdered && isRolledOut(service, mayBeUnready)) {
-      misfits.add(
-          new Misfit(
-              path(service) + ".statefulSet",
-              "a rollback deletes the unready pods of the defective version at once; with OrderedReady, Kubernetes waits until somebody deletes them, so add that time to the recovery",
-              false));
-    }
+  private void addAbsentHosts(List<Misfit> misfits) {
+    PlannedFaults.of(run)
+        .effects()
+        .map(effect -> effect.named().stream().filter(run.nodes()::contains).toList())
+        .filter(hosts -> !hosts.isEmpty() && hosts.stream().noneMatch(initial::hasHost))
+        .map(List::getFirst)
+        .distinct()
+        .forEach(host ->
+            misfits.add(
+                new Misfit(
+                    "cluster",
+                    "a fault hits "
+                        + host
+                        + ", which has no pods until the autoscaler adds it; raise cluster.autoscaler.minNodes to start with more hosts",
+                    false)));
   }
 
-  private boolean isRolledOut(ResolvedService service, Predicate<Release> isMatch) {
+  static boolean isRolledOut(RunSettings run, ResolvedService service, Predicate<Release> isMatch) {
     return PlannedFaults.of(run)
         .effects()
         .anyMatch(effect ->

@@ -1,7 +1,9 @@
 package dev.faultline.protocols.services.system;
 
 import dev.faultline.callgraph.CallGraph;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
+import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.config.Http2Settings;
 import dev.faultline.protocols.services.config.IngressSpec;
@@ -23,6 +25,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -44,15 +47,23 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
             plan.edges().flatMap(edge -> uncountedTimeouts(edge).stream()),
             plan.edges().flatMap(edge -> splitAboveApplication(edge).stream()),
             plan.edges().flatMap(edge -> bypassesKubeProxy(edge).stream()),
-            plan.edges().flatMap(edge -> pingsTooOften(edge).stream()),
             plan.edges().flatMap(this::bypassesTrafficRouter))
         .flatMap(each -> each)
         .distinct()
         .toList();
   }
 
+  /** Returns the differences from Istio and gRPC. */
+  List<Diagnostic> differences(Predicate<String> isDefault) {
+    return Stream.concat(
+            defaultTimeout(isDefault).stream(),
+            plan.edges().flatMap(edge -> pingsTooOften(edge).stream()))
+        .distinct()
+        .toList();
+  }
+
   /** Returns a warning if a fault can make a call through a mesh reach our default timeout. */
-  List<Misfit> defaultTimeouts() {
+  private Optional<Diagnostic> defaultTimeout(Predicate<String> isDefault) {
     Duration usual = CallEdgeSettings.DEFAULT.timeout();
     boolean canHang = canHang();
     return plan.edges()
@@ -67,14 +78,18 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
         .filter(edge ->
             !edge.caller().equals(CallGraph.INGRESS)
                 || run.workload().filter(load -> load.timeout().compareTo(usual) > 0).isPresent())
-        .limit(1)
-        .map(edge ->
-            warning(
-                edge.path() + ".timeout",
-                "the edge gives up after "
-                    + Durations.format(usual)
-                    + ", whereas Istio has no timeout by default; make sure that this is the application's"))
-        .toList();
+        .map(edge -> edge.path() + ".timeout")
+        .filter(isDefault)
+        .findFirst()
+        .map(path ->
+            ServicesDiagnostics.DEFAULT_TIMEOUT
+                .of(
+                    path
+                        + ": the edge gives up after "
+                        + Durations.format(usual)
+                        + ", whereas Istio has no timeout by default")
+                .withSubject(path)
+                .withRemedy("set it to the application's"));
   }
 
   private boolean canHang() {
@@ -236,7 +251,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
   /**
    * Every response resets the server's count, so only a call that outlasts the pings is at risk.
    */
-  private Optional<Misfit> pingsTooOften(ResolvedCallEdge edge) {
+  private Optional<Diagnostic> pingsTooOften(ResolvedCallEdge edge) {
     return edge.settings()
         .http2()
         .flatMap(Http2Settings::keepaliveTime)
@@ -245,14 +260,18 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
                 && !edge.balancesEachAttempt(run.semantics())
                 && canWaitLongerThan(edge, time.multipliedBy(FATAL_PING_STRIKES)))
         .map(time ->
-            warning(
-                edge.path() + ".http2.keepaliveTime",
-                "a gRPC server permits a ping every "
-                    + Durations.format(PERMITTED_KEEPALIVE_TIME)
-                    + " by default, so a call can fail with too_many_pings once the server has sent no data for "
-                    + Durations.format(time.multipliedBy(FATAL_PING_STRIKES))
-                    + ", which is not simulated; the real server needs a permitKeepAliveTime of at most "
-                    + Durations.format(time)));
+            ServicesDiagnostics.GRPC_PINGS
+                .of(
+                    edge.path()
+                        + ".http2.keepaliveTime: a gRPC server permits a ping every "
+                        + Durations.format(PERMITTED_KEEPALIVE_TIME)
+                        + " by default, so a call can fail with too_many_pings once the server has sent no data for "
+                        + Durations.format(time.multipliedBy(FATAL_PING_STRIKES))
+                        + ", which is not simulated")
+                .withSubject(edge.path())
+                .withRemedy(
+                    "the real server needs a permitKeepAliveTime of at most "
+                        + Durations.format(time)));
   }
 
   private boolean canWaitLongerThan(ResolvedCallEdge edge, Duration time) {

@@ -2,6 +2,8 @@ package dev.faultline.protocols.services.system;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
@@ -12,6 +14,7 @@ import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.app.IngressClient;
 import dev.faultline.protocols.services.app.IngressRoute;
 import dev.faultline.protocols.services.app.IngressRoutes;
+import dev.faultline.protocols.services.config.ImportedSection;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.config.Slo;
 import dev.faultline.protocols.services.control.ApiServer;
@@ -26,11 +29,11 @@ import dev.faultline.protocols.services.invariants.RequestConservationInvariant;
 import dev.faultline.protocols.services.invariants.RolloutBoundsInvariant;
 import dev.faultline.protocols.services.kubelet.ImageRegistry;
 import dev.faultline.protocols.services.kubelet.Kubelet;
+import dev.faultline.protocols.services.metrics.AvailabilityTracker;
 import dev.faultline.protocols.services.metrics.CallGraphCollector;
 import dev.faultline.protocols.services.metrics.CallNoteCollector;
 import dev.faultline.protocols.services.metrics.DefaultsNoteCollector;
 import dev.faultline.protocols.services.metrics.EndpointNoteCollector;
-import dev.faultline.protocols.services.metrics.KeepAliveNoteCollector;
 import dev.faultline.protocols.services.metrics.ProxyZoneNoteCollector;
 import dev.faultline.protocols.services.metrics.RunNoteCollector;
 import dev.faultline.protocols.services.monitoring.Prometheus;
@@ -41,6 +44,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.OrchestrationSpec;
@@ -59,6 +63,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The hosts, the control plane and the services of one system. */
@@ -66,6 +72,7 @@ final class ServicesDeployment
     implements Deployment<ServicesMessage>,
         OrchestrationSpec.Provider,
         MetricCollector.Provider,
+        DiagnosticProvider,
         ServiceLevelObjective.Provider,
         ServerTraits {
 
@@ -192,11 +199,31 @@ final class ServicesDeployment
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     return List.of(
         new CallGraphCollector(plan.graph(), isMonitored(), warmUpNanos, durationNanos),
-        new RolloutAndDrainMetricCollector(durationNanos),
-        new RunNoteCollector(plan, durationNanos),
-        new KeepAliveNoteCollector(plan),
-        new DefaultsNoteCollector(plan, durationNanos),
-        new EndpointNoteCollector(plan, durationNanos),
+        new RolloutAndDrainMetricCollector(durationNanos));
+  }
+
+  @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return Stream.of(
+            run
+                .extensions()
+                .get(ImportedSection.class)
+                .flatMap(ImportedSection::diagnostic)
+                .stream(),
+            new EdgeWarnings(plan, run).differences(isDefault).stream(),
+            new FaultDifferenceFinder(plan, run).all().stream())
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  @Override
+  public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
+    AvailabilityTracker availability = new AvailabilityTracker(durationNanos);
+    return List.of(
+        availability,
+        new RunNoteCollector(plan, durationNanos, availability),
+        new DefaultsNoteCollector(plan, durationNanos, availability),
+        new EndpointNoteCollector(plan, durationNanos, availability),
         new CallNoteCollector(plan, durationNanos),
         new ProxyZoneNoteCollector(plan, durationNanos));
   }

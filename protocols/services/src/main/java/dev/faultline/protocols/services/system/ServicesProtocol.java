@@ -1,9 +1,12 @@
 package dev.faultline.protocols.services.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.services.IngressWorkloadService;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
+import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.config.ServicesConfig;
 import dev.faultline.protocols.services.flawed.FlawTrackingKubernetesRules;
 import dev.faultline.protocols.services.flawed.ServicesFlaws;
@@ -11,7 +14,6 @@ import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -21,7 +23,8 @@ import java.util.function.Consumer;
 
 /** The protocol {@code services}: a call graph in containers, as Kubernetes runs them. */
 @BuiltInProtocol("services")
-public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
+public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig>
+    implements ModelScope.Provider {
 
   static final Tier HOSTS = new Tier("hosts", 'h', 3, 1);
 
@@ -57,8 +60,35 @@ public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig> {
   }
 
   @Override
-  public List<Misfit> unsuitableDefaults(ServicesConfig config, RunSettings run) {
-    return new EdgeWarnings(ResolvedCallGraph.of(config), run).defaultTimeouts();
+  public List<DiagnosticType> diagnosticTypes() {
+    return ServicesDiagnostics.ALL;
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "Kubernetes, with Istio and Prometheus",
+        List.of(
+            "synchronous calls, with threads, CPU, pools, timeouts and retries",
+            "probes, restarts, rollouts, canaries and drains",
+            "scheduling, dead hosts and autoscaling on CPU or busy threads",
+            "database failover",
+            "alerts on errors, latency and replicas"),
+        List.of(
+            "memory use",
+            "start-up CPU and warm-up",
+            "volume attachment",
+            "DNS",
+            "cloud load balancers and controllers",
+            "idle timeouts and conntrack",
+            "the cost and life cycle of sidecars",
+            "message queues and asynchronous calls",
+            "the cancellation of abandoned calls",
+            "init containers, DaemonSets and Jobs",
+            "priorities, preemption, node selectors and taints",
+            "routing by path, header, session or topology",
+            "stored data and replication lag",
+            "PromQL and Alertmanager"));
   }
 
   @Override

@@ -2,12 +2,12 @@ package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.services.ServicesFact.PodScheduled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The notes about differences from the real systems on which a run depends. */
 class RunNotesTest {
@@ -27,11 +27,14 @@ class RunNotesTest {
       checks: [services]
       """;
 
-  private static final String PAUSED_POD =
-      ".web.edges.api.timeout=2s; faults=[{ at: 2s, for: 30s, pause: { target: api-1 } }]";
-
   private static List<String> notes(String overrides) {
-    return ObservedRun.of(SCENARIO, overrides.split("; ", -1)).result().measurements().notes();
+    return ObservedRun.of(SCENARIO, overrides.split("; ", -1))
+        .result()
+        .measurements()
+        .diagnostics()
+        .stream()
+        .map(Diagnostic::toString)
+        .toList();
   }
 
   @ParameterizedTest
@@ -42,17 +45,16 @@ class RunNotesTest {
           """
           .web.edges.api.mesh=true; .api.endpoints.default.wait=8s | .api.endpoints.default.wait=1s | Istio's sidecar ends
           .web.edges.api.mesh=true; .api.endpoints.default.wait=8s | .web.edges.api.mesh=false | Istio's sidecar ends
-          .web.edges.api={ http2: {}, policy: round-robin }; .api.statefulSet=true | .web.edges.api.http2.minResolutionInterval=0s | web-1 knew none of the ready pods
+          .web.edges.api={ http2: {}, policy: round-robin }; .api.statefulSet=true | .web.edges.api.http2.minResolutionInterval=0s | web knew none of the ready pods
           .web.edges.api.http2=true; faults=[{ at: 2s, for: 15s, kill: { target: api } }] | faults[0].for=0s | gRPC backs off
           .web.edges.api.http2=true; faults=[{ at: 2s, for: 15s, kill: { target: api } }] | .web.edges.api.mesh=true | gRPC backs off
-          .web.edges.api={ http2: true, timeout: 1s }; .api.endpoints.default.wait=2s | .web.edges.api.timeout=3s | gRPC cancels those
           .api={ threads: 1, livenessProbe: {}, endpoints: { default: { wait: 150ms } } }; faults=[] | .api.threads=5 | the liveness probe of api passed
           .api={ threads: 1, livenessProbe: {}, endpoints: { default: { wait: 150ms } } }; faults=[] | .api.livenessProbe.endpoint=default | the liveness probe of api passed
           .api={ statefulSet: {}, startupTime: 1s }; faults=[{ at: 2s, drain: { target: [h1, h2] } }] | .api.statefulSet.volume=none | a volume of api moved
-          .api={ replicas: 3, statefulSet: { volume: none }, tolerationSeconds: 0 }; .web.edges.api.policy=round-robin; duration=80s; faults=[{ at: 2s, crash: { target: h1 } }] | .api.terminationGracePeriodSeconds=0 | stays terminating
-          .api.replicas=3; faults=[{ at: 2s, drain: { target: [h1, h2] } }] | .api.disruptionBudget.maxUnavailable=1 | from several hosts at once
+          .api={ replicas: 1, statefulSet: { volume: none }, tolerationSeconds: 0 }; .web.replicas=0; .web.endpoints.get.calls=[]; system.config.ingress.routes={ api: 100% }; duration=80s; faults=[{ at: 2s, crash: { target: h1 } }]; workload.timeout=2s; system.nodes=2 | .api.statefulSet=null | stays terminating
           .api.autoscaler={ minReplicas: 3, maxReplicas: 4, busyThreads: 5 }; faults[0].at=20s | .api.replicas=3 | kubectl apply
           .api={ database: { maxConnections: 1 }, endpoints: { default: { wait: 300ms } } }; faults=[] | .api.database.maxConnections=100 | HikariCP
+          .api={ database: { maxConnections: 1 }, endpoints: { default: { wait: 300ms } } }; faults=[] | faults=[{ at: 2s, errors: { target: web } }] | HikariCP
           .web.replicas=3; faults[0].rollout.target=web | system.config.ingress.edges.web.retries=true | ingress-nginx does by default
           .web.replicas=3; faults[0].rollout.target=web | system.config.ingress.via=kube-proxy | ingress-nginx does by default
           .web.replicas=3; .api.replicas=1; .web.endpoints.get.calls=[]; system.config.ingress.routes={ web: 100% }; faults=[{ at: 2s, crash: { target: h1 } }] | workload.timeout=2s | cannot connect in 5s
@@ -62,10 +64,9 @@ class RunNotesTest {
           .api.endpoints.default.wait=20s; workload.timeout=30s; system.config.ingress.edges.web.timeout=25s; faults=[] | .web.edges.api.timeout=10s | slow calls would succeed
           faults=[{ at: 2s, pause: { target: api } }] | faults[0].for=17s | run out of threads
           .web.replicas=3; faults=[{ at: 2s, partition: { isolate: web-1 } }] | faults=[{ at: 2s, pause: { target: web-1 } }] | cannot connect in 5s
-          .web.edges.api.mesh=true; workload.timeout=5s; faults=[{ at: 2s, partition: { isolate: api-1 } }] | .web.edges.api.mesh.connectTimeout=1s | retries sooner on web → api
           .web.preStop=20s; system.config.cluster.endpointPropagation=5s..15s; faults[0].rollout.target=web | system.config.ingress.registrationDelay=10s | without readiness gates
           .web.preStop=20s; system.config.cluster.endpointPropagation=5s..15s; faults[0].rollout.target=web | .web.minReadySeconds=16 | without readiness gates
-          .api={ readinessProbe: { endpoint: health, periodSeconds: 1 }, endpoints: { work: {}, health: { wait: 100ms } } }; .web.endpoints.get.calls=[api/work]; .web.edges.api.keepAlive=true; faults=[{ at: 2s, slow: { target: api, factor: 20x } }] | faults[0].for=8s | web kept calling api-1
+          .api={ replicas: 2, readinessProbe: { periodSeconds: 1 } }; .web.edges.api={ http2: true, timeout: 1s }; faults=[{ at: 2s, pause: { target: api } }] | faults[0].for=8s | web kept calling pods of api
           .web={ replicas: 2, podAntiAffinity: topology.kubernetes.io/zone }; system.config.ingress={ routes: { web: 100% }, edges: { web: { retries: { host: any }, attemptTimeout: 100ms, policy: round-robin } } }; network.zones=[a, b]; faults=[{ at: 2s, crash: { target: a } }] | faults=[{ at: 2s, crash: { target: a } }, { at: 2s, for: 20s, partition: { isolate: c1 } }]; workload.timeout=2s | c1 outlived its zone
           .api={ strategy: { type: Recreate } } | faults[0].rollout.crashAfter=5s | its startupTime is 0s
           .api={ strategy: { type: Recreate } } | faults=[{ at: 2s, rollout: { target: api } }, { at: 15s, errors: { target: api } }] | its startupTime is 0s
@@ -76,47 +77,19 @@ class RunNotesTest {
           .api={ threads: 2, queue: 1, autoscaler: { maxReplicas: 4, busyThreads: 1 }, endpoints: { default: { wait: 300ms } } }; faults=[] | .api.threads=50 | a custom metric
           """)
   void aNoteAppearsOnlyWithItsTrigger(String trigger, String without, String note) {
-    assertThat(notes(trigger)).singleElement().asString().contains(note);
+    assertThat(notes(trigger)).singleElement().asString().contains(note, "[services/");
     assertThat(notes(trigger + "; " + without)).isEmpty();
   }
 
   @Test
-  void keepAliveAvoidsMostLossesOfAPausedPodAsItsNoteSays() {
-    int lost = ObservedRun.of(SCENARIO, PAUSED_POD.split("; ", -1)).failures().size();
-    String pooled = PAUSED_POD + "; .web.edges.api.keepAlive=true";
+  void keepAliveAvoidsMostLossesOfAPausedPod() {
+    String paused =
+        ".web.edges.api.timeout=2s; faults=[{ at: 2s, for: 30s, pause: { target: api-1 } }]";
+    int lost = ObservedRun.of(SCENARIO, paused.split("; ", -1)).failures().size();
+    String pooled = paused + "; .web.edges.api.keepAlive=true";
 
-    assertThat(notes(PAUSED_POD)).singleElement().asString().contains("pods of api", "keepAlive");
     assertThat(ObservedRun.of(SCENARIO, pooled.split("; ", -1)).failures())
         .hasSizeLessThan(lost / 10);
-  }
-
-  @Test
-  void theNoteOnKeepAliveNamesTheEdgeWhoseTimeoutsLostRequests() {
-    String retriedToo =
-        "; .auth.replicas=2; .ads.replicas=2; .web.endpoints.get.calls=[ads, auth, api]"
-            + "; .web.edges.auth={ attemptTimeout: 100ms, retries: { attempts: 5 } }"
-            + "; faults[0].pause.target=[api-1, auth-1]";
-
-    assertThat(notes(PAUSED_POD + retriedToo)).anyMatch(note -> note.contains("pods of api"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "faults[0].pause.target=api",
-        "faults=[]; .api.endpoints.default.wait=0s..4s",
-        "faults=[{ at: 2s, for: 9s, pause: { target: api-1 } }, { at: 12s, errors: { target: api } }]",
-        ".web.edges.api={ attemptTimeout: 200ms, retries: { attempts: 5 } }",
-        ".web.edges.api.mesh=true",
-        ".web.edges.api.policy=round-robin",
-        ".web.edges.api.keepAlive=true; .api.endpoints.default.wait=1s",
-        ".web.replicas=2; faults[0].pause.target=web-1; system.config.ingress.via=kube-proxy",
-      })
-  void keepAliveIsNotSuggestedForOtherTimeouts(String change) {
-    ObservedRun run = ObservedRun.of(SCENARIO, (PAUSED_POD + "; " + change).split("; ", -1));
-
-    assertThat(run.failures()).isNotEmpty();
-    assertThat(run.result().measurements().notes()).noneMatch(note -> note.contains("keepAlive"));
   }
 
   @Test

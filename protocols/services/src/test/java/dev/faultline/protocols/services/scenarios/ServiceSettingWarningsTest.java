@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -54,7 +55,6 @@ class ServiceSettingWarningsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          .services.db.resources.limits.memory=1Gi | services.db.resources.limits.memory: memory use is not simulated, so no pod is killed
           .services.db.database.maxConnections=10; .services.api.edges.db.connections=5; faults=[{ at: 1s, rollout: { target: api } }] | services.db.database.maxConnections: its callers' pools can hold 15 connections (3 × 5 of api), more than 10. They open on demand
           .services.api.edges.db.http2.minResolutionInterval=1s | services.api.edges.db.http2.minResolutionInterval has no effect: it needs a policy other than random
           .services.api.edges.db={ timeout: 2m, http2: { keepaliveTime: 10s } } | services.api.edges.db.http2.keepaliveTime: a gRPC server permits a ping every 300s by default, so a call can fail with too_many_pings once the server has sent no data for 30s
@@ -77,15 +77,15 @@ class ServiceSettingWarningsTest {
           .services.db.strategy.canary={ trafficRouting: true, steps: [{ setWeight: 10 }] }; .services.api.edges.db.http2=true | services.api.edges.db.http2 has no effect: it needs a callee without trafficRouting
           .services.next.strategy.canary={ trafficRouting: true, steps: [{ setWeight: 10 }] }; .routes.db.backends=[db, next] | services.next.strategy.canary.trafficRouting: the calls to the route db ignore
           .services.next={}; .routes.db.weights={ db: 9, next: 1 }; .services.api.edges.db.connections=5 | services.api.edges.db: each weighted service or version has its own pool
-          .services.db.statefulSet=true; faults=[{ at: 1s, for: 9s, rollout: { target: db, crashAfter: 1s } }] | services.db.statefulSet: a rollback deletes the unready pods
-          .cluster.autoscaler=true; network.zones=[a, b]; faults=[{ at: 1s, crash: { target: a } }] | cluster: the autoscaler never requests a host of a zone that is down
+          .services.db.statefulSet=true; faults=[{ at: 1s, for: 9s, rollout: { target: db, crashAfter: 1s } }] | a rollback deletes the unready pods of db
+          .cluster.autoscaler=true; network.zones=[a, b]; faults=[{ at: 1s, crash: { target: a } }] | the autoscaler never requests a host of a zone that is down
           .services.api.edges.db.mesh=true; faults=[{ at: 1s, pause: { target: db } }] | services.api.edges.db.timeout: the edge gives up after 15s
           .routes.other.backends=[db] | routes.other
           .services.db={ statefulSet: true, progressDeadlineSeconds: 9 } | services.db.progressDeadlineSeconds has no effect: it needs a Deployment
           .cluster.autoscaler.minNodes=3 | cluster.autoscaler.minNodes has no effect: it needs system.nodes
-          faults=[{ at: 1s, stop: { target: h1 } }] | cluster: stop terminates a host's pods gracefully
-          faults=[{ at: 1s, rollingRestart: { target: h1, down: 1s, every: 1s } }] | cluster: stop terminates a host's pods gracefully
-          .cluster.autoscaler=true; network.zones=[a, b]; faults=[{ at: 1s, rollingRestart: { target: a, batch: 99, by: crash, down: 1s, every: 1s } }] | cluster: the autoscaler never requests a host
+          faults=[{ at: 1s, stop: { target: h1 } }] | stop terminates a host's pods gracefully
+          faults=[{ at: 1s, rollingRestart: { target: h1, down: 1s, every: 1s } }] | stop terminates a host's pods gracefully
+          .cluster.autoscaler=true; network.zones=[a, b]; faults=[{ at: 1s, rollingRestart: { target: a, batch: 99, by: crash, down: 1s, every: 1s } }] | the autoscaler never requests a host
           .cluster.autoscaler=true; faults=[{ at: 1s, crash: { target: h3 } }] | cluster: a fault hits h3, which has no pods until the autoscaler adds it
           .services.db.cache=true | services.db.cache has no effect: it needs wait or calls in an endpoint of this service
           .services.api.cache={ hitRate: 0%, ttl: 1s } | services.api.cache.ttl has no effect: it needs a hitRate above 0%
@@ -118,6 +118,7 @@ class ServiceSettingWarningsTest {
           .monitoring.alerts.A.window=1m | monitoring.alerts.A.window: a window shorter than two scrape intervals
           .monitoring.alerts.A={ metric: targets-down, window: 9m } | monitoring.alerts.A.window has no effect: it needs metric: error-ratio or slow-ratio
           .monitoring={ scrape_interval: 5s, alerts: { A: { metric: unavailable-replicas, service: db } } } | monitoring.scrape_interval has no effect: it needs an slo
+          imported.leftOut=[a, b, c, d, e] | the real system can behave differently, because the import left out a; b; c; and 2 more
           system.serviceTime=1ms | services: system.serviceTime delays only the kubelets
           faults=[{ at: 1s, rollout: { target: db, neverReady: true } }] | services.db: it has no readinessProbe, so neverReady has no effect
           .services.db.autoscaler={ minReplicas: 2, maxReplicas: 4, busyThreads: 2 } | services.db.replicas: the run starts with 1 pod, not with minReplicas; from its first check, within 15 s, the autoscaler keeps 2 to 4 pods
@@ -147,6 +148,10 @@ class ServiceSettingWarningsTest {
         ".services.api.edges.db={ timeout: 2m, attemptTimeout: 5s, http2: { keepaliveTime: 10s } }",
         ".services.api.edges.db={ timeout: 30m, http2: { keepaliveTime: 5m } }",
         ".monitoring.slo=99%",
+        ".services.db.statefulSet=true; faults=[{ at: 1s, for: 9s, rollout: { target: db } }]",
+        ".services.api.edges.db={ mesh: true, timeout: 15s }; faults=[{ at: 1s, pause: { target: db } }]",
+        "faults=[{ at: 1s, stop: { target: api-1 } }]",
+        "imported.leftOut=[]",
         ".services.db={ onStart: boot, endpoints: { boot: { cpu: 60s } } }",
         "faults=[{ at: 1s, kill: { target: api-2 } }]",
         "faults=[{ at: 1s, rollout: { target: api } }, { at: 5s, kill: { target: api-3 } }]",
@@ -234,22 +239,14 @@ system:
         .contains("'orders'");
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          image-registry | every initial host has the image of api
-          kube-apiserver | db cannot fail over while the control plane is down
-          monitoring     | a restarted monitor has lost its samples
-          """)
-  void faultsWhoseRealCostDiffersGetAWarning(String target, String warning) {
-    String overrides =
-        ".monitoring.slo=99%; .services.db={ replicas: 2, database: {} }; faults=[{ at: 2s, crash: { target: h1 } }, { at: 1s, for: 5s, crash: { target: ";
+  @Test
+  void cachedImagesGetAWarningOnlyIfTheRegistryFails() {
+    String faults =
+        "faults=[{ at: 2s, crash: { target: h1 } }, { at: 1s, for: 5s, crash: { target: ";
 
-    assertThat(Scenarios.settingWarnings(load(SCENARIO, overrides + target + " } }]")).toString())
-        .contains(warning);
-    assertThat(Scenarios.settingWarnings(load(SCENARIO, overrides + "h2 } }]")).toString())
-        .doesNotContain(warning);
+    assertThat(Scenarios.settingDiagnostics(load(SCENARIO, faults + "image-registry } }]")))
+        .singleElement()
+        .matches(ServicesDiagnostics.CACHED_IMAGES::matches);
+    assertThat(Scenarios.settingDiagnostics(load(SCENARIO, faults + "h2 } }]"))).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.family.services.importer.accounting.Omission;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,6 +44,17 @@ final class IgnoredFieldWarnings {
                 .limit(1)
                 .map(kafka -> kafka + " is left out: " + ManifestObjects.STRIMZI_ADVICE))
         .toList();
+  }
+
+  /** Returns an ignored field, with its consequence if that is known. */
+  static Omission omission(String field) {
+    return new Omission(
+        field,
+        RULES.stream()
+            .filter(rule -> rule.field().matcher(field).find())
+            .map(Rule::consequence)
+            .findFirst()
+            .orElse(""));
   }
 
   /** Returns one warning for the first field of each kind. */

@@ -8,6 +8,8 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.family.services.importer.traces.TraceReader;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.InputException;
@@ -142,10 +144,10 @@ public final class ImportCommand implements CommandPlugin, Callable<Integer> {
       } catch (InputException invalid) {
         throw new ScenarioException(invalid.line());
       }
-      List<String> warnings = imported.warnings();
-      warnings.stream().limit(MAX_WARNINGS).forEach(environment::warn);
+      List<Diagnostic> warnings = imported.warnings();
+      environment.report(Diagnostics.NONE.and(warnings.stream().limit(MAX_WARNINGS).toList()));
       if (warnings.size() > MAX_WARNINGS) {
-        environment.warn((warnings.size() - MAX_WARNINGS) + " more are comments in the scenario");
+        environment.remark("the scenario names " + (warnings.size() - MAX_WARNINGS) + " more");
       }
       if (file == null) {
         // In another encoding, the names in comments would make the scenario unreadable.

@@ -1,6 +1,8 @@
 package dev.faultline.family.services.importer;
 
 import dev.faultline.family.services.importer.PrometheusRuleTranslator.Monitoring;
+import dev.faultline.family.services.importer.accounting.Omission;
+import dev.faultline.protocols.services.config.ImportedSection;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.math.BigDecimal;
@@ -14,6 +16,7 @@ import java.util.Optional;
  * Lays out an imported scenario.
  *
  * @param remarks the comments before the scenario
+ * @param omissions the entries of the section {@code imported}
  * @param leftOut the comments after it
  */
 record ImportedScenarioFormatter(
@@ -22,6 +25,7 @@ record ImportedScenarioFormatter(
     TrafficRouter router,
     Optional<Monitoring> monitoring,
     List<String> remarks,
+    List<Omission> omissions,
     List<String> leftOut) {
 
   /** Shares are written in millionths, so that they add up to exactly 100%. */
@@ -102,6 +106,19 @@ record ImportedScenarioFormatter(
                         + " } } # "
                         + objective.origin())
                 .orElse("  - { availability: { atLeast: 99% } } # guess: your objective")));
+    if (!omissions.isEmpty()) {
+      lines.add(ImportedSection.KEY + ":");
+      lines.add(
+          "  leftOut: # each run names these; delete those that you have modelled or ruled out");
+    }
+    for (Omission omission : omissions) {
+      lines.add(
+          "    - "
+              + ImportedServiceDraft.quoted(omission.item())
+              + (omission.remark().isEmpty()
+                  ? ""
+                  : " " + ImportedServiceDraft.comment(omission.remark())));
+    }
     leftOut.forEach(line -> lines.add(ImportedServiceDraft.comment("left out: " + line)));
     return lines;
   }

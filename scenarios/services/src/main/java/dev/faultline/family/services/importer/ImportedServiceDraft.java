@@ -1,5 +1,8 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.family.services.importer.accounting.Omission;
 import dev.faultline.scenario.tree.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +32,9 @@ final class ImportedServiceDraft {
   final Set<String> tracedNames = new LinkedHashSet<>();
 
   /** Warnings with their places, for the terminal. */
-  final List<String> warnings = new ArrayList<>();
+  final List<Diagnostic> warnings = new ArrayList<>();
+
+  final List<Omission> omissions = new ArrayList<>();
 
   /** The names of the ports of its containers. */
   final Set<String> portNames = new LinkedHashSet<>();
@@ -123,21 +128,31 @@ final class ImportedServiceDraft {
     }
   }
 
-  void warning(Place source, String text) {
-    warnings.add(source + ": " + text);
-    lines.add(comment("warning: " + text));
+  void warning(DiagnosticType type, Place source, String text) {
+    warnings.add(type.of(source + ": " + text));
+    if (ImportDiagnostics.needsComment(warnings.getLast())) {
+      lines.add(comment("warning: " + text));
+    }
   }
 
   void ignored(String text) {
-    lines.add(comment("ignored: " + text));
+    omissions.add(new Omission(name + ": " + text, ""));
   }
 
   /** Returns a comment that stays one printable line, whatever the input calls its objects. */
   static String comment(String text) {
+    return "# " + printable(text);
+  }
+
+  /** Returns a YAML string that stays one printable line. */
+  static String quoted(String text) {
+    return "'" + printable(text).replace("'", "''") + "'";
+  }
+
+  private static String printable(String text) {
     String line = UNPRINTABLE.matcher(text).replaceAll("?");
-    return "# "
-        + (line.length() > MAX_COMMENT_LENGTH
-            ? line.substring(0, MAX_COMMENT_LENGTH) + "..."
-            : line);
+    return line.length() > MAX_COMMENT_LENGTH
+        ? line.substring(0, MAX_COMMENT_LENGTH) + "..."
+        : line;
   }
 }

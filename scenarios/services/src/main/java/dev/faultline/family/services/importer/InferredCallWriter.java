@@ -106,7 +106,7 @@ final class InferredCallWriter {
     String reason = dropped.get(new Call(caller, target.name()));
     return reason == null
         ? new Disposition.Imported()
-        : new Disposition.LeftOut("a call to " + target.name() + " would " + reason);
+        : new Disposition.NotSimulated("a call to " + target.name() + " would " + reason);
   }
 
   private void visit(ImportedServiceDraft service) {

@@ -1,6 +1,8 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.family.services.importer.accounting.Disposition;
 import dev.faultline.family.services.importer.accounting.InputLedger;
+import dev.faultline.family.services.importer.accounting.Omission;
 import dev.faultline.protocols.services.config.ServicesConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Joins workloads with the Services, autoscalers and disruption budgets that refer to them. */
 final class KubernetesWorkloadImporter {
+
+  private static final String CLAIM = "PersistentVolumeClaim";
 
   private final ManifestObjects objects;
   private final ServiceNameAllocator names;
@@ -56,6 +60,7 @@ final class KubernetesWorkloadImporter {
       Stream.of(workload.spec(), workload.template())
           .flatMap(field -> field.ignored().stream())
           .distinct()
+          .map(path -> path.replace("spec.template.spec.", ""))
           .forEach(service::ignored);
     });
     List<ImportedServiceDraft> services = new ArrayList<>(workloads.values());
@@ -94,6 +99,7 @@ final class KubernetesWorkloadImporter {
     replicas.strategy();
     autoscaler(replicas);
     budget(workload, replicas, service);
+    volumeClaims(workload, service);
     MeshMembership.decide(workload, service, objects);
     service.maxReplicas = Math.max(service.maxReplicas, service.replicas);
     service.lines.addFirst("replicas: " + service.replicas);
@@ -102,16 +108,40 @@ final class KubernetesWorkloadImporter {
             (service.name.equals(workload.name()) ? "from " : "renamed from ") + workload));
   }
 
+  /** Names each claim as its object is named, so that the scenario lists it once. */
+  private void volumeClaims(KubernetesManifest workload, ImportedServiceDraft service) {
+    for (ManifestField volume : workload.pod().get("volumes").items()) {
+      ManifestField claim = volume.get("persistentVolumeClaim");
+      if (claim.isPresent()) {
+        claim.use();
+        String name = claim.get("claimName").freeText();
+        String item =
+            objects.ofKind(CLAIM).stream()
+                .filter(object -> object.name().equals(name) && object.isIn(workload.namespace()))
+                .findFirst()
+                .map(KubernetesManifest::toString)
+                .orElse(CLAIM + " " + name);
+        service.omissions.add(
+            new Omission(
+                item,
+                "with ReadWriteOnce, a real pod of "
+                    + service.name
+                    + " cannot start while one on another host has the volume"));
+      }
+    }
+  }
+
   private void autoscaler(ReplicaSettingsTranslator replicas) {
     List<KubernetesManifest> autoscalers =
         objects.ofKind("HorizontalPodAutoscaler").stream().filter(replicas::isScaledBy).toList();
     for (KubernetesManifest autoscaler : autoscalers) {
-      Optional<String> reason =
+      Optional<Disposition> reason =
           autoscaler.equals(autoscalers.getFirst())
               ? replicas.autoscaler(autoscaler)
-              : Optional.of(autoscalers.getFirst() + " scales the same workload");
+              : Optional.of(
+                  new Disposition.LeftOut(autoscalers.getFirst() + " scales the same workload"));
       reason.ifPresentOrElse(
-          text -> objects.explain(autoscaler, text), () -> objects.use(autoscaler));
+          given -> objects.explain(autoscaler, given), () -> objects.use(autoscaler));
     }
   }
 

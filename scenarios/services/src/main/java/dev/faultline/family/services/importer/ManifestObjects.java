@@ -1,5 +1,6 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.family.services.importer.accounting.Disposition;
 import dev.faultline.family.services.importer.accounting.InputLedger;
 import dev.faultline.family.services.importer.accounting.ItemKind;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class ManifestObjects {
   private final Map<KubernetesManifest, InputLedger.Item> items = new LinkedHashMap<>();
   private final Map<String, List<KubernetesManifest>> byKind;
   private final Set<KubernetesManifest> used = new HashSet<>();
-  private final Map<KubernetesManifest, String> reasons = new HashMap<>();
+  private final Map<KubernetesManifest, Disposition> reasons = new HashMap<>();
 
   ManifestObjects(List<KubernetesManifest> objects, InputLedger ledger) {
     objects.forEach(object ->
@@ -59,7 +60,11 @@ final class ManifestObjects {
 
   /** Gives the reason for an object, in case nothing uses it. */
   void explain(KubernetesManifest object, String reason) {
-    reasons.putIfAbsent(object, reason);
+    explain(object, new Disposition.LeftOut(reason));
+  }
+
+  void explain(KubernetesManifest object, Disposition unlessUsed) {
+    reasons.putIfAbsent(object, unlessUsed);
   }
 
   /** Gives each object its disposition, and returns the unused parts of the imported ones. */
@@ -67,7 +72,7 @@ final class ManifestObjects {
     List<String> ignored = new ArrayList<>();
     items.forEach((object, item) -> {
       if (!used.contains(object)) {
-        item.leftOut(reasons.getOrDefault(object, usualReason(object)));
+        item.settle(reasons.getOrDefault(object, usualDisposition(object)));
         return;
       }
       item.imported();
@@ -82,12 +87,12 @@ final class ManifestObjects {
     return ignored;
   }
 
-  private static String usualReason(KubernetesManifest object) {
+  private static Disposition usualDisposition(KubernetesManifest object) {
     if (object.isDerived()) {
-      return "the cluster created it";
+      return new Disposition.LeftOut("the cluster created it");
     }
     if (object.isOfStrimzi()) {
-      return STRIMZI_ADVICE;
+      return new Disposition.NotSimulated(STRIMZI_ADVICE);
     }
     return switch (object.kind()) {
       case "Namespace",
@@ -98,17 +103,26 @@ final class ManifestObjects {
           "ClusterRoleBinding",
           "CustomResourceDefinition",
           "Lease",
+          "ServiceMonitor",
+          "PodMonitor",
+          "Certificate",
+          "Issuer",
+          "ClusterIssuer",
+          "PodSecurityPolicy",
           "Event" ->
-          "it has no effect on timing, placement or failures";
-      case "Secret" -> "Secrets are not read";
-      case "ConfigMap" -> "no imported workload reads it";
-      case "Service", "PodDisruptionBudget" -> "it selects no pod of an imported workload";
-      case "HorizontalPodAutoscaler" -> "it scales no imported workload";
-      case "DaemonSet" -> "a pod on every host is not simulated";
-      case "Job", "CronJob", "Pod" -> "pods without a Deployment or StatefulSet are not simulated";
+          new Disposition.LeftOut("it has no effect on timing, placement or failures");
+      case "Secret" -> new Disposition.LeftOut("Secrets are not read");
+      case "ConfigMap" -> new Disposition.LeftOut("no imported workload reads it");
+      case "Service", "PodDisruptionBudget" ->
+          new Disposition.LeftOut("it selects no pod of an imported workload");
+      case "HorizontalPodAutoscaler" -> new Disposition.LeftOut("it scales no imported workload");
+      case "DaemonSet" -> new Disposition.NotSimulated("a pod on every host is not simulated");
+      case "Job", "CronJob", "Pod" ->
+          new Disposition.NotSimulated(
+              "pods without a Deployment or StatefulSet are not simulated");
       case "Gateway", "GatewayClass", "IngressClass" ->
-          "the clients of the workload act as the ingress proxies";
-      default -> "this kind is not simulated";
+          new Disposition.LeftOut("the clients of the workload act as the ingress proxies");
+      default -> new Disposition.NotSimulated("this kind is not simulated");
     };
   }
 }

@@ -180,8 +180,11 @@ final class PodTemplateTranslator {
       // With the key, every run of the scenario warns that it is not simulated.
       service.set(kind, missesHang ? settings.put("tcpSocket", "{}") : settings);
       if (missesHang) {
-        service.ignored(
-            kind + ".tcpSocket: a process that hangs passes this probe, but fails it here");
+        service.lines.add(
+            ImportedServiceDraft.comment(
+                "ignored: "
+                    + kind
+                    + ".tcpSocket: a process that hangs passes this probe, but fails it here"));
       }
     }
   }

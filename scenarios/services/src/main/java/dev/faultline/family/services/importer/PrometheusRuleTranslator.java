@@ -2,6 +2,8 @@ package dev.faultline.family.services.importer;
 
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.cli.terminal.AbbreviatedLists;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.family.services.importer.accounting.Omission;
 import dev.faultline.family.services.importer.traces.AsciiNames;
 import dev.faultline.values.Durations;
 import java.math.BigDecimal;
@@ -75,13 +77,14 @@ final class PrometheusRuleTranslator {
   }
 
   /**
-   * Returns the alerts, and adds those that it cannot translate to {@code ignored}, with a warning.
+   * Returns the alerts, and adds those that it cannot translate to {@code omissions}, with a
+   * warning.
    */
   static Optional<Monitoring> translate(
       ManifestObjects objects,
       List<ImportedServiceDraft> services,
-      List<String> ignored,
-      List<String> warnings) {
+      List<Omission> omissions,
+      List<Diagnostic> warnings) {
     PrometheusRuleTranslator translator = new PrometheusRuleTranslator(services);
     List<KubernetesManifest> ruleObjects = objects.ofKind("PrometheusRule");
     ruleObjects.forEach(object -> translator.recordings.addAll(rules(object, "record")));
@@ -95,21 +98,27 @@ final class PrometheusRuleTranslator {
             .ifPresentOrElse(
                 reason -> {
                   leftOut.add(rule.get("alert").freeText());
-                  ignored.add(object + ": the alert " + leftOut.getLast() + ": " + reason);
+                  omissions.add(new Omission(object + ": the alert " + leftOut.getLast(), reason));
                 },
                 () -> objects.use(object));
       }
     }
     if (!leftOut.isEmpty()) {
       warnings.add(
-          "alerts are not imported, so a run may page later than your monitoring, or never: "
-              + abbreviated(leftOut)
-              + "; write those that matter in system.config.monitoring.alerts");
+          ImportDiagnostics.NOT_SIMULATED
+              .of(
+                  "alerts are not imported, so a run may page later than your monitoring, or never: "
+                      + abbreviated(leftOut))
+              .withRemedy("write those that matter in system.config.monitoring.alerts"));
     }
     if (!translator.widened.isEmpty()) {
+      omissions.add(
+          new Omission(
+              "the labels by which alerts select or group", abbreviated(translator.widened)));
       warnings.add(
-          "imported alerts read all requests or pods of their service together, so they may fire at other times than yours, which select or group by labels: "
-              + abbreviated(translator.widened));
+          ImportDiagnostics.NOT_SIMULATED.of(
+              "imported alerts read all requests or pods of their service together, so they may fire at other times than yours, which select or group by labels: "
+                  + abbreviated(translator.widened)));
     }
     return translator.alerts.isEmpty() ? Optional.empty() : Optional.of(translator.monitoring());
   }

@@ -16,6 +16,7 @@ final class QuantityUnitWarnings {
       String cpu = amounts.get("cpu").freeText();
       if (cpu.matches("[0-9]{1,4}") && Integer.parseInt(cpu) >= SUSPICIOUS_CORES) {
         service.warning(
+            ImportDiagnostics.SUSPICIOUS_INPUT,
             amounts.get("cpu").place(),
             bound + ".cpu: " + cpu + of + cpu + " cores; did you mean " + cpu + "m?");
       }
@@ -25,6 +26,7 @@ final class QuantityUnitWarnings {
         String number = memory.replace("m", "");
         String unit = memory.endsWith("m") ? " thousandths of a byte" : " bytes";
         service.warning(
+            ImportDiagnostics.SUSPICIOUS_INPUT,
             amounts.get("memory").place(),
             bound + ".memory: " + memory + of + number + unit + "; did you mean " + number + "Mi?");
       }

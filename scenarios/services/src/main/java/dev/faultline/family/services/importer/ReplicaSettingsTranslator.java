@@ -1,5 +1,6 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.family.services.importer.accounting.Disposition;
 import dev.faultline.protocols.services.config.PodCount;
 import dev.faultline.values.Durations;
 import java.util.ArrayList;
@@ -82,6 +83,7 @@ final class ReplicaSettingsTranslator {
         .findFirst()
         .ifPresent(analysis ->
             service.warning(
+                ImportDiagnostics.NOT_SIMULATED,
                 analysis.place(),
                 "the analysis of "
                     + workload
@@ -93,6 +95,7 @@ final class ReplicaSettingsTranslator {
         .filter(kind -> step.get(kind).isPresent())
         .forEach(kind ->
             service.warning(
+                ImportDiagnostics.NOT_SIMULATED,
                 step.place(),
                 "step "
                     + number
@@ -163,7 +166,7 @@ final class ReplicaSettingsTranslator {
   }
 
   /** Adds an autoscaler, or returns why it is left out. */
-  Optional<String> autoscaler(KubernetesManifest autoscaler) {
+  Optional<Disposition> autoscaler(KubernetesManifest autoscaler) {
     ManifestField spec = autoscaler.spec();
     int min = spec.get("minReplicas").integer().orElse(1);
     int max =
@@ -173,22 +176,26 @@ final class ReplicaSettingsTranslator {
             .orElseThrow(() ->
                 spec.get("maxReplicas").invalid("expected at least the value of 'minReplicas'"));
     if (service.replicas == 0) {
-      return Optional.of("it is inactive at 0 replicas");
+      return Optional.of(new Disposition.LeftOut("it is inactive at 0 replicas"));
     }
     service.replicas = Math.clamp(service.replicas, min, max);
     Optional<Integer> target = cpuTarget(spec);
     if (target.isEmpty()) {
       String reason = "it has no target for CPU utilization";
       service.warning(
+          ImportDiagnostics.NOT_SIMULATED,
           autoscaler.root().place(),
           autoscaler + " is left out, so " + service.name + " does not scale: " + reason);
-      return Optional.of(reason);
+      return Optional.of(new Disposition.NotSimulated(reason));
     }
     if (service.cpuRequest == 0
         || !workload.containers().stream().allMatch(ReplicaSettingsTranslator::requestsCpu)) {
       String reason = "Kubernetes cannot compute a utilization unless every container requests CPU";
-      service.warning(autoscaler.root().place(), autoscaler + " is left out: " + reason);
-      return Optional.of(reason);
+      service.warning(
+          ImportDiagnostics.SUSPICIOUS_INPUT,
+          autoscaler.root().place(),
+          autoscaler + " is left out: " + reason);
+      return Optional.of(new Disposition.LeftOut(reason));
     }
     service.maxReplicas = max;
     YamlFlowMapping settings =

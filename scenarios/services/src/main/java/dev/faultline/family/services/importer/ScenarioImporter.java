@@ -1,9 +1,17 @@
 package dev.faultline.family.services.importer;
 
+import static dev.faultline.family.services.importer.ImportDiagnostics.CALL_GRAPH;
+import static dev.faultline.family.services.importer.ImportDiagnostics.NOT_SIMULATED;
+import static dev.faultline.family.services.importer.ImportDiagnostics.SUSPICIOUS_INPUT;
+import static dev.faultline.family.services.importer.ImportDiagnostics.TRACE_MISMATCH;
+
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.family.services.importer.KubernetesWorkloadImporter.Workloads;
 import dev.faultline.family.services.importer.PrometheusRuleTranslator.Monitoring;
 import dev.faultline.family.services.importer.accounting.ImportAccounting;
 import dev.faultline.family.services.importer.accounting.InputLedger;
+import dev.faultline.family.services.importer.accounting.Omission;
 import dev.faultline.family.services.importer.traces.SpanAccounting;
 import dev.faultline.family.services.importer.traces.TraceReader;
 import dev.faultline.scenario.Protocols;
@@ -17,12 +25,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns Kubernetes manifests, traces or both into the text of a valid scenario. */
 public final class ScenarioImporter {
@@ -35,11 +45,12 @@ public final class ScenarioImporter {
   /**
    * An imported scenario.
    *
-   * @param warnings one line each, the most important first; the text has them as comments
+   * @param warnings one line each, the most important first; the text has them as comments, or in
+   *     its section {@code imported}
    * @param graph how many of the services get requests
    */
   public record Imported(
-      String text, List<String> warnings, String graph, ImportAccounting accounting) {}
+      String text, List<Diagnostic> warnings, String graph, ImportAccounting accounting) {}
 
   /**
    * Returns the scenario.
@@ -50,11 +61,12 @@ public final class ScenarioImporter {
    */
   public static Imported scenario(List<String> manifests, List<Path> traces, InputStream in)
       throws IOException {
-    List<String> ignored = new ArrayList<>();
-    List<String> warnings = new ArrayList<>();
+    List<String> skippedFiles = new ArrayList<>();
+    List<String> ofFiles = new ArrayList<>();
     InputLedger ledger = new InputLedger();
     ServiceNameAllocator names = new ServiceNameAllocator();
-    ManifestObjects objects = ManifestFiles.read(manifests, in, ledger, ignored, warnings);
+    ManifestObjects objects = ManifestFiles.read(manifests, in, ledger, skippedFiles, ofFiles);
+    List<Diagnostic> warnings = new ArrayList<>(as(SUSPICIOUS_INPUT, ofFiles));
     Workloads workloads =
         new KubernetesWorkloadImporter(objects, names).read(ledger, traces.isEmpty());
     List<ImportedServiceDraft> services = workloads.services();
@@ -74,23 +86,25 @@ public final class ScenarioImporter {
               traces.getFirst()
                   + (traces.size() == 1 ? "" : " and " + (traces.size() - 1) + " more"));
       TraceReader.Traces read =
-          TraceReader.read(traceFiles(traces, ignored), place, probePaths, ledger);
+          TraceReader.read(traceFiles(traces, skippedFiles), place, probePaths, ledger);
       spans = Optional.of(read.spans());
-      warnings.addAll(read.graph().warnings());
+      warnings.addAll(as(TRACE_MISMATCH, read.graph().warnings()));
       traffic = TracedEndpointWriter.write(read, place, services, names, router);
     } else {
       traffic = InferredCallWriter.write(services, router);
-      warnings.addAll(SharedConfigMapWarnings.of(services));
+      warnings.addAll(as(CALL_GRAPH, SharedConfigMapWarnings.of(services)));
     }
-    warnings.addAll(router.warnings());
+    warnings.addAll(as(SUSPICIOUS_INPUT, router.warnings()));
+    List<Omission> alerts = new ArrayList<>();
     Optional<Monitoring> monitoring =
-        PrometheusRuleTranslator.translate(objects, services, ignored, warnings);
-    warnings.addAll(0, ManifestMistakeWarnings.of(objects));
-    warnings.addAll(IgnoredFieldWarnings.ofKinds(objects));
-    ignored.addAll(objects.settle());
-    warnings.addAll(IgnoredFieldWarnings.of(ignored));
+        PrometheusRuleTranslator.translate(objects, services, alerts, warnings);
+    warnings.addAll(0, as(SUSPICIOUS_INPUT, ManifestMistakeWarnings.of(objects)));
+    warnings.addAll(as(NOT_SIMULATED, IgnoredFieldWarnings.ofKinds(objects)));
+    List<String> ignored = objects.settle();
+    warnings.addAll(as(NOT_SIMULATED, IgnoredFieldWarnings.of(ignored)));
     ImportAccounting accounting = ledger.close();
     GraphCoverage coverage = GraphCoverage.of(services, spans);
+    List<Omission> omissions = omissions(coverage, services, ignored, accounting, alerts);
     String text =
         validText(
             new ImportedScenarioFormatter(
@@ -98,11 +112,36 @@ public final class ScenarioImporter {
                 traffic,
                 router,
                 monitoring,
-                remarks(coverage, accounting, warnings, ignored),
+                remarks(coverage, accounting, warnings, skippedFiles),
+                omissions,
                 accounting.leftOut()));
-    coverage.warning().ifPresent(warnings::addFirst);
+    coverage.warning().map(CALL_GRAPH::of).ifPresent(warnings::addFirst);
     services.forEach(service -> warnings.addAll(service.warnings));
     return new Imported(text, warnings, coverage.summary(), accounting);
+  }
+
+  private static List<Diagnostic> as(DiagnosticType type, List<String> texts) {
+    return texts.stream().map(type::of).toList();
+  }
+
+  /** Returns each once. Those with a known consequence come first, since a run names only a few. */
+  private static List<Omission> omissions(
+      GraphCoverage coverage,
+      List<ImportedServiceDraft> services,
+      List<String> ignoredFields,
+      ImportAccounting accounting,
+      List<Omission> alerts) {
+    Map<String, Omission> byItem = new LinkedHashMap<>();
+    Stream.of(
+            coverage.warning().map(gap -> new Omission("a part of the call graph", gap)).stream(),
+            services.stream().flatMap(service -> service.omissions.stream()),
+            ignoredFields.stream().map(IgnoredFieldWarnings::omission),
+            accounting.omissions().stream(),
+            alerts.stream())
+        .flatMap(each -> each)
+        .sorted(Comparator.comparing(omission -> omission.remark().isEmpty()))
+        .forEach(omission -> byItem.putIfAbsent(omission.item(), omission));
+    return List.copyOf(byItem.values());
   }
 
   private static InputException noWorkload(List<String> manifests, ManifestObjects objects) {
@@ -135,22 +174,23 @@ public final class ScenarioImporter {
   private static List<String> remarks(
       GraphCoverage coverage,
       ImportAccounting accounting,
-      List<String> warnings,
-      List<String> ignored) {
+      List<Diagnostic> warnings,
+      List<String> skippedFiles) {
     List<String> remarks = new ArrayList<>();
-    coverage.warning().ifPresent(warning -> remarks.add("warning: " + warning));
     remarks.add("Written by faultline import. Replace each guess before you trust a result.");
     remarks.add("graph: " + coverage.summary());
     accounting.totals().forEach(total -> remarks.add("input: " + total));
-    if (!accounting.leftOut().isEmpty()) {
+    if (!accounting.leftOut().isEmpty() || !accounting.omissions().isEmpty()) {
       remarks.add("The end of this file names what is left out, and why.");
     }
     remarks.add(
         "guess: threads, startup times, and the timeouts, retries and pools of calls are the defaults, unless they are set below");
     remarks.add(
         "guess: so are onSigterm, keepAlive and cluster.endpointPropagation, which decide with preStop what a rollout loses");
-    warnings.forEach(warning -> remarks.add("warning: " + warning));
-    ignored.forEach(what -> remarks.add("ignored: " + what));
+    warnings.stream()
+        .filter(ImportDiagnostics::needsComment)
+        .forEach(warning -> remarks.add("warning: " + warning.sentence()));
+    skippedFiles.forEach(what -> remarks.add("ignored: " + what));
     return remarks;
   }
 

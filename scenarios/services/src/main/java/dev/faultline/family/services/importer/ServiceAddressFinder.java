@@ -110,7 +110,7 @@ final class ServiceAddressFinder {
           HostnameReference.in(name, value)
               .forEach(host -> follow(host, name, variable.place(), Optional.empty()));
         } else if (HostnameReference.isAddressKey(name) || name.matches("(?i).*conn.*string")) {
-          add(name, variable.place()).leftOut("its value is in a Secret, which is not read");
+          add(name, variable.place()).notSimulated("its value is in a Secret, which is not read");
           caller.hasSecretAddress = true;
         }
       }
@@ -166,7 +166,7 @@ final class ServiceAddressFinder {
         String upstream = item.strip();
         if (upstream.matches(".*(:.*:|\\.(dc|peer):).*")) {
           add(source, annotation.place())
-              .leftOut("it names a datacenter, a peer or a prepared query");
+              .notSimulated("it names a datacenter, a peer or a prepared query");
         } else if (!upstream.isEmpty()) {
           String host =
               upstream
@@ -203,7 +203,7 @@ final class ServiceAddressFinder {
             }
           });
       if (secret.isPresent()) {
-        notes.add("addresses in Secrets, which are not read");
+        notes.add("any addresses in Secrets");
       }
     }
 
@@ -214,7 +214,7 @@ final class ServiceAddressFinder {
               .filter(each -> each.isIn(workload.namespace()))
               .findFirst();
       if (reference.isPresent() && found.isEmpty()) {
-        notes.add("addresses in ConfigMap " + name + ", which is not in the manifests");
+        notes.add("any addresses in the missing ConfigMap " + name);
       }
       found.ifPresent(objects::use);
       return found;
@@ -243,11 +243,11 @@ final class ServiceAddressFinder {
       } else if (host.isTelemetry() && (callee.isEmpty() || isWord)) {
         item.leftOut(TelemetryFilter.REASON);
       } else if (host.form() == Form.UNREADABLE) {
-        item.leftOut("its host is set when the pod runs, or is not a valid name");
+        item.notSimulated("its host is set when the pod runs, or is not a valid name");
       } else if (host.form() == Form.BARE_WORD) {
         item.leftOut("a Service has this name, but nothing marks the value as a host");
       } else if (callee.isEmpty()) {
-        item.leftOut(
+        item.notSimulated(
             "its host is not a workload of these manifests"
                 + (host.port().equals(KAFKA_PORT)
                     ? "; services has no queues, so simulate Kafka with protocol: kafka"

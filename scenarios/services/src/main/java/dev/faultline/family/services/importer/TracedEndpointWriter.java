@@ -107,6 +107,7 @@ final class TracedEndpointWriter {
             && address.target().backends().stream().noneMatch(backend -> backend.isReached)
             && warned.add(callee)) {
           callee.warning(
+              ImportDiagnostics.TRACE_MISMATCH,
               callee.place,
               caller.name
                   + " has the address of "
@@ -166,6 +167,7 @@ final class TracedEndpointWriter {
     if (!tracedNames.containsValue(traced)) {
       ImportedServiceDraft workload = matcher.workload(traced);
       workload.warning(
+          ImportDiagnostics.TRACE_MISMATCH,
           workload.place,
           "the traces show requests to "
               + traced
@@ -232,6 +234,7 @@ final class TracedEndpointWriter {
         && !revisions.contains(revision(service))
         && matcher.hasSeveralWorkloads(traced)) {
       service.warning(
+          ImportDiagnostics.TRACE_MISMATCH,
           service.place,
           "the traces show only other versions of "
               + traced

@@ -53,6 +53,7 @@ final class TracedServiceMatcher {
         byTracedName.put(traced, service);
         if (hasManifests) {
           service.warning(
+              ImportDiagnostics.TRACE_MISMATCH,
               file,
               traced + " matches no workload of the manifests, so it is added with 2 replicas");
         }

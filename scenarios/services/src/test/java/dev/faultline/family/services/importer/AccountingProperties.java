@@ -63,14 +63,15 @@ class AccountingProperties {
 
     String text = Imports.manifests(documents.toArray(String[]::new)).text();
 
-    long objectsLeftOut = count(text, "(?m)^# left out: [A-Z]\\w+ \\w+: \\w");
+    long objectsLeftOut = count(text, "(?m)^(# left out: |    - ')[A-Z]\\w+ \\w+(:|' #) \\w");
     assertTotals(text, "objects?", documents.size(), objectsLeftOut);
     for (String document : documents) {
       Matcher object =
           Pattern.compile("kind: (\\w+), metadata: \\{ name: (\\w+)").matcher(document);
       assertThat(object.find()).isTrue();
+      String name = object.group(1) + " " + object.group(2);
       boolean isNamed =
-          text.contains("# left out: " + object.group(1) + " " + object.group(2) + ":");
+          text.contains("# left out: " + name + ":") || text.contains("- '" + name + "' #");
       assertThat(isNamed || showsEffect(text, object.group(1), object.group(2)))
           .as(document + text)
           .isTrue();

@@ -7,6 +7,7 @@ import static dev.faultline.family.services.importer.Imports.variable;
 import static dev.faultline.family.services.importer.Imports.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.diagnostic.Diagnostic;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The fields of manifests that change a result, but are not simulated. */
 class IgnoredFieldsTest {
 
-  private static List<String> warnings(String service, String route, String policy) {
+  private static List<Diagnostic> warnings(String service, String route, String policy) {
     return manifests(
             exposed("web", variable("API_URL", "http://api:80")),
             workload("api", "").replace("spec: { selector", "spec: { " + service + " selector"),
@@ -41,7 +42,10 @@ class IgnoredFieldsTest {
           trafficDistribution: PreferClose, | '' | '' | other hosts and zones
           """)
   void aWarningSaysWhatDiffers(String service, String route, String policy, String consequence) {
-    assertThat(warnings(service, route, policy)).singleElement().asString().contains(consequence);
+    assertThat(warnings(service, route, policy))
+        .singleElement()
+        .asString()
+        .contains(consequence, "[import/not-simulated]");
   }
 
   @Test
@@ -122,6 +126,24 @@ class IgnoredFieldsTest {
   }
 
   @Test
+  void onlyWhatCanChangeAResultIsInTheSectionAndNothingTwice() {
+    String web =
+        exposed("web", "")
+            .replace(
+                "containers:",
+                "volumes: [{ name: a, persistentVolumeClaim: { claimName: uploads } }], containers:");
+    String harmless = object("ServiceAccount", "web", "");
+
+    assertThat(manifests(web, object("PersistentVolumeClaim", "uploads", ""), harmless).text())
+        .contains("- 'PersistentVolumeClaim uploads' # with ReadWriteOnce")
+        .contains("# left out: ServiceAccount web")
+        .containsOnlyOnce("uploads")
+        .containsOnlyOnce("- '");
+    assertThat(manifests(web).text()).contains("- 'PersistentVolumeClaim uploads'");
+    assertThat(manifests(exposed("web", ""), harmless).text()).doesNotContain("leftOut:");
+  }
+
+  @Test
   void aTcpProbeIsNamed() {
     assertThat(manifests(exposed("web", "livenessProbe: { tcpSocket: { port: 80 } }")).text())
         .contains("livenessProbe: { tcpSocket: {} }", "ignored: livenessProbe.tcpSocket");
@@ -138,7 +160,7 @@ class IgnoredFieldsTest {
                 "metadata: { annotations: { proxy.istio.io/config: secret, checksum/config: a }, labels");
 
     assertThat(manifests(web).text())
-        .contains("ignored: the annotation proxy.istio.io/config")
+        .contains("- 'web: the annotation proxy.istio.io/config")
         .doesNotContain("checksum", "secret");
   }
 }

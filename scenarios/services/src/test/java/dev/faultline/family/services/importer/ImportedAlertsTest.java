@@ -77,9 +77,19 @@ class ImportedAlertsTest {
       })
   void otherAlertsAreNamed(String expression) {
     assertThat(imported(alert(expression, "")))
-        .contains("ignored: PrometheusRule slo: the alert Burn: ", "left out: PrometheusRule slo")
-        .containsPattern("warning: alerts are not imported.*: Burn;")
-        .doesNotContain("monitoring:");
+        .contains("- 'PrometheusRule slo: the alert Burn' # ", "left out: PrometheusRule slo")
+        .doesNotContain("monitoring:", "warning:");
+    assertThat(
+            manifests(
+                    exposed("web", ""),
+                    object(
+                        "PrometheusRule",
+                        "slo",
+                        "groups: [{ rules: [" + alert(expression, "") + "] }]"))
+                .warnings())
+        .singleElement()
+        .asString()
+        .containsPattern("alerts are not imported.*: Burn;");
   }
 
   @ParameterizedTest
@@ -98,7 +108,7 @@ class ImportedAlertsTest {
   void aSingleThresholdGivesAnAlertButNoObjective(String expression, String settings) {
     assertThat(imported(alert(expression, "for: 2m")))
         .contains("Burn: { metric: " + settings + ", for: 2m, severity: page }")
-        .doesNotContain("warning:", "slo:");
+        .doesNotContain("leftOut:", "slo:");
     assertThat(imported(alert(expression, "")).contains("guess: a bucket ends at slowerThan"))
         .isEqualTo(expression.startsWith("histogram_quantile"));
   }
@@ -117,7 +127,8 @@ class ImportedAlertsTest {
           """)
   void anAlertOnAPartOfAServiceIsImportedWithAWarning(String expression, String labels) {
     assertThat(imported(alert(expression, "")))
-        .contains("monitoring:", "select or group by labels: Burn (" + labels + ")");
+        .contains(
+            "monitoring:", "the labels by which alerts select or group' # Burn (" + labels + ")");
   }
 
   @ParameterizedTest

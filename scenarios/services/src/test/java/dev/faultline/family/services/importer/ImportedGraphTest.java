@@ -24,9 +24,12 @@ class ImportedGraphTest {
     Imported imported =
         manifests(exposed("web", "resources: { requests: { cpu: 500 } }"), workload("orders", ""));
 
-    assertThat(imported.warnings().getFirst())
-        .contains("1 of 2 services gets no requests", "(orders)", "--traces");
-    assertThat(imported.text()).startsWith("# warning: the call graph is incomplete");
+    assertThat(imported.warnings().getFirst().toString())
+        .contains(
+            "1 of 2 services gets no requests", "(orders)", "--traces", "[import/call-graph]");
+    assertThat(imported.text())
+        .containsOnlyOnce("the call graph is incomplete")
+        .contains("- 'a part of the call graph' #");
   }
 
   @Test
@@ -124,9 +127,9 @@ class ImportedGraphTest {
         "http://Catalog | - catalog # guess",
         "http://catalog:${PORT} | - catalog # guess",
         "${URL:http://catalog} | - catalog # guess",
-        "http://${CATALOG_HOST}:80 | A_URL of web: its host is set when the pod runs",
-        "$(CATALOG_HOST) | A_URL of web: its host is set when the pod runs",
-        "http://[2001:db8::1]:80 | A_URL of web: its host is not a workload",
+        "http://${CATALOG_HOST}:80 | A_URL of web' # its host is set when the pod runs",
+        "$(CATALOG_HOST) | A_URL of web' # its host is set when the pod runs",
+        "http://[2001:db8::1]:80 | A_URL of web' # its host is not a workload",
         "http://web | A_URL of web: it is an address of the workload itself"
       })
   void anAddressIsCalledOrNamed(String value, String expected) {
@@ -140,7 +143,7 @@ class ImportedGraphTest {
       value = {
         "{\"store\": {\"addr\": \"store\", \"port\": 27017}} | - store # guess",
         "{\"Hosts\":[\"other\",\"store\"]} | - store # guess",
-        "{\"Host\": \"example.com\"} | of web: its host is not a workload",
+        "{\"Host\": \"example.com\"} | of web' # its host is not a workload",
         "hosts: - other - store | - store # guess",
         "Server=tcp:store,1433;Database=x | - store # guess",
         "Data Source=store;Initial Catalog=x | - store # guess",
@@ -179,7 +182,7 @@ class ImportedGraphTest {
                 "template:",
                 "paused: false, strategy: { blueGreen: { autoPromotionEnabled: false } }, template:");
     assertThat(manifests(rollout).text())
-        .contains("ignored: spec.strategy.blueGreen.autoPromotionEnabled")
+        .contains(": spec.strategy.blueGreen.autoPromotionEnabled")
         .doesNotContain("paused");
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.family.services.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.diagnostic.Diagnostic;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -35,6 +36,9 @@ class ImportedNamespacesTest {
 
   private static List<String> warnings(String... sources) throws IOException {
     return ScenarioImporter.scenario(List.of(sources), List.of(), InputStream.nullInputStream())
-        .warnings();
+        .warnings()
+        .stream()
+        .map(Diagnostic::text)
+        .toList();
   }
 }

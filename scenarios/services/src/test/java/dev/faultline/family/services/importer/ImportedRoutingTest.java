@@ -62,7 +62,7 @@ class ImportedRoutingTest {
                 .text())
         .contains(
             "stable/default: 95%",
-            "canary/default: 5%", "unreached: off", "ignored: HTTPRoute entry: spec.rules[0]\n")
+            "canary/default: 5%", "unreached: off", "- 'HTTPRoute entry: spec.rules[0]'\n")
         .doesNotContain("via:");
   }
 
@@ -116,8 +116,8 @@ class ImportedRoutingTest {
             "rank: { weights: { rank-a: 90, rank-b: 10 } }",
             "timeout: 2.5s, mesh: { policy: round-robin, timeout: 2.5s, retries: { attempts: 3, perTryTimeout: 500ms, retryOn: \"5xx,reset\" } }",
             "outlierDetection: { consecutive5xxErrors: 0, consecutiveGatewayErrors: 3, baseEjectionTime: 90s }",
-            "ignored: VirtualService rank: spec.http[0].fault",
-            "ignored: DestinationRule rank: spec.trafficPolicy.connectionPool.http");
+            "- 'VirtualService rank: spec.http[0].fault",
+            "- 'DestinationRule rank: spec.trafficPolicy.connectionPool.http");
   }
 
   @Test
@@ -172,7 +172,7 @@ class ImportedRoutingTest {
 
     assertThat(manifests(WEB, RANK, object("DestinationRule", "rank", rule)).text())
         .contains("outlierDetection: true")
-        .containsPattern("# ignored: .*outlierDetection.consecutiveErrors");
+        .containsPattern("- '.*outlierDetection.consecutiveErrors");
   }
 
   @Test
@@ -224,7 +224,8 @@ class ImportedRoutingTest {
     assertThat(imported.text())
         .contains("- rank-a/get", "5 spans: 3 imported, 2 left out")
         .doesNotContain("- stars/get");
-    assertThat(imported.warnings()).anyMatch(warning -> warning.contains("requests to stars.shop"));
+    assertThat(imported.warnings())
+        .anyMatch(warning -> warning.text().contains("requests to stars.shop"));
   }
 
   @Test
@@ -306,7 +307,7 @@ class ImportedRoutingTest {
   void aKindOfAnotherApiGroupIsLeftOut() {
     String foreign = toSubset("a").replace("{ kind:", "{ apiVersion: gateway.solo.io/v1, kind:");
     assertThat(manifests(WEB, RANK, foreign).text())
-        .contains("left out: gateway.solo.io VirtualService rank: this kind")
+        .contains("- 'gateway.solo.io VirtualService rank' # this kind")
         .doesNotContain("mesh: ");
   }
 

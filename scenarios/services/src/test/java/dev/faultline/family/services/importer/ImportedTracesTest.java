@@ -105,7 +105,7 @@ class ImportedTracesTest {
     Imported matched = traces(spans, web, workload("db", "image: 'mysql:8'"));
     assertThat(matched.text()).contains("- db/query", "2 of 2 services");
     assertThat(matched.warnings()).isEmpty();
-    assertThat(String.join("\n", traces(spans, web, workload("db", "")).warnings()))
+    assertThat(traces(spans, web, workload("db", "")).warnings().toString())
         .contains(
             "clinic matches no workload", "web has the address of db, but the traces show no call");
   }
@@ -116,8 +116,12 @@ class ImportedTracesTest {
         span(3, 2, "SERVER", "a", "get", 1, 9, "") + span(4, 3, "SERVER", "b", "get", 2, 8, "");
     Imported imported = traces(ROOT + orphans);
     assertThat(imported.graph()).isEqualTo("1 of 3 services gets requests; unreached: a, b");
-    assertThat(imported.warnings().getFirst()).startsWith("the call graph is incomplete");
-    assertThat(traces(ROOT + span(3, 2, "CLIENT", "web", "get", 1, 9, "")).warnings().getFirst())
+    assertThat(imported.warnings().getFirst().text()).startsWith("the call graph is incomplete");
+    assertThat(
+            traces(ROOT + span(3, 2, "CLIENT", "web", "get", 1, 9, ""))
+                .warnings()
+                .getFirst()
+                .text())
         .contains("incomplete: 50% of the spans");
   }
 

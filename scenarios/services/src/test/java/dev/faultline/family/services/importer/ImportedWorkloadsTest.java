@@ -34,7 +34,7 @@ class ImportedWorkloadsTest {
                 .text())
         .contains(
             "canary: { trafficRouting: true, steps: [{ setWeight: 10 }, { pause: { duration: 30s } }, { pause: {} }] }",
-            "ignored: spec.strategy.canary.steps[2]");
+            ": spec.strategy.canary.steps[2]");
   }
 
   @Test

@@ -8,6 +8,7 @@ import static dev.faultline.family.services.importer.Imports.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.diagnostic.Diagnostic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +69,8 @@ class ManifestMistakesTest {
           """)
   void aMistakeIsNamed(String right, String wrong, String warning) {
     assertThat(manifests(VALID.replace(right, wrong)).warnings())
+        .filteredOn(ImportDiagnostics.SUSPICIOUS_INPUT::matches)
+        .map(Diagnostic::text)
         .filteredOn(line -> line.contains(warning))
         .singleElement()
         .asString()

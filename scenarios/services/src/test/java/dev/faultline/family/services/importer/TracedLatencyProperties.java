@@ -46,7 +46,7 @@ class TracedLatencyProperties {
     Imported imported = traces(requests.spans.toString());
     double expected =
         PREDICTION
-            .matcher(String.join("\n", imported.warnings()))
+            .matcher(imported.warnings().toString())
             .results()
             .mapToDouble(found ->
                 Double.parseDouble(found.group(1)) * (found.group(2).equals("s") ? 1000 : 1))

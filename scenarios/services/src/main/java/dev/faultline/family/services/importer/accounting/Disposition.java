@@ -8,4 +8,7 @@ public sealed interface Disposition {
 
   /** The scenario would be the same without the item. */
   record LeftOut(String reason) implements Disposition {}
+
+  /** The scenario lacks the item, although it can change how the real system behaves. */
+  record NotSimulated(String reason) implements Disposition {}
 }

@@ -7,7 +7,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The disposition of every item of an import, in the order of reading. */
 public record ImportAccounting(List<Entry> entries) {
@@ -41,11 +44,26 @@ public record ImportAccounting(List<Entry> entries) {
     return entries.stream().filter(entry -> entry.kind() == kind);
   }
 
-  /** Returns lines that name all items that are left out, with their reasons. */
+  /** Returns lines that name the items that are left out without harm, with their reasons. */
   public List<String> leftOut() {
+    return grouped(
+        given -> given instanceof Disposition.LeftOut(String reason) ? reason : null,
+        (subject, reason) -> subject + ": " + reason);
+  }
+
+  /** Returns the items whose absence can change a result. */
+  public List<Omission> omissions() {
+    return grouped(
+        given -> given instanceof Disposition.NotSimulated(String reason) ? reason : null,
+        Omission::new);
+  }
+
+  private <T> List<T> grouped(
+      Function<Disposition, @Nullable String> reasonOf,
+      BiFunction<String, String, T> ofSubjectAndReason) {
     Map<Group, List<Place>> groups = new LinkedHashMap<>();
     for (Entry entry : entries) {
-      if (entry.disposition() instanceof Disposition.LeftOut(String reason)) {
+      if (reasonOf.apply(entry.disposition()) instanceof String reason) {
         groups
             .computeIfAbsent(
                 new Group(entry.kind(), entry.name(), reason), absent -> new ArrayList<>())
@@ -54,7 +72,9 @@ public record ImportAccounting(List<Entry> entries) {
     }
     return groups.entrySet().stream()
         .sorted(Comparator.comparing(group -> group.getKey().kind()))
-        .map(group -> subject(group.getKey(), group.getValue()) + ": " + group.getKey().reason())
+        .map(group ->
+            ofSubjectAndReason.apply(
+                subject(group.getKey(), group.getValue()), group.getKey().reason()))
         .toList();
   }
 

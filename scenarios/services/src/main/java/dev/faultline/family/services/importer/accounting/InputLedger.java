@@ -35,6 +35,10 @@ public final class InputLedger {
       settle(new Disposition.LeftOut(reason));
     }
 
+    public void notSimulated(String reason) {
+      settle(new Disposition.NotSimulated(reason));
+    }
+
     public void settle(Disposition given) {
       if (disposition != null) {
         throw new IllegalStateException(place + ": " + name + " has two dispositions");
