@@ -188,9 +188,6 @@ public sealed interface KafkaFact extends Fact {
   /** A send has waited this long for {@code buffer.memory}. */
   record SendBlocked(long waitedNanos) implements SilentFact {}
 
-  /** A producer reported an error for a batch that may have been written. */
-  record FailedWithUnknownOutcome(String error) implements SilentFact {}
-
   /**
    * Ending a transaction, or initializing a producer, succeeded only after {@code max.block.ms}.
    */

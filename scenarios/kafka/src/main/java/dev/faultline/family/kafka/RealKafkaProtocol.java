@@ -1,5 +1,6 @@
 package dev.faultline.family.kafka;
 
+import java.util.stream.Stream;
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.family.kafka.guest.ProducerApplication;
 import dev.faultline.figures.MetricCollector;
@@ -64,7 +65,9 @@ final class RealKafkaProtocol implements Protocol<ProgramConfig> {
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return programs.diagnosticTypes();
+    // The scenario may name the ids of the model.
+    return Stream.concat(programs.diagnosticTypes().stream(), model.diagnosticTypes().stream())
+        .toList();
   }
 
   @Override

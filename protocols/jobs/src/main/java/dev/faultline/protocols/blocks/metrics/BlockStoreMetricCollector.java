@@ -1,5 +1,6 @@
 package dev.faultline.protocols.blocks.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
@@ -49,7 +50,6 @@ public final class BlockStoreMetricCollector implements LostWritesMetricCollecto
   private long bytesCopied;
   private long degradedWrites;
   private boolean sawDamage;
-  private boolean sawDetection;
 
   public BlockStoreMetricCollector(
       BlockStoreClusterSetup cluster,
@@ -95,7 +95,7 @@ public final class BlockStoreMetricCollector implements LostWritesMetricCollecto
       return;
     }
     switch (fact) {
-      case ReplicationNeeded change when change.needed() -> detected(change.block(), time);
+      case ReplicationNeeded change when change.needed() -> repairs.detected(change.block(), time);
       case NodeDeclaredDead dead -> declaredDead(cluster.indexOf(dead.suspect()), time);
       case CopyEnded copy when copy.succeeded() ->
           bytesCopied += copy.block().length() * copy.targets().size();
@@ -136,27 +136,27 @@ public final class BlockStoreMetricCollector implements LostWritesMetricCollecto
                 .sum()));
     List<Metric> order = metrics();
     values.sort(Comparator.comparingInt(value -> order.indexOf(value.metric())));
-    List<String> notes = new ArrayList<>(showsRisk ? risk.notes() : List.of());
-    if (repairs.sawUnderReplication() && !sawDetection) {
-      notes.add(
-          "the name node noticed none of the under-replicated or missing blocks, so the metrics of HDFS would count none");
-    }
-    if (repairs.lostBlocks() > 0) {
-      notes.add(
-          "Data was lost: some blocks have no intact replica left. The repair time omits them; gate lostBlocks to fail such a run.");
-      if (degradedWrites > 0) {
-        notes.add(
-            "Some writes succeeded with fewer replicas than dfs.replication, so fewer lost disks destroy them. Raise dfs.namenode.replication.min to fail such writes.");
-      }
-    }
     return new Measurements(
-            values, repairs.sawUnderReplication() ? List.of(repairs.chart(end)) : List.of(), notes)
+            values, repairs.sawUnderReplication() ? List.of(repairs.chart(end)) : List.of())
+        .withDiagnostics(showsRisk ? risk.diagnostics() : List.of())
+        .withDiagnostics(causeOfLoss())
         .withInapplicable(inapplicable())
         .withProblems(
             BlockStoreMetrics.LOST_BLOCKS
                 .problemIfAny(repairs.lostBlocks(), "block", "lost")
                 .stream()
                 .toList());
+  }
+
+  /** Each degraded write can account for one lost block. */
+  private List<Diagnostic> causeOfLoss() {
+    return repairs.lostBlocks() > 0 && 10 * degradedWrites >= repairs.lostBlocks()
+        ? List.of(
+            BlockStoreDiagnostics.DEGRADED_WRITES
+                .of(
+                    "some writes succeeded with fewer replicas than dfs.replication, so fewer lost disks destroy them")
+                .withRemedy("raise dfs.namenode.replication.min to fail such writes"))
+        : List.of();
   }
 
   /** A stale node would count from its last heartbeat if a longer run declared it dead. */
@@ -200,14 +200,9 @@ public final class BlockStoreMetricCollector implements LostWritesMetricCollecto
   private void declaredDead(int node, long time) {
     for (BlockHistory block : history.blocksEverOn(node)) {
       if (!nodes.isAvailable(node) && DataNodeSets.contains(block.holders(), node)) {
-        detected(block.id(), time);
+        repairs.detected(block.id(), time);
       }
     }
-  }
-
-  private void detected(int block, long time) {
-    sawDetection = true;
-    repairs.detected(block, time);
   }
 
   private void update(List<BlockHistory> blocks, long since, long now) {

@@ -41,34 +41,34 @@ final class PlacementSnapshot {
           BlockStoreMetrics.OF_RISK.stream()
               .map(figure -> figure.unmeasured("there were no blocks before the first failure"))
               .toList(),
-          List.of(),
           List.of());
     }
     DataLossRisk risk = DataLossRisk.of(sets, failures);
     return new Measurements(
-        List.of(
-            BlockStoreMetrics.LOSS_PROBABILITY.exactly(risk.probability()),
-            risk.probability() > 0
-                ? BlockStoreMetrics.LOSS_SIZE.exactly(risk.bytesPerLoss())
-                : BlockStoreMetrics.LOSS_SIZE.unmeasured(
-                    "fewer nodes fail than a block has replicas"),
-            BlockStoreMetrics.COPYSETS.exactly(sets.count())),
-        List.of(),
-        List.of(assumption(failures, risk)));
+            List.of(
+                BlockStoreMetrics.LOSS_PROBABILITY.exactly(risk.probability()),
+                risk.probability() > 0
+                    ? BlockStoreMetrics.LOSS_SIZE.exactly(risk.bytesPerLoss())
+                    : BlockStoreMetrics.LOSS_SIZE.unmeasured(
+                        "fewer nodes fail than a block has replicas"),
+                BlockStoreMetrics.COPYSETS.exactly(sets.count())),
+            List.of())
+        .withDiagnostics(
+            List.of(BlockStoreDiagnostics.LOSS_ASSUMPTION.of(assumption(failures, risk))));
   }
 
   private String assumption(int failures, DataLossRisk risk) {
     String note =
-        "The probability and size of a loss assume that "
+        "the probability and size of a loss assume that "
             + failures
             + " of "
             + sets.nodeCount()
-            + " data nodes, chosen at random, fail together.";
+            + " data nodes, chosen at random, fail together";
     return risk.standardError() <= 0.005 * risk.probability()
         ? note
         : note
-            + " Their relative standard error is "
-            + MetricUnit.SHARE.format(risk.standardError() / risk.probability(), new MathContext(1))
-            + ".";
+            + "; their relative standard error is "
+            + MetricUnit.SHARE.format(
+                risk.standardError() / risk.probability(), new MathContext(1));
   }
 }

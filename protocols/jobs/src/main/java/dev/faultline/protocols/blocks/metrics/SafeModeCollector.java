@@ -1,8 +1,7 @@
 package dev.faultline.protocols.blocks.metrics;
 
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.protocols.blocks.BlockFact.BecameActive;
 import dev.faultline.protocols.blocks.BlockFact.NameNodeStarted;
 import dev.faultline.protocols.blocks.BlockFact.SafeModeLeft;
@@ -18,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Says when the active name node did not leave safe mode by itself. */
-public final class SafeModeCollector implements MetricCollector {
+public final class SafeModeCollector implements DiagnosticCollector {
   /** A data node registers, and reports its blocks, within this many heartbeats. */
   private static final int HEARTBEATS_TO_REPORT = 3;
 
@@ -28,6 +27,7 @@ public final class SafeModeCollector implements MetricCollector {
   /** When each name node that is in safe mode entered it; never iterated. */
   private final Map<NodeId, Long> enteredAt = new HashMap<>();
 
+  private final List<Long> lossTimes = new ArrayList<>();
   private NodeId active;
   private @Nullable SafeModeLeft forcedExit;
 
@@ -35,11 +35,6 @@ public final class SafeModeCollector implements MetricCollector {
     this.cluster = cluster;
     this.durationNanos = durationNanos;
     this.active = cluster.nameNodes().getFirst();
-  }
-
-  @Override
-  public List<Metric> metrics() {
-    return List.of();
   }
 
   @Override
@@ -67,27 +62,43 @@ public final class SafeModeCollector implements MetricCollector {
   }
 
   @Override
-  public Measurements measure(long end) {
-    List<String> notes = new ArrayList<>();
+  public void onOperation(long scheduled, long ended, boolean succeeded) {
+    if (!succeeded) {
+      lossTimes.add(ended);
+    }
+  }
+
+  @Override
+  public List<Diagnostic> diagnose(long end) {
+    List<Diagnostic> found = new ArrayList<>();
     if (forcedExit != null) {
-      notes.add(
-          "safe mode lasted until leaveSafeModeAfter ("
-              + Durations.words(cluster.config().leaveSafeModeAfter())
-              + "), with "
-              + forcedExit.reported()
-              + " of "
-              + forcedExit.total()
-              + " blocks reported; HDFS stays in it until the data nodes return or an operator ends it");
+      found.add(
+          BlockStoreDiagnostics.SAFE_MODE_EXIT.of(
+              "safe mode lasted until leaveSafeModeAfter ("
+                  + Durations.words(cluster.config().leaveSafeModeAfter())
+                  + "), with "
+                  + forcedExit.reported()
+                  + " of "
+                  + forcedExit.total()
+                  + " blocks reported; HDFS stays in it until the data nodes return or an operator ends it"));
     }
     Long since = enteredAt.get(active);
     long usualNanos =
         cluster.hdfs().safeModeExtension().toNanos()
             + HEARTBEATS_TO_REPORT * cluster.hdfs().heartbeatInterval().toNanos();
-    if (since != null && Math.min(end, durationNanos) - since > usualNanos) {
-      notes.add(
-          active
-              + " was still in safe mode when the load ended, waiting for blocks to be reported; writes time out, where HDFS gives a SafeModeException");
+    if (since != null
+        && Math.min(end, durationNanos) - since > usualNanos
+        && hasNotableLossesSince(since)) {
+      found.add(
+          BlockStoreDiagnostics.SAFE_MODE.of(
+              active
+                  + " was still in safe mode when the load ended, waiting for blocks to be reported; writes time out, where HDFS gives a SafeModeException"));
     }
-    return new Measurements(List.of(), List.of(), notes);
+    return found;
+  }
+
+  private boolean hasNotableLossesSince(long time) {
+    long later = lossTimes.stream().filter(ended -> ended >= time).count();
+    return later > 0 && 10 * later >= lossTimes.size();
   }
 }

@@ -1,6 +1,8 @@
 package dev.faultline.protocols.blocks.system;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.network.LinkSettings;
@@ -10,15 +12,16 @@ import dev.faultline.protocols.blocks.config.HdfsConfig;
 import dev.faultline.protocols.blocks.config.StorageConfig;
 import dev.faultline.protocols.blocks.invariants.BlockInvariants;
 import dev.faultline.protocols.blocks.invariants.metadata.MetadataInvariants;
+import dev.faultline.protocols.blocks.metrics.BlockStoreDiagnostics;
+import dev.faultline.protocols.blocks.metrics.HdfsDifferenceCollector;
+import dev.faultline.protocols.blocks.metrics.SafeModeCollector;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
 import dev.faultline.simulation.FaultTargetMatcher;
 import dev.faultline.simulation.Misfit;
-import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.simulation.Tier;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Share;
@@ -65,44 +68,42 @@ public final class BlockStoreComponents {
         cluster.replicas() - 1, cluster.dataNodes().size() - cluster.hdfs().minReplication());
   }
 
-  /** Returns the warnings of a cluster that is too small, and of disk faults that HDFS handles. */
-  public static Stream<Misfit> misfits(
-      BlockStoreClusterSetup cluster, Tier dataNodeTier, RunSettings run) {
-    List<Misfit> misfits = new ArrayList<>();
-    if (cluster.replicas() < cluster.hdfs().replication()) {
-      misfits.add(
-          new Misfit(
-              "hdfs.dfs.replication",
-              "it exceeds the number of data nodes, so HDFS reports every block as under-replicated; the figures count a block with "
-                  + NumberFormats.count(cluster.replicas(), "replica")
-                  + " as complete",
-              false));
-    }
-    if (mayBreakDataDisk(dataNodeTier, run)) {
-      misfits.add(
-          new Misfit(
-              "hdfs.dfs.client.socket-timeout",
-              "a data node whose disk is full or fails is silent, so its clients wait; in HDFS they move on at once, and a full node still serves reads",
-              false));
-    }
+  /** Returns the warning of a cluster that is too small. */
+  public static Stream<Misfit> misfits(BlockStoreClusterSetup cluster) {
+    return Misfit.warningIf(
+        cluster.replicas() < cluster.hdfs().replication(),
+        "hdfs.dfs.replication",
+        "it exceeds the number of data nodes, so HDFS reports every block as under-replicated; the figures count a block with "
+            + NumberFormats.count(cluster.replicas(), "replica")
+            + " as complete");
+  }
+
+  public static List<DiagnosticCollector> diagnosticCollectors(
+      BlockStoreClusterSetup cluster, long durationNanos) {
+    return List.of(
+        new SafeModeCollector(cluster, durationNanos),
+        new HdfsDifferenceCollector(cluster, durationNanos));
+  }
+
+  /** Returns the differences from HDFS that follow from the network and the faults alone. */
+  public static List<Diagnostic> diagnose(RunSettings run) {
+    List<Diagnostic> found = new ArrayList<>();
     if (slowsTcp(run.network().link().latency(), run.network().link().loss())
         || PlannedFaults.of(run).network().anyMatch(BlockStoreComponents::slowsTcp)) {
-      misfits.add(
-          new Misfit(
-              "diskBandwidth",
-              "transfers of blocks keep their rate whatever the latency and loss, which slow TCP down, so their times are lower bounds",
-              false));
+      found.add(
+          BlockStoreDiagnostics.TRANSFER_RATE.of(
+              "transfers of blocks keep their rate whatever the latency and loss, which slow TCP down in HDFS, so their times are lower bounds"));
     }
     FaultTargetMatcher nameNodes = FaultTargetMatcher.of(run, BlockStoreServerRoles.NAME_NODES);
     if (PlannedFaults.of(run)
         .effects()
         .anyMatch(fault ->
             fault instanceof Effect.FullDisk(Target target) && nameNodes.mayBeHitBy(target))) {
-      misfits.add(
-          new Misfit(
-              "leaveSafeModeAfter",
-              "a name node continues with a full disk; that of HDFS enters safe mode, and accepts no writes",
-              false));
+      found.add(
+          BlockStoreDiagnostics.NAME_NODE_DISK
+              .of(
+                  "a name node continues with a full disk; that of HDFS enters safe mode, and accepts no writes")
+              .withSubject("full"));
     }
     if (PlannedFaults.of(run)
         .effects()
@@ -110,13 +111,13 @@ public final class BlockStoreComponents {
             fault instanceof Effect.Crash(Target target, boolean wipe)
                 && wipe
                 && nameNodes.mayBeHitBy(target))) {
-      misfits.add(
-          new Misfit(
-              "failoverTimeout",
-              "a wiped name node recovers from the journal nodes; that of HDFS stays down until it gets an fsimage, and the namespace is lost if no copy is left",
-              false));
+      found.add(
+          BlockStoreDiagnostics.NAME_NODE_DISK
+              .of(
+                  "a wiped name node recovers from the journal nodes; that of HDFS stays down until it gets an fsimage, and the namespace is lost if no copy is left")
+              .withSubject("wipe"));
     }
-    return misfits.stream();
+    return found;
   }
 
   private static boolean slowsTcp(Effect.Noise noise) {
@@ -130,14 +131,6 @@ public final class BlockStoreComponents {
     return loss.value() < 1
         && (loss.value() >= NOTABLE_LOSS
             || latency.sample(RandomValues.atQuantile(0.5)) >= NOTABLE_LATENCY.toNanos());
-  }
-
-  /** Returns whether a fault may fill the disk of a data node, or make it fail. */
-  public static boolean mayBreakDataDisk(Tier dataNodeTier, RunSettings run) {
-    return PlannedFaults.of(run)
-        .targetsOf(PlannedFault::breaksDisks)
-        .filter(target -> !(target instanceof Target.Leader))
-        .anyMatch(FaultTargetMatcher.of(run, dataNodeTier)::mayBeHitBy);
   }
 
   public static List<Timeout> timeouts(BlockStoreClusterSetup cluster) {

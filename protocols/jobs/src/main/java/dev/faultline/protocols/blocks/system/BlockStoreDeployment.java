@@ -1,5 +1,7 @@
 package dev.faultline.protocols.blocks.system;
 
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Topology;
 import dev.faultline.protocols.blocks.BlockFact.BecameStandby;
@@ -23,11 +25,10 @@ import dev.faultline.protocols.blocks.files.FileClient;
 import dev.faultline.protocols.blocks.invariants.metadata.MetadataInvariants;
 import dev.faultline.protocols.blocks.journal.JournalNode;
 import dev.faultline.protocols.blocks.metrics.BlockStoreMetricCollector;
-import dev.faultline.protocols.blocks.metrics.HdfsDifferenceCollector;
-import dev.faultline.protocols.blocks.metrics.SafeModeCollector;
 import dev.faultline.protocols.blocks.namenode.NameNode;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
@@ -35,6 +36,7 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +45,7 @@ import java.util.stream.Stream;
  */
 record BlockStoreDeployment(
     DeploymentSpec<BlockMessage> spec, BlockStoreClusterSetup cluster, BlockStoreConfig config)
-    implements DeclaredDeployment<BlockMessage>, MetricCollector.Provider {
+    implements DeclaredDeployment<BlockMessage>, MetricCollector.Provider, DiagnosticProvider {
 
   static BlockStoreDeployment of(BlockStoreClusterSetup cluster, BlockStoreConfig config) {
     DeploymentSpec<BlockMessage> spec =
@@ -112,7 +114,7 @@ record BlockStoreDeployment(
     boolean fetches = BlockStoreProtocol.performs(run, "fetch") && config.preloadedBlocks() > 0;
     return Stream.of(
             DeclaredDeployment.super.misfits(run).stream(),
-            BlockStoreComponents.misfits(cluster, BlockStoreServerRoles.DATA_NODES, run),
+            BlockStoreComponents.misfits(cluster),
             fetches
                 ? outlastsTimeout("hdfs.dfs.blocksize", cluster.blockBytes(), run)
                 : Stream.<Misfit>empty(),
@@ -148,10 +150,17 @@ record BlockStoreDeployment(
   }
 
   @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return BlockStoreComponents.diagnose(run);
+  }
+
+  @Override
+  public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
+    return BlockStoreComponents.diagnosticCollectors(cluster, durationNanos);
+  }
+
+  @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(
-        new BlockStoreMetricCollector(cluster, config.failTogether(), durationNanos),
-        new SafeModeCollector(cluster, durationNanos),
-        new HdfsDifferenceCollector(cluster, durationNanos));
+    return List.of(new BlockStoreMetricCollector(cluster, config.failTogether(), durationNanos));
   }
 }

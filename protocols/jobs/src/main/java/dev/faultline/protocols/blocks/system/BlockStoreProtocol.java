@@ -1,5 +1,7 @@
 package dev.faultline.protocols.blocks.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
 import dev.faultline.protocols.blocks.PreloadedFile;
@@ -7,6 +9,7 @@ import dev.faultline.protocols.blocks.config.BlockStoreConfig;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.files.FileService;
 import dev.faultline.protocols.blocks.flawed.BlockFlaws;
+import dev.faultline.protocols.blocks.metrics.BlockStoreDiagnostics;
 import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -24,7 +27,7 @@ import java.util.stream.Stream;
 /** The protocol {@code block-store}. */
 @BuiltInProtocol(BlockStoreProtocol.NAME)
 public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
-    implements Protocol<BlockStoreConfig> {
+    implements Protocol<BlockStoreConfig>, ModelScope.Provider {
   static final String NAME = "block-store";
 
   public BlockStoreProtocol() {
@@ -39,6 +42,32 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
                     BlockStoreServerRoles.NAME_NODES,
                     BlockStoreServerRoles.JOURNAL_NODES)
                 .tierAlias("chunkservers", BlockStoreServerRoles.DATA_NODES)));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "HDFS 3.3",
+        List.of(
+            "placement, write pipelines and leases",
+            "detection and repair of lost and corrupt replicas",
+            "bandwidth of disks and links",
+            "failover, the journal and safe mode"),
+        List.of(
+            "name node load and start-up time",
+            "disk capacity",
+            "erasure coding",
+            "several disks in a node",
+            "decommissioning",
+            "the balancer",
+            "hflush",
+            "TCP congestion",
+            "placement by load"));
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return BlockStoreDiagnostics.ALL;
   }
 
   @Override

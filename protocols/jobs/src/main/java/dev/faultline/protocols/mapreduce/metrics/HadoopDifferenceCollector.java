@@ -1,11 +1,9 @@
 package dev.faultline.protocols.mapreduce.metrics;
 
-import dev.faultline.figures.Measurements;
-import dev.faultline.figures.Metric;
-import dev.faultline.figures.MetricCollector;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
 import dev.faultline.protocols.mapreduce.AttemptId;
-import dev.faultline.protocols.mapreduce.AttemptOutcome;
 import dev.faultline.protocols.mapreduce.JobOutcome;
 import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptEnded;
@@ -13,7 +11,6 @@ import dev.faultline.protocols.mapreduce.MapReduceFact.AttemptScheduled;
 import dev.faultline.protocols.mapreduce.MapReduceFact.FetchEnded;
 import dev.faultline.protocols.mapreduce.MapReduceFact.FetchFailed;
 import dev.faultline.protocols.mapreduce.MapReduceFact.FetchRepeated;
-import dev.faultline.protocols.mapreduce.MapReduceFact.JobAccepted;
 import dev.faultline.protocols.mapreduce.MapReduceFact.JobFinished;
 import dev.faultline.protocols.mapreduce.MapReduceFact.MasterLost;
 import dev.faultline.protocols.mapreduce.MapReduceFact.MasterSilent;
@@ -21,7 +18,6 @@ import dev.faultline.protocols.mapreduce.MapReduceFact.MasterStarted;
 import dev.faultline.protocols.mapreduce.MapReduceFact.OutputLost;
 import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerLost;
 import dev.faultline.protocols.mapreduce.MapReduceFact.WorkerUnregistered;
-import dev.faultline.protocols.mapreduce.StorageFailure;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
@@ -34,13 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Names the differences from Hadoop on which a run's result depends. */
-public final class HadoopDifferenceCollector implements MetricCollector {
+/** Names the differences from Hadoop that can make a run's result too optimistic. */
+public final class HadoopDifferenceCollector implements DiagnosticCollector {
   /** YARN's liveness monitors look for expired nodes this often in each expiry interval. */
   private static final int CHECKS_PER_EXPIRY = 3;
-
-  /** The default of {@code mapreduce.job.maxtaskfailures.per.tracker}. */
-  private static final int FAILURES_UNTIL_BLACKLISTED = 3;
 
   /** The share of a job's time from which what is omitted needs a note. */
   private static final double NOTABLE_SHARE = 0.25;
@@ -50,21 +43,16 @@ public final class HadoopDifferenceCollector implements MetricCollector {
 
   private final MapReduceClusterSetup cluster;
   private final long durationNanos;
-  private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<Diagnostic> found = new LinkedHashSet<>();
   private boolean isJobRunning;
-  private int lastFinishedJob;
   private long jobStartedAt;
   private long lastScheduledAt;
   private boolean hadSilentSource;
-  private boolean hasWorkerStopped;
 
   // None is iterated.
   private final Set<NodeId> unregistered = new HashSet<>();
-  private final Set<AttemptId> lackedDataNode = new HashSet<>();
   private final Set<NodeId> stoppedWorkers = new HashSet<>();
-  private final Map<AttemptId, NodeId> running = new HashMap<>();
   private final Map<AttemptId, ReducerHealth> reducers = new HashMap<>();
-  private final Map<NodeId, Integer> failures = new HashMap<>();
 
   public HadoopDifferenceCollector(MapReduceClusterSetup cluster, long durationNanos) {
     this.cluster = cluster;
@@ -72,15 +60,9 @@ public final class HadoopDifferenceCollector implements MetricCollector {
   }
 
   @Override
-  public List<Metric> metrics() {
-    return List.of();
-  }
-
-  @Override
   public List<Class<? extends Fact>> observes() {
     return List.of(
         MasterStarted.class,
-        JobAccepted.class,
         JobFinished.class,
         FetchEnded.class,
         FetchFailed.class,
@@ -92,7 +74,6 @@ public final class HadoopDifferenceCollector implements MetricCollector {
         Crashed.class,
         WorkerUnregistered.class,
         AttemptScheduled.class,
-        StorageFailure.class,
         AttemptEnded.class);
   }
 
@@ -106,62 +87,66 @@ public final class HadoopDifferenceCollector implements MetricCollector {
         jobStartedAt = isJobRunning ? jobStartedAt : time;
         isJobRunning = true;
         stoppedWorkers.clear();
-        failures.clear();
       }
-      case AttemptScheduled scheduled -> {
-        running.put(scheduled.attempt(), scheduled.worker());
-        lastScheduledAt = time;
-      }
+      case AttemptScheduled scheduled -> lastScheduledAt = time;
       case MasterSilent silent
           when lastScheduledAt > time - silent.silentNanos() + TOLERATED_SILENCE_NANOS ->
-          notes.add(
-              "attempts started while the master could not reach the resource manager; YARN grants no containers then, so the job takes longer");
+          found.add(
+              MapReduceDiagnostics.RESOURCE_MANAGER
+                  .of(
+                      "attempts started while the master could not reach the resource manager; YARN grants no containers then, so the job takes longer")
+                  .withSubject("unreachable"));
       case FetchRepeated repeated ->
           hadSilentSource |= repeated.waitedNanos() > cluster.hadoop().fetchTimeout().toNanos() / 2;
       case OutputLost lost when lost.fetchFailures() > 0 && hadSilentSource ->
-          notes.add(
-              "maps ran again after fetches from a silent worker timed out; Hadoop's reducers report those only after repeated failures, so the job can wait until the worker expires");
-      case StorageFailure failure
-          when failure.operation() != StorageFailure.Operation.COMMIT && hasWorkerStopped -> {
-        lackedDataNode.add(failure.attempt());
-        notes.add(
-            "attempts failed in HDFS after a worker's data node had stopped with its node manager; if only the node manager fails, its blocks stay available and the job does better");
-      }
-      case AttemptEnded ended -> attemptEnded(ended);
+          found.add(
+              MapReduceDiagnostics.FETCH_FAILURES
+                  .of(
+                      "maps ran again after fetches from a silent worker timed out; Hadoop's reducers report those only after repeated failures, so the job can wait until the worker expires")
+                  .withSubject("map"));
+      case AttemptEnded ended -> reducers.remove(ended.attempt());
       case WorkerUnregistered left -> unregistered.add(node);
       case FetchEnded ended -> healthOf(ended.attempt()).fetched(ended.outputs());
       case FetchFailed failed -> {
         if (healthOf(failed.attempt()).failed(failed.tasks())) {
-          notes.add(
-              "a reducer could not fetch much of its input, which counts only against the maps here; in Hadoop it also fails itself (Exceeded MAX_FAILED_UNIQUE_FETCHES), so the job can fail, and sooner");
+          found.add(
+              MapReduceDiagnostics.FETCH_FAILURES
+                  .of(
+                      "a reducer could not fetch much of its input, which counts only against the maps here; in Hadoop it also fails itself (Exceeded MAX_FAILED_UNIQUE_FETCHES), so the job can fail, and sooner")
+                  .withSubject("reducer"));
         }
       }
-      case JobAccepted accepted when accepted.job() > lastFinishedJob + 1 ->
-          notes.add(
-              "a job waited for an earlier one; YARN runs jobs side by side if it has free containers, so it could finish sooner");
       case JobFinished finished -> {
         if (isJobRunning
             && finished.outcome() == JobOutcome.SUCCEEDED
             && omitsMuchOf(time - jobStartedAt)) {
-          notes.add(
-              "the job can take a quarter longer or more: times omit the start of containers and the merging of spills; add them as a task's overhead");
+          found.add(
+              MapReduceDiagnostics.TASK_OVERHEAD
+                  .of(
+                      "the job can take a quarter longer or more in Hadoop: times omit the start of containers and the merging of spills")
+                  .withRemedy("add them as a task's overhead"));
         }
         isJobRunning = false;
-        lastFinishedJob = Math.max(lastFinishedJob, finished.job());
       }
       case WorkerLost lost when !lost.restarted() ->
           expired("worker", cluster.hadoop().workerExpiry());
       case WorkerLost lost -> {
         if (!unregistered.remove(lost.suspect())) {
-          notes.add(
-              "the restart of a worker was noticed at once; YARN waits for its expiry, unless yarn.nodemanager.address has a fixed port");
+          found.add(
+              MapReduceDiagnostics.FAILURE_DETECTION
+                  .of(
+                      "the restart of a worker was noticed at once; YARN waits for its expiry, unless yarn.nodemanager.address has a fixed port")
+                  .withSubject("restart"));
         }
       }
       case MasterLost lost when !lost.exited() ->
           expired("job master", cluster.hadoop().masterExpiry());
       case Crashed() when isJobRunning && node.equals(cluster.resourceManager()) ->
-          notes.add(
-              "the job continued without the resource manager; YARN grants no containers meanwhile, and loses the job in a restart unless yarn.resourcemanager.recovery.enabled is set");
+          found.add(
+              MapReduceDiagnostics.RESOURCE_MANAGER
+                  .of(
+                      "the job continued without the resource manager; YARN grants no containers meanwhile, and loses the job in a restart unless yarn.resourcemanager.recovery.enabled is set")
+                  .withSubject("down"));
       case Crashed() when cluster.storage().indexOf(node) != PlacementPolicy.NONE ->
           workerStopped(node);
       default -> {}
@@ -174,11 +159,11 @@ public final class HadoopDifferenceCollector implements MetricCollector {
   }
 
   private void workerStopped(NodeId worker) {
-    hasWorkerStopped = true;
     stoppedWorkers.add(worker);
     if (isJobRunning && 2 * stoppedWorkers.size() >= cluster.workers().size()) {
-      notes.add(
-          "the job master outlived half of the workers or more; Hadoop's runs on one of them, so the job can take longer or fail");
+      found.add(
+          MapReduceDiagnostics.MASTER_HOST.of(
+              "the job master outlived half of the workers or more; Hadoop's runs on one of them, so the job can take longer or fail"));
     }
   }
 
@@ -187,32 +172,20 @@ public final class HadoopDifferenceCollector implements MetricCollector {
         attempt, first -> new ReducerHealth(cluster.plan().stageOf(first.task())));
   }
 
-  private void attemptEnded(AttemptEnded ended) {
-    reducers.remove(ended.attempt());
-    NodeId worker = running.remove(ended.attempt());
-    if (worker != null
-        && ended.outcome() == AttemptOutcome.FAILED
-        && !lackedDataNode.remove(ended.attempt())
-        && cluster.workers().size() > 1
-        && failures.merge(worker, 1, Integer::sum) > FAILURES_UNTIL_BLACKLISTED) {
-      notes.add(
-          "attempts failed again and again on one worker; Hadoop blacklists it after "
-              + FAILURES_UNTIL_BLACKLISTED
-              + " failures, and does better if that worker is the cause");
-    }
-  }
-
   private void expired(String role, Duration expiry) {
-    notes.add(
-        "YARN would notice the expired "
-            + role
-            + " up to "
-            + Durations.words(expiry.dividedBy(CHECKS_PER_EXPIRY))
-            + " later, at its next check");
+    found.add(
+        MapReduceDiagnostics.FAILURE_DETECTION
+            .of(
+                "YARN would notice the expired "
+                    + role
+                    + " up to "
+                    + Durations.words(expiry.dividedBy(CHECKS_PER_EXPIRY))
+                    + " later, at its next check")
+            .withSubject(role));
   }
 
   @Override
-  public Measurements measure(long end) {
-    return new Measurements(List.of(), List.of(), List.copyOf(notes));
+  public List<Diagnostic> diagnose(long end) {
+    return List.copyOf(found);
   }
 }

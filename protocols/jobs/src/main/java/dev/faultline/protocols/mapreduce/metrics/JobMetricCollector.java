@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mapreduce.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
@@ -14,13 +15,12 @@ import dev.faultline.protocols.mapreduce.MapReduceFact;
 import dev.faultline.protocols.mapreduce.MasterId;
 import dev.faultline.protocols.mapreduce.TaskLocality;
 import dev.faultline.protocols.mapreduce.job.JobFunctionException;
-import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobRecordFormatter;
+import dev.faultline.protocols.mapreduce.job.JobSettings;
 import dev.faultline.protocols.mapreduce.job.KeyValue;
 import dev.faultline.protocols.mapreduce.job.SequentialJobOracle;
 import dev.faultline.protocols.mapreduce.job.StageDependency;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Measures the jobs that start between the warm-up and the end of the load. */
 public final class JobMetricCollector implements MetricCollector {
@@ -112,7 +111,8 @@ public final class JobMetricCollector implements MetricCollector {
         values(all.stream().filter(attempt -> isMeasured(attempt.id())).toList(), until);
     List<Panel> panels =
         all.isEmpty() ? List.of() : List.of(new GanttChart(cluster, until).of(all));
-    return new Measurements(values, panels, notes())
+    return new Measurements(values, panels)
+        .withDiagnostics(diagnostics())
         .withInapplicable(inapplicable(values))
         .withProblems(problems(until));
   }
@@ -242,30 +242,22 @@ public final class JobMetricCollector implements MetricCollector {
     return unused;
   }
 
-  private List<String> notes() {
-    JobPlan plan = cluster.plan();
-    List<String> notes = new ArrayList<>();
-    notes.add(
-        "input: "
-            + plan.inputBlocks()
-            + " × "
-            + new DataSize(cluster.storage().blockBytes())
-            + " · tasks: "
-            + plan.stages().stream()
-                .map(stage -> stage.tasks() + " " + stage.name())
-                .collect(Collectors.joining(", ")));
-    if (!lastOutput.isEmpty()) {
-      output().ifPresent(notes::add);
+  private List<Diagnostic> diagnostics() {
+    List<Diagnostic> found = new ArrayList<>();
+    if (!lastOutput.isEmpty()
+        && !cluster.config().job().function().equals(JobSettings.DEFAULT.function())) {
+      output().map(MapReduceDiagnostics.OUTPUT::of).ifPresent(found::add);
     }
     if (!failures.isEmpty()) {
-      notes.add(
-          "job "
-              + failures.firstKey()
-              + " "
-              + failures.firstEntry().getValue().description()
-              + causes.of(failures.firstKey()).map(cause -> ": " + cause).orElse(""));
+      found.add(
+          MapReduceDiagnostics.JOB_FAILED.of(
+              "job "
+                  + failures.firstKey()
+                  + " "
+                  + failures.firstEntry().getValue().description()
+                  + causes.of(failures.firstKey()).map(cause -> ": " + cause).orElse("")));
     }
-    return notes;
+    return found;
   }
 
   /** Files hold only digests, so the records are those of the reference, if the digests agree. */

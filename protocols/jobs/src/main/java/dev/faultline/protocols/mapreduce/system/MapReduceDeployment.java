@@ -2,6 +2,8 @@ package dev.faultline.protocols.mapreduce.system;
 
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.fault.Effect;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Topology;
@@ -9,8 +11,6 @@ import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.DiskStateAtStart;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.journal.JournalNode;
-import dev.faultline.protocols.blocks.metrics.HdfsDifferenceCollector;
-import dev.faultline.protocols.blocks.metrics.SafeModeCollector;
 import dev.faultline.protocols.blocks.namenode.NameNode;
 import dev.faultline.protocols.blocks.system.BlockStoreComponents;
 import dev.faultline.protocols.durable.SyncBeforeAckInvariant;
@@ -42,7 +42,9 @@ import dev.faultline.protocols.mapreduce.manager.MasterExitListener;
 import dev.faultline.protocols.mapreduce.master.JobMasterHost;
 import dev.faultline.protocols.mapreduce.metrics.HadoopDifferenceCollector;
 import dev.faultline.protocols.mapreduce.metrics.JobMetricCollector;
+import dev.faultline.protocols.mapreduce.metrics.MapReduceDiagnostics;
 import dev.faultline.protocols.mapreduce.worker.WorkerNode;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFaults;
@@ -63,7 +65,7 @@ import java.util.stream.Stream;
  * disks.
  */
 record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClusterSetup cluster)
-    implements DeclaredDeployment<MapReduceMessage>, MetricCollector.Provider {
+    implements DeclaredDeployment<MapReduceMessage>, MetricCollector.Provider, DiagnosticProvider {
   /** The default time after which YARN's container tokens expire. */
   private static final Duration CONTAINER_TOKEN_LIFETIME = Duration.ofMinutes(10);
 
@@ -196,23 +198,12 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
             DeclaredDeployment.super.misfits(run).stream(),
             rounded,
             silentTasks(),
-            BlockStoreComponents.misfits(cluster.storage(), MapReduceServerRoles.WORKERS, run),
-            fullWorkerDisks(run),
-            wrongClocks(run))
+            BlockStoreComponents.misfits(cluster.storage()))
         .flatMap(misfits -> misfits)
         .toList();
   }
 
-  private Stream<Misfit> fullWorkerDisks(RunSettings run) {
-    return Stream.of(
-            new Misfit(
-                "hadoop." + HadoopConfig.WORKER_EXPIRY,
-                "a worker whose disk is full or fails is silent until it expires; YARN finds it unhealthy within 2 min and moves its tasks sooner",
-                false))
-        .filter(misfit -> BlockStoreComponents.mayBreakDataDisk(MapReduceServerRoles.WORKERS, run));
-  }
-
-  private static Stream<Misfit> wrongClocks(RunSettings run) {
+  private static Stream<Diagnostic> wrongClocks(RunSettings run) {
     return PlannedFaults.of(run)
         .effects()
         .filter(fault ->
@@ -220,10 +211,8 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
                 && jump.by().abs().compareTo(CONTAINER_TOKEN_LIFETIME) >= 0)
         .limit(1)
         .map(fault ->
-            new Misfit(
-                "hadoop.yarn.resourcemanager.rm.container-allocation.expiry-interval-ms",
-                "not simulated, so a wrong clock does no harm; YARN starts no container on a node that is 10 min ahead of the resource manager",
-                false));
+            MapReduceDiagnostics.CLOCK.of(
+                "a wrong clock does no harm; YARN starts no container on a node that is 10 min ahead of the resource manager"));
   }
 
   private Stream<Misfit> silentTasks() {
@@ -250,11 +239,20 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
   }
 
   @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return Stream.concat(BlockStoreComponents.diagnose(run).stream(), wrongClocks(run)).toList();
+  }
+
+  @Override
+  public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
+    return Stream.concat(
+            Stream.of(new HadoopDifferenceCollector(cluster, durationNanos)),
+            BlockStoreComponents.diagnosticCollectors(cluster.storage(), durationNanos).stream())
+        .toList();
+  }
+
+  @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(
-        new JobMetricCollector(cluster, warmUpNanos, durationNanos),
-        new HadoopDifferenceCollector(cluster, durationNanos),
-        new SafeModeCollector(cluster.storage(), durationNanos),
-        new HdfsDifferenceCollector(cluster.storage(), durationNanos));
+    return List.of(new JobMetricCollector(cluster, warmUpNanos, durationNanos));
   }
 }

@@ -1,6 +1,9 @@
 package dev.faultline.protocols.mapreduce.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
+import dev.faultline.protocols.blocks.metrics.BlockStoreDiagnostics;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
@@ -14,6 +17,7 @@ import dev.faultline.protocols.mapreduce.job.JobPlan;
 import dev.faultline.protocols.mapreduce.job.JobRegistry;
 import dev.faultline.protocols.mapreduce.job.MapReduceJob;
 import dev.faultline.protocols.mapreduce.job.StageDependency;
+import dev.faultline.protocols.mapreduce.metrics.MapReduceDiagnostics;
 import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Extensible;
@@ -29,7 +33,7 @@ import java.util.stream.Stream;
 /** The protocol {@code mapreduce}. */
 @BuiltInProtocol(MapReduceProtocol.NAME)
 public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
-    implements Protocol<MapReduceConfig>, Extensible<MapReduceJob> {
+    implements Protocol<MapReduceConfig>, Extensible<MapReduceJob>, ModelScope.Provider {
   static final String NAME = "mapreduce";
 
   private final JobRegistry jobs;
@@ -65,6 +69,34 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
   @Override
   public Protocol<?> extendedBy(List<MapReduceJob> extensions) {
     return new MapReduceProtocol(extensions);
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "Hadoop MapReduce on YARN and HDFS",
+        List.of(
+            "locality and slots",
+            "the shuffle",
+            "speculation",
+            "retries, expiry and recomputation",
+            "restarts of the job master",
+            "the commit of output"),
+        List.of(
+            "concurrent jobs",
+            "memory",
+            "container start-up",
+            "sorting and spills",
+            "Spark's caching and pipelining",
+            "partitions of different sizes",
+            "blacklisting and health checks of workers",
+            "a standby resource manager"));
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return Stream.concat(MapReduceDiagnostics.ALL.stream(), BlockStoreDiagnostics.ALL.stream())
+        .toList();
   }
 
   @Override

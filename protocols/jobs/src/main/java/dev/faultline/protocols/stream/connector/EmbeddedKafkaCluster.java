@@ -1,6 +1,7 @@
 package dev.faultline.protocols.stream.connector;
 
 import dev.faultline.clock.NodeClock;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.disk.Disk;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The brokers and controllers of a job, and the clients that write its input. */
 public final class EmbeddedKafkaCluster {
@@ -114,6 +116,10 @@ public final class EmbeddedKafkaCluster {
 
   public List<Misfit> misfits(RunSettings run) {
     return deployment.misfits(run);
+  }
+
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return deployment.diagnose(run, isDefault);
   }
 
   public List<ReplicaSet> replicaSets() {

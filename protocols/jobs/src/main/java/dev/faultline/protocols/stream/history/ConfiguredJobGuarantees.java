@@ -43,7 +43,7 @@ public record ConfiguredJobGuarantees(StreamConfig config) {
   }
 
   /** Returns the promise for the output, as a sentence for the summary. */
-  public String inWords(boolean hasLateRecords) {
+  public String inWords() {
     if (!noLoss()) {
       return "with "
           + (flushes()
@@ -55,9 +55,7 @@ public record ConfiguredJobGuarantees(StreamConfig config) {
       return "without alignment, a restart can count records twice";
     }
     if (!noDuplicates()) {
-      return hasLateRecords
-          ? "results omit the late records, and a restart can repeat results"
-          : "results are exact, but a restart can repeat them";
+      return "without an exactly-once sink, a restart can repeat results";
     }
     return config.connector().readsCommitted()
         ? "each result is read exactly once, unless Kafka refuses a commit"

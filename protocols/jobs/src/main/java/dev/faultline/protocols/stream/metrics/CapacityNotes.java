@@ -1,5 +1,6 @@
 package dev.faultline.protocols.stream.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.stream.StreamFact.RecordProcessed;
 import dev.faultline.protocols.stream.StreamFact.WatermarkAdvanced;
 import dev.faultline.protocols.stream.StreamFact.WindowSnapshot;
@@ -65,7 +66,7 @@ final class CapacityNotes {
     }
   }
 
-  List<String> notes(long maxLag, long end) {
+  List<Diagnostic> diagnose(long maxLag, long end) {
     double seconds = period.overlap(0, end) / 1e9;
     long total = Arrays.stream(recordsBySubtask).sum();
     if (seconds == 0 || total == 0) {
@@ -75,23 +76,31 @@ final class CapacityNotes {
     double updateRate = Arrays.stream(recordsBySubtask).max().orElseThrow() / seconds * windows;
     double utilization = updateRate * (config.processingTime().toNanos() / 1e9);
     boolean hadBacklog = maxLag > Math.max(1, NOTABLE_BACKLOG * total / seconds);
-    List<String> notes = new ArrayList<>();
+    List<Diagnostic> found = new ArrayList<>();
     if (config.processingTime().isZero()) {
       if (hadBacklog || updateRate >= HIGH_RATE) {
-        notes.add("processingTime is 0, so lag, back pressure and delays are lower bounds");
+        found.add(
+            StreamDiagnostics.ZERO_COST
+                .of("processingTime is 0, so lag, back pressure and delays are lower bounds")
+                .withSubject("processingTime"));
       }
     } else if (windows > 1 && (hadBacklog || utilization >= HIGH_UTILIZATION)) {
-      notes.add(
-          "lag and delays can be higher: Flink updates up to "
-              + windows
-              + " sliding windows for each record, so processingTime must cover them all");
+      found.add(
+          StreamDiagnostics.SLIDING_WINDOWS.of(
+              "lag and delays can be higher: Flink updates up to "
+                  + windows
+                  + " sliding windows for each record, so processingTime must cover them all"));
     }
     if (checkpointedPiledUpWindows) {
-      notes.add(
-          "windows piled up behind a stalled watermark; checkpoint times ignore the size of the state, so Flink's would be longer");
+      found.add(
+          StreamDiagnostics.STATE_SIZE.of(
+              "windows piled up behind a stalled watermark; checkpoint times ignore the size of the state, so Flink's would be longer"));
     } else if (config.uploadTime().isZero() && config.flink().limitsSlowCheckpoints()) {
-      notes.add("uploadTime is 0, so checkpoints are as short as if the job had no state");
+      found.add(
+          StreamDiagnostics.ZERO_COST
+              .of("uploadTime is 0, so checkpoints are as short as if the job had no state")
+              .withSubject("uploadTime"));
     }
-    return notes;
+    return found;
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.stream.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.stream.FailureCause;
 import dev.faultline.protocols.stream.StreamFact.JobFailed;
 import dev.faultline.protocols.stream.connector.SinkFact.SinkFailed;
@@ -40,15 +41,18 @@ final class JobFailureNotes {
     timesByCause.computeIfAbsent(cause, first -> new ArrayList<>()).add(time);
   }
 
-  List<String> notes() {
-    List<String> notes = new ArrayList<>();
+  List<Diagnostic> notes() {
+    List<Diagnostic> notes = new ArrayList<>();
     timesByCause.forEach((cause, times) ->
         notes.add(
-            "the job failed "
-                + (times.size() == 1 ? "at " : times.size() + " times, first at ")
-                + Durations.words(Duration.ofNanos(times.getFirst()))
-                + ": "
-                + cause));
+            StreamDiagnostics.JOB_FAILED
+                .of(
+                    "the job failed "
+                        + (times.size() == 1 ? "at " : times.size() + " times, first at ")
+                        + Durations.words(Duration.ofNanos(times.getFirst()))
+                        + ": "
+                        + cause)
+                .withSubject(cause)));
     return notes;
   }
 }

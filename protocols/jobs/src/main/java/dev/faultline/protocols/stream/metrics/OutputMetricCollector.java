@@ -36,10 +36,10 @@ import java.util.stream.Stream;
 
 /** How the results that downstream readers get differ from exactly-once output. */
 final class OutputMetricCollector {
-  private static final Metric DUPLICATES =
+  static final Metric DUPLICATES =
       new Metric("duplicateResults", "duplicate results", MetricUnit.COUNT);
   static final Metric LOST = new Metric("lostResults", "lost results", MetricUnit.COUNT);
-  private static final Metric COUNTED_TWICE =
+  static final Metric COUNTED_TWICE =
       new Metric("recordsCountedTwice", "records counted twice", MetricUnit.COUNT);
   private static final Metric LATE = new Metric("lateRecords", "late records", MetricUnit.COUNT);
   private static final Metric RESULTS = new Metric("results", "results read", MetricUnit.COUNT);
@@ -174,7 +174,7 @@ final class OutputMetricCollector {
   }
 
   /** Returns the number of records that a window lacks because they came after the watermark. */
-  long droppedAsLate() {
+  private long droppedAsLate() {
     return lateRecords.stream()
         // A record that a restart reads again may be on time then.
         .filter(each -> job.isRunning() || each.afterCheckpoint() < completedCheckpoint)

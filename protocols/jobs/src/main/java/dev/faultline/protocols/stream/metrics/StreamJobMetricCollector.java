@@ -1,5 +1,6 @@
 package dev.faultline.protocols.stream.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
@@ -20,7 +21,6 @@ import dev.faultline.protocols.stream.history.ConfiguredJobGuarantees;
 import dev.faultline.protocols.stream.history.JobStatusTracker;
 import dev.faultline.protocols.stream.history.TopicHistory;
 import dev.faultline.trace.Fact;
-import dev.faultline.trace.FaultStarted;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,6 @@ public final class StreamJobMetricCollector
   private final JobFailureNotes failures;
   private final CapacityNotes capacity;
   private long now;
-  private boolean sawFault;
 
   public StreamJobMetricCollector(StreamJobSetup setup, long warmUpNanos, long durationNanos) {
     MeasuredPeriod period = new MeasuredPeriod(warmUpNanos, durationNanos);
@@ -69,11 +68,6 @@ public final class StreamJobMetricCollector
             CheckpointMetricCollector.FIGURES)
         .flatMap(List::stream)
         .toList();
-  }
-
-  @Override
-  public List<Class<? extends Fact>> observes() {
-    return List.of(Fact.class, FaultStarted.class);
   }
 
   @Override
@@ -104,7 +98,6 @@ public final class StreamJobMetricCollector
       case RecordProcessed processed -> capacity.processed(processed, time);
       // This is frequent, and no figure needs it.
       case WorkPending pending -> {}
-      case FaultStarted fault -> sawFault = true;
       default -> {
         job.on(fact, node);
         capacity.on(fact);
@@ -154,32 +147,45 @@ public final class StreamJobMetricCollector
     }
     values.addAll(checkpoints.values(end));
     panels.add(checkpoints.panel(end));
-    return new Measurements(values, panels, notes(!problems.isEmpty(), end))
+    return new Measurements(values, panels)
+        .withDiagnostics(diagnostics(values, !problems.isEmpty(), end))
         .withInapplicable(
             promises.hasCheckpoints() ? List.of() : CheckpointMetricCollector.OF_CHECKPOINTS)
         .withProblems(problems);
   }
 
-  private List<String> notes(boolean hasProblems, long end) {
-    boolean wasDisturbed = sawFault || hasProblems || !failures.notes().isEmpty();
-    boolean droppedRecords = output.droppedAsLate() > 0;
-    List<String> notes = new ArrayList<>();
+  private List<Diagnostic> diagnostics(List<MetricValue> values, boolean hasProblems, long end) {
+    List<Diagnostic> found = new ArrayList<>();
     job.permanentFailure()
-        .or(topics::loss)
+        .map(text -> job.hasReachedRestartLimit() ? text + "; " + whyNoRestart() : text)
+        .map(StreamDiagnostics.PERMANENT_FAILURE::of)
+        .or(() -> topics.loss().map(StreamDiagnostics.INPUT_LOST::of))
         .or(() ->
-            Optional.of(promises.inWords(droppedRecords))
-                .filter(any -> wasDisturbed || droppedRecords))
-        .ifPresent(notes::add);
-    if (job.hasReachedRestartLimit()) {
-      notes.add(whyNoRestart());
+            Optional.of(StreamDiagnostics.GUARANTEE.of(promises.inWords()))
+                .filter(any -> hasInexactResults(values)))
+        .ifPresent(found::add);
+    found.addAll(failures.notes());
+    checkpoints
+        .unmeasuredExpiries()
+        .map(StreamDiagnostics.UNMEASURED_EXPIRIES::of)
+        .ifPresent(found::add);
+    if (hasProblems || !failures.notes().isEmpty()) {
+      found.add(
+          StreamDiagnostics.INPUT_FIGURES.of(
+              "latency, availability and impact are those of the writes to the input topic"));
     }
-    notes.addAll(failures.notes());
-    checkpoints.unmeasuredExpiries().ifPresent(notes::add);
-    if (wasDisturbed) {
-      notes.add("latency, availability and impact are those of the writes to the input topic");
-    }
-    notes.addAll(capacity.notes(sources.maxLag(), end));
-    return notes;
+    found.addAll(capacity.diagnose(sources.maxLag(), end));
+    return found;
+  }
+
+  private static boolean hasInexactResults(List<MetricValue> values) {
+    List<Metric> errors =
+        List.of(
+            OutputMetricCollector.LOST,
+            OutputMetricCollector.DUPLICATES,
+            OutputMetricCollector.COUNTED_TWICE);
+    return values.stream()
+        .anyMatch(value -> errors.contains(value.metric()) && value.knownAmount().orElse(0.0) > 0);
   }
 
   private String whyNoRestart() {

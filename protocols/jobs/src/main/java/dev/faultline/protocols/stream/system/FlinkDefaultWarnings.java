@@ -1,5 +1,7 @@
 package dev.faultline.protocols.stream.system;
 
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.protocols.kafka.config.OffsetReset;
@@ -8,6 +10,7 @@ import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.RestartStrategy;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.connector.ConnectorConfig;
+import dev.faultline.protocols.stream.metrics.StreamDiagnostics;
 import dev.faultline.simulation.FaultTargetMatcher;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFault;
@@ -32,20 +35,28 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
 
   private static final Duration SLOT_REQUEST_TIMEOUT = Duration.ofMinutes(5);
 
-  List<Misfit> all() {
+  List<Misfit> unsuitableDefaults() {
     return Stream.of(
             transactionTimeout(),
             deliveryGuarantee(),
             offsetReset(),
-            highAvailability(),
-            leaderLease(),
-            checkpointStorage(),
             processingTime(),
-            resourceId(),
-            slotRequestTimeout(),
             restoreTime())
         .flatMap(Function.identity())
         .toList();
+  }
+
+  /** Returns those about options that are not simulated. The subject of each is its option. */
+  List<Diagnostic> differences(Predicate<String> isDefault) {
+    return Stream.of(highAvailability(), leaderLease(), resourceId(), slotRequestTimeout())
+        .flatMap(Function.identity())
+        .filter(difference -> isDefault.test(difference.subject()))
+        .toList();
+  }
+
+  private static Stream<Diagnostic> differenceIf(
+      boolean holds, DiagnosticType type, String option, String text) {
+    return holds ? Stream.of(type.of(text).withSubject(option)) : Stream.empty();
   }
 
   private Stream<Misfit> transactionTimeout() {
@@ -83,32 +94,24 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
   }
 
   /** Names the namespace, which a type other than NONE confirms. */
-  private Stream<Misfit> highAvailability() {
-    return Misfit.warningIf(
+  private Stream<Diagnostic> highAvailability() {
+    return differenceIf(
         downtimes(StreamConfig.JOB_MANAGERS).findAny().isPresent(),
+        StreamDiagnostics.HIGH_AVAILABILITY,
         "flink.high-availability.*",
-        "not simulated: a restarted job manager recovers the job, as with the type zookeeper or kubernetes; with NONE, Flink's default, the job is lost");
+        "a restarted job manager recovers the job, as with the high-availability.type zookeeper or kubernetes; with NONE, Flink's default, the job is lost");
   }
 
   /** A pause beyond the heartbeat timeout restarts the job in the model too. */
-  private Stream<Misfit> leaderLease() {
-    return Misfit.warningIf(
+  private Stream<Diagnostic> leaderLease() {
+    return differenceIf(
         durations(fault -> fault.kind() instanceof Effect.Pause, StreamConfig.JOB_MANAGERS)
             .anyMatch(pause ->
                 pause.compareTo(LEADER_LEASE) >= 0
                     && pause.compareTo(config.flink().heartbeatTimeout()) < 0),
+        StreamDiagnostics.LEADER_LEASE,
         "flink.high-availability.kubernetes.*",
-        "not simulated: a paused job manager stays the leader; on Kubernetes, Flink's loses its lease within 15s and restarts the job");
-  }
-
-  private Stream<Misfit> checkpointStorage() {
-    return Misfit.warningIf(
-        hasCheckpoints()
-            && durations(PlannedFault::breaksDisks, StreamConfig.JOB_MANAGERS)
-                .findAny()
-                .isPresent(),
-        "flink.execution.checkpointing.*",
-        "a job manager stops if its disk is full or fails; Flink's only fails checkpoints, and restarts the job beyond tolerable-failed-checkpoints, so downtime can be shorter");
+        "a paused job manager stays the leader; on Kubernetes, Flink's loses its lease within 15s and restarts the job");
   }
 
   private Stream<Misfit> processingTime() {
@@ -121,11 +124,12 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
         "it is 0, so a slow task manager processes records as fast as before; state the time that yours need");
   }
 
-  private Stream<Misfit> resourceId() {
-    return Misfit.warningIf(
+  private Stream<Diagnostic> resourceId() {
+    return differenceIf(
         downtimes(StreamConfig.TASK_MANAGERS).anyMatch(down -> down.compareTo(detection()) < 0),
+        StreamDiagnostics.TASK_MANAGER_ID,
         "flink.taskmanager.resource-id",
-        "not simulated: a restarted task manager replaces its predecessor at once. That is right if yours has a fixed id; otherwise Flink first waits for heartbeats to fail, up to "
+        "a restarted task manager replaces its predecessor at once. That is right if yours has a fixed taskmanager.resource-id; otherwise Flink first waits for heartbeats to fail, up to "
             + Durations.format(detection())
             + ", so downtime can be longer");
   }
@@ -140,17 +144,18 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
   }
 
   /** Names the namespace, because a stated timeout makes the run no more accurate. */
-  private Stream<Misfit> slotRequestTimeout() {
+  private Stream<Diagnostic> slotRequestTimeout() {
     FlinkConfig flink = config.flink();
     boolean limitsRestarts =
         flink.restartStrategy() == RestartStrategy.FIXED_DELAY
             || flink.attemptsBeforeReset() < FlinkConfig.DEFAULT.attemptsBeforeReset();
-    return Misfit.warningIf(
+    return differenceIf(
         limitsRestarts
             && downtimes(StreamConfig.TASK_MANAGERS)
                 .anyMatch(down -> down.compareTo(SLOT_REQUEST_TIMEOUT) > 0),
+        StreamDiagnostics.SLOT_TIMEOUT,
         "flink.slot.*",
-        "not simulated: the run waits for slots without a limit; Flink uses up a restart after each slot.request.timeout, by default every 5m, so the job can fail permanently");
+        "the run waits for slots without a limit; Flink uses up a restart after each slot.request.timeout, by default every 5m, so the job can fail permanently");
   }
 
   private Stream<Misfit> restoreTime() {

@@ -4,6 +4,8 @@ import static dev.faultline.protocols.jobs.JobsCorrection.KEYS_BELONG_TO_KEY_GRO
 import static dev.faultline.protocols.kafka.config.KafkaCorrection.KAFKA_ALWAYS_USES_TCP;
 
 import dev.faultline.check.FactCoverageGoal;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.disk.Disk;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
@@ -31,6 +33,7 @@ import dev.faultline.protocols.stream.rpc.AttemptConnections;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.StreamMessage.KafkaFrame;
 import dev.faultline.protocols.stream.taskmanager.TaskManagerNode;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
@@ -44,12 +47,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The job manager and task managers of one job, with its Kafka cluster. */
 final class StreamDeployment
     implements DeclaredDeployment<StreamMessage>,
         MetricCollector.Provider,
+        DiagnosticProvider,
         RunRequirements,
         RunDependentDeployment {
   /** How often the job may restart in the recovery phase, as earlier faults are detected. */
@@ -119,10 +124,21 @@ final class StreamDeployment
   }
 
   @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return Stream.concat(
+            new FlinkDefaultWarnings(setup.config(), run).differences(isDefault).stream(),
+            setup.cluster().diagnose(run, isDefault).stream())
+        .toList();
+  }
+
+  @Override
+  public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
+    return List.of(new FlinkDifferenceCollector(setup, durationNanos));
+  }
+
+  @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-    return List.of(
-        new StreamJobMetricCollector(setup, warmUpNanos, durationNanos),
-        new FlinkDifferenceCollector(setup, durationNanos));
+    return List.of(new StreamJobMetricCollector(setup, warmUpNanos, durationNanos));
   }
 
   @Override

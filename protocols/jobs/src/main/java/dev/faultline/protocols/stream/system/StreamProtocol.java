@@ -2,7 +2,10 @@ package dev.faultline.protocols.stream.system;
 
 import static dev.faultline.protocols.jobs.JobsCorrection.SOURCE_POSITION_TIMES_OUT;
 
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
+import dev.faultline.protocols.kafka.metrics.KafkaDiagnostics;
 import dev.faultline.protocols.kafka.producer.RecordsWorkloadService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -13,6 +16,7 @@ import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.RestartStrategy;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.flawed.StreamFlaws;
+import dev.faultline.protocols.stream.metrics.StreamDiagnostics;
 import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
@@ -26,7 +30,8 @@ import java.util.stream.Stream;
 
 /** The protocol {@code stream}. */
 @BuiltInProtocol(StreamProtocol.NAME)
-public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
+public final class StreamProtocol extends DeclaredProtocol<StreamConfig>
+    implements ModelScope.Provider {
   static final String NAME = "stream";
 
   public StreamProtocol() {
@@ -41,6 +46,35 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
                     StreamConfig.JOB_MANAGERS,
                     ResolvedClusterConfig.BROKERS,
                     ResolvedClusterConfig.CONTROLLERS)));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "Flink 1.20, with one window job from Kafka to Kafka",
+        List.of(
+            "checkpoints and restarts",
+            "watermarks and event-time windows",
+            "back pressure",
+            "transactional output"),
+        List.of(
+            "state size and backends",
+            "memory",
+            "other job graphs",
+            "the cluster manager",
+            "a standby job manager",
+            "savepoints and rescaling",
+            "session windows",
+            "allowed lateness",
+            "watermark alignment",
+            "buffer debloating",
+            "failure-rate restarts"));
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return Stream.concat(StreamDiagnostics.ALL.stream(), KafkaDiagnostics.BEFORE_RUN.stream())
+        .toList();
   }
 
   @Override
@@ -98,7 +132,7 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig> {
 
   @Override
   public List<Misfit> unsuitableDefaults(StreamConfig config, RunSettings run) {
-    return new FlinkDefaultWarnings(config, run).all();
+    return new FlinkDefaultWarnings(config, run).unsuitableDefaults();
   }
 
   @Override

@@ -82,6 +82,14 @@ class BlockStoreMetricCollectorTest {
   }
 
   @Test
+  void theLossOfAFullyReplicatedBlockIsNotBlamedOnDegradedWrites() {
+    List.of("n1", "n2", "n3").forEach(node -> at(20, node, new Crashed(), new Wiped()));
+
+    assertThat(figures("lostBlocks")).containsExactly("1");
+    assertThat(meter.measure(200).diagnostics()).isEmpty();
+  }
+
+  @Test
   void underReplicationIsDetectionAndRepair() {
     at(10, "n1", new Crashed());
     assertThat(times()).containsExactly(">= 90 ns", "-", ">= 90 ns");

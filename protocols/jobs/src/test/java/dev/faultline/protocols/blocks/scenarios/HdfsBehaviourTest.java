@@ -2,6 +2,7 @@ package dev.faultline.protocols.blocks.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.Measurements;
 import dev.faultline.history.Outcome;
 import dev.faultline.scenario.Scenario;
@@ -157,7 +158,7 @@ class HdfsBehaviourTest {
             .measurements()
             .notes()
             .stream()
-            .filter(each -> each.contains("HDFS") && !each.contains("metrics"))
+            .filter(each -> each.contains("HDFS"))
             .toList();
     assertThat(notes).hasSize(note.isEmpty() ? 0 : 1).allMatch(each -> each.contains(note));
   }
@@ -169,33 +170,12 @@ class HdfsBehaviourTest {
           """
           only name node  | for: 5s, kill: { target: m1 }        | system.nodes.namenodes=1 | system.nodes.namenodes=2
           3 min or more   | for: 4m, kill: { target: namenodes } | duration=5m              | faults[0].for=1m
-          would count none | for: 60s, kill: { target: n1 }      | seed=1                   | system.config.hdfs.dfs.namenode.heartbeat.recheck-interval=1s
           """)
   void aNoteNeedsItsTrigger(String note, String fault, String with, String without) {
     String faults = "faults=[{ at: 1s, " + fault + " }]";
     assertThat(run(faults, with).measurements().notes()).anyMatch(each -> each.contains(note));
     assertThat(run(faults, with, without).measurements().notes())
         .noneMatch(each -> each.contains(note));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "'slow: { target: n1, factor: 20x }', 1",
-    "'slow: { target: n1, factor: 2x }', 0",
-    "'crash: { target: n1 }', 0"
-  })
-  void writesThatQueueAtASlowNodeAreNamed(String fault, int notes) {
-    RunResult result =
-        run(
-            "duration=200s",
-            "system.nodes.datanodes=12",
-            "system.config.fileSize=128MiB",
-            HDFS + "dfs.blocksize=128m",
-            "workload={ clients: 1, rate: 10/m, open: unlimited, mix: { write: 100% } }",
-            "faults=[{ at: 1s, " + fault + " }]");
-    assertThat(result.measurements().notes())
-        .filteredOn(note -> note.contains("considerLoad"))
-        .hasSize(notes);
   }
 
   @ParameterizedTest
@@ -284,6 +264,33 @@ class HdfsBehaviourTest {
         .allMatch(each -> each.contains(note));
   }
 
+  @Test
+  void aSafeModeWithoutLossesIsNotNamed() {
+    RunResult result =
+        run(
+            "system.nodes.namenodes=1",
+            "workload={ clients: 1 }",
+            "operations=[{ at: 0s, client: c1, write: { key: k, value: v } }]",
+            "faults=[{ at: 10s, for: 1s, kill: { target: m1 } }, { at: 10s, kill: { target: datanodes } }]");
+    assertThat(result.measurements().diagnostics())
+        .extracting(Diagnostic::id)
+        .contains("block-store/name-node-restart")
+        .doesNotContain("block-store/safe-mode");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"128m, true", "1m, false"})
+  void aScannerAboveTheLimitOfHdfsIsNamed(String blockSize, boolean isNamed) {
+    RunResult result =
+        run(
+            HDFS + "dfs.blocksize=" + blockSize,
+            HDFS + "dfs.datanode.scan.period.hours=30s",
+            "faults=[{ at: 1s, disk: { target: n1, corrupt: 100% } }]");
+    assertThat(
+            result.measurements().notes().stream().anyMatch(note -> note.contains("block scanner")))
+        .isEqualTo(isNamed);
+  }
+
   @ParameterizedTest
   @CsvSource({"7, false", "6, true"})
   void aNameNodeDeclaresNoNodeDeadAfterItsOwnPause(int semantics, boolean declaresDead) {
@@ -301,8 +308,7 @@ class HdfsBehaviourTest {
       delimiter = '|',
       textBlock =
           """
-          target: n1, full: true           | in HDFS they move on at once
-          target: datanodes, fail: true    | in HDFS they move on at once
+          target: n1, full: true           | ''
           target: m1, full: true           | enters safe mode
           target: journalnodes, full: true | ''
           target: n1, sync: 10x            | ''

@@ -97,24 +97,8 @@ class HadoopBehaviourTest {
     assertThat(new JobRun(result).value("jobTime").isExact()).isEqualTo(finishes);
   }
 
-  @ParameterizedTest
-  @CsvSource({"4, true", "3, false"})
-  void aRunSaysIfHadoopWouldHaveBlacklistedAWorker(int attempts, boolean hasNote) {
-    Scenario scenario =
-        Scenarios.parse(
-            SCENARIO,
-            "recovery=false",
-            "system.config.hadoop={ mapreduce.map.maxattempts: " + attempts + " }",
-            "system.config.hdfs={ dfs.replication: 1, dfs.client.max.block.acquire.failures: 0 }",
-            "faults=[{ at: 0s, disk: { target: workers, corrupt: 100% } }]");
-    assertThat(
-            Scenarios.run(scenario).measurements().notes().stream()
-                .anyMatch(note -> note.contains("blacklists")))
-        .isEqualTo(hasNote);
-  }
-
   @Test
-  void aJobThatLosesItsInputSaysSoAndNamesTheDataNode() {
+  void aJobThatLosesItsInputSaysSo() {
     Scenario scenario =
         Scenarios.parse(
             SCENARIO,
@@ -125,20 +109,7 @@ class HadoopBehaviourTest {
             "faults=[{ at: 0s, kill: { target: n1 } }]");
     assertThat(Scenarios.run(scenario).measurements().notes())
         .anyMatch(
-            note -> note.startsWith("job 1 failed") && note.contains("could not read its input"))
-        .anyMatch(note -> note.contains("only the node manager"))
-        .noneMatch(note -> note.contains("blacklists"));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"n1, 1", "nodemanagers, 1", "j1, 0", "masters, 0"})
-  void aFullDiskOfAWorkerCausesAWarning(String target, int warnings) {
-    assertThat(
-            Scenarios.settingWarnings(
-                Scenarios.parse(
-                    SCENARIO, "faults=[{ at: 1s, disk: { target: " + target + ", full: true } }]")))
-        .filteredOn(warning -> warning.contains("unhealthy"))
-        .hasSize(warnings);
+            note -> note.startsWith("job 1 failed") && note.contains("could not read its input"));
   }
 
   @ParameterizedTest
@@ -151,19 +122,6 @@ class HadoopBehaviourTest {
                 "system.config.hadoop={ mapreduce.reduce.shuffle.read.timeout: 5s }",
                 "system.config.job={ input: 1GiB, mapreduce.job.reduces: 1 }",
                 "faults=[{ at: 0s, partition: " + groups + " }]"))
-        .isEqualTo(hasNote);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1s, true", "100s, false"})
-  void aRunSaysIfAJobWaitedForAnother(String second, boolean hasNote) {
-    assertThat(
-            hasNote(
-                "side by side",
-                "workload.clients=2",
-                "operations=[{ at: 0s, client: c1, submit: {} }, { at: "
-                    + second
-                    + ", client: c2, submit: {} }]"))
         .isEqualTo(hasNote);
   }
 
@@ -193,6 +151,12 @@ class HadoopBehaviourTest {
                 "system.config.speculation.policy=none",
                 "faults=[{ at: 25s, " + fault + ": { target: n2 } }]"))
         .isEqualTo(hasNote);
+  }
+
+  @Test
+  void aCalmJobHasNotesOnlyIfItChoosesAFunction() {
+    assertThat(hasNote("", "system.config.job.map.overhead=1s")).isFalse();
+    assertThat(hasNote("output: ", "system.config.job.function=sort")).isTrue();
   }
 
   @Test

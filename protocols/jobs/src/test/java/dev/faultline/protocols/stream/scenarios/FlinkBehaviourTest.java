@@ -4,6 +4,7 @@ import static dev.faultline.protocols.stream.scenarios.JobRun.CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.stream.StreamFact.RecordProcessed;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -59,6 +60,18 @@ class FlinkBehaviourTest {
   }
 
   @Test
+  void theDifferencesOfItsKafkaClusterCanBeNamed() {
+    Scenario scenario =
+        Scenarios.parse(
+            JOB,
+            "diagnostics.ignore=[kafka/producer-clock]",
+            "faults=[{ at: 1s, clock: { target: c1, jump: 1m } }]");
+    assertThat(Scenarios.settingDiagnostics(scenario))
+        .extracting(Diagnostic::id)
+        .contains("kafka/producer-clock");
+  }
+
+  @Test
   void aCalmRunHasNoNotes() {
     assertThat(JobRun.run("calm", "duration=5s").result().measurements().notes()).isEmpty();
   }
@@ -68,8 +81,6 @@ class FlinkBehaviourTest {
       delimiter = '|',
       textBlock =
           """
-          for: 60s, stop: { target: t1 }      | system.config.flink.parallelism.default=2 | Flink replaces
-          for: 20s, stop: { target: t1 }      | system.config.flink.parallelism.default=2 | ''
           for: 60s, stop: { target: t1 }      | seed=1                                    | ''
           for: 6m, partition: { isolate: t1 } | duration=500s                             | registration.timeout
           for: 6m, pause: { target: t1 }      | duration=500s                             | ''

@@ -83,7 +83,6 @@ class FlinkFilesAndDefaultsTest {
           '' | { at: 1s, for: 5s, kill: { target: t1 } } | lower bounds | restoreTime=0s
           '' | { at: 1s, for: 5s, kill: { target: j1 } } | lower bounds | restoreTime=0s
           '' | { at: 1s, slow: { target: t1, factor: 2x } } | as fast as before | processingTime=1ms
-          '' | { at: 1s, disk: { target: j1, full: true } } | only fails checkpoints | flink.execution.checkpointing.interval=null
           '' | { at: 1s, for: 6m, kill: { target: t1 } } | every 5m | flink.restart-strategy.type=exponential-delay
           """)
   void aDefaultThatIsNotFlinksIsPointedOutWhereItMatters(

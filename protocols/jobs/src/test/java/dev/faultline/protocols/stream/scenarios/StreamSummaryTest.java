@@ -12,6 +12,8 @@ import dev.faultline.simulation.Simulation;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The problems, notes and messages of a run agree with its figures. */
 class StreamSummaryTest {
@@ -35,16 +37,14 @@ class StreamSummaryTest {
             assertThat(problem.summary())
                 .matches(
                     (long) run.figure("lateRecords") + " of \\d+ records were dropped as late"));
-    assertThat(measured.notes()).noneMatch(note -> note.contains("exact"));
   }
 
   @Test
-  void aFewLateRecordsAreNoProblemButResultsAreNotExact() {
+  void aFewLateRecordsAreNoProblem() {
     JobRun run = shortRun("workload.rate=100/s");
     assertThat(run.figure("lateRecords")).isGreaterThanOrEqualTo(10);
     assertThat(run.result().measurements().problems()).isEmpty();
-    assertThat(run.result().measurements().notes().getFirst())
-        .startsWith("results omit the late records");
+    assertThat(run.result().measurements().notes()).isEmpty();
   }
 
   @Test
@@ -89,8 +89,26 @@ class StreamSummaryTest {
             CONFIG + "flink.restart-strategy.fixed-delay.attempts=1",
             "faults=[{ at: 1s, for: 500ms, stop: { target: taskmanagers } }, { at: 4s, for: 500ms, stop: { target: taskmanagers } }]");
     assertThat(run.result().measurements().notes())
-        .anyMatch(note -> note.startsWith("restart-strategy.fixed-delay.attempts (1) was used up"))
+        .anyMatch(note -> note.contains("restart-strategy.fixed-delay.attempts (1) was used up"))
         .noneMatch(note -> note.contains("expired"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"at-least-once, true", "exactly-once, false"})
+  void theGuaranteeIsNamedOnlyIfResultsWereRepeated(String sink, boolean isNamed) {
+    JobRun run =
+        shortRun(
+            "duration=10s",
+            CHECKPOINTING + "interval=10s",
+            CONFIG + "window.size=1s",
+            CONFIG + "sink.delivery-guarantee=" + sink,
+            CONFIG + "downstreamIsolation=read_committed",
+            "faults=[{ at: 8s, for: 500ms, stop: { target: taskmanagers } }]");
+    assertThat(run.figure("duplicateResults") > 0).isEqualTo(isNamed);
+    assertThat(
+            run.result().measurements().diagnostics().stream()
+                .anyMatch(each -> each.id().equals("stream/guarantee")))
+        .isEqualTo(isNamed);
   }
 
   @Test

@@ -1,11 +1,10 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.figures.Caveats;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.kafka.config.BrokerConfig;
 import dev.faultline.protocols.kafka.config.GroupProtocol;
 import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
-import dev.faultline.protocols.kafka.metrics.ConsumerCaveatCollector.Kind;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Who has coordinated one group and owned its partitions, and who has failed. */
 final class GroupHistory {
@@ -31,7 +31,7 @@ final class GroupHistory {
 
   final ResolvedConsumerGroup plan;
   private final BrokerConfig broker;
-  private final Caveats<Kind> caveats;
+  private final Consumer<Diagnostic> report;
   private boolean hasLostMember;
   private boolean hasFailedOver;
   private Optional<NodeId> coordinator = Optional.empty();
@@ -50,10 +50,10 @@ final class GroupHistory {
   /** The shortest time from an assignment to its offsets; empty before the first. */
   private OptionalLong roundTrip = OptionalLong.empty();
 
-  GroupHistory(ResolvedConsumerGroup plan, BrokerConfig broker, Caveats<Kind> caveats) {
+  GroupHistory(ResolvedConsumerGroup plan, BrokerConfig broker, Consumer<Diagnostic> report) {
     this.plan = plan;
     this.broker = broker;
-    this.caveats = caveats;
+    this.report = report;
   }
 
   void coordinatorElected(NodeId node, int epoch, long time) {
@@ -79,22 +79,24 @@ final class GroupHistory {
     if (stopped.containsAll(plan.members())
         && !latestOwners.isEmpty()
         && time - lastStop > OFFSETS_RETENTION_NANOS) {
-      caveats.add(
-          Kind.OFFSETS_EXPIRY,
-          "group "
-              + plan.name()
-              + " kept its offsets without members; by default Kafka deletes them after 7 days");
+      report.accept(
+          KafkaDiagnostics.OFFSET_EXPIRY.of(
+              "group "
+                  + plan.name()
+                  + " kept its offsets without members; by default Kafka deletes them after 7 days"));
     }
     assignedAt.put(member, time);
     boolean hasRestarted = stopped.remove(member) && time - lastStop < SHORT_ABSENCE_NANOS;
     for (TopicPartition partition : partitions) {
       NodeId previous = latestOwners.put(partition, member);
       if (member.equals(previous) ? hasRestarted : previous != null && hasLostMember) {
-        caveats.add(
-            Kind.APPLICATION_TIME,
-            member
-                + (member.equals(previous) ? " started" : " took over " + partition)
-                + " in no time; add what your application needs to the stall");
+        report.accept(
+            KafkaDiagnostics.APPLICATION_START
+                .of(
+                    member
+                        + (member.equals(previous) ? " started" : " took over " + partition)
+                        + " in no time, unlike a real Kafka application")
+                .withRemedy("add what yours needs to the stall"));
       }
     }
   }
@@ -123,11 +125,11 @@ final class GroupHistory {
     if (time - coordinatorStoppedAt.orElse(time) > 2 * failover
         && plan.consumer().groupProtocol() == GroupProtocol.CLASSIC
         && plan.consumer().enableAutoCommit()) {
-      caveats.add(
-          Kind.BLOCKED_POLL,
-          "group "
-              + plan.name()
-              + " polled at full speed without a coordinator; in Kafka each poll then blocks for its whole timeout");
+      report.accept(
+          KafkaDiagnostics.BLOCKED_POLL.of(
+              "group "
+                  + plan.name()
+                  + " polled at full speed without a coordinator; in Kafka each poll then blocks for its whole timeout"));
     }
   }
 
@@ -154,20 +156,23 @@ final class GroupHistory {
   void finish(long end) {
     checkCoordinatorOutage(end);
     if (failedWithFewer.isPresent() && !hasBusiestFailed) {
-      caveats.add(
-          Kind.MEMBER_ORDER,
-          failedWithFewer.get()
-              + " failed with fewer partitions than another member; in Kafka member ids decide that, so fail the others too");
+      report.accept(
+          KafkaDiagnostics.FAULT_TARGET
+              .of(
+                  failedWithFewer.get()
+                      + " failed with fewer partitions than another member; in Kafka member ids decide that")
+              .withRemedy("fail the others too")
+              .withSubject("member"));
     }
     if (hasLostMember
         && plan.consumer().groupProtocol() == GroupProtocol.CLASSIC
         && roundTrip.orElse(0) >= NOTABLE_ROUND_TRIP_NANOS) {
-      caveats.add(
-          Kind.SYNC_GROUP,
-          "group "
-              + plan.name()
-              + " rebalanced without SyncGroup; in Kafka that adds a round trip of "
-              + NumberFormats.scaledDuration(roundTrip.getAsLong()));
+      report.accept(
+          KafkaDiagnostics.SYNC_GROUP.of(
+              "group "
+                  + plan.name()
+                  + " rebalanced without SyncGroup; in Kafka that adds a round trip of "
+                  + NumberFormats.scaledDuration(roundTrip.getAsLong())));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
@@ -67,12 +68,16 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
   private final SendDisruptionDetector sends;
   private final ProducerWaitCollector producerWaits;
   private final RunConditions conditions;
-  private final BrokerCaveatCollector brokerCaveats;
-  private final ProducerCaveatCollector producerCaveats;
-  private final SocketBufferCaveatCollector socketCaveats;
-  private final ConsumerCaveatCollector consumerCaveats;
+  private final BrokerDifferenceDetector brokerDifferences;
+  private final ProducerDifferenceDetector producerDifferences;
+  private final SocketBufferDifferenceDetector socketDifferences;
+  private final ConsumerDifferenceDetector consumerDifferences;
   private final List<PartitionSpan> delayedSends = new ArrayList<>();
   private final List<KafkaAnnotations.Eviction> evictions = new ArrayList<>();
+
+  /** The first one for each id and subject. */
+  private final Map<List<String>, Diagnostic> diagnostics = new LinkedHashMap<>();
+
   private boolean hasFaultStarted;
 
   public KafkaMetricCollector(
@@ -83,16 +88,17 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
     KafkaConfig config = layout.plan().config();
     this.sends = new SendDisruptionDetector(config, warmUpNanos, durationNanos);
     this.conditions = conditions;
-    this.producerCaveats = new ProducerCaveatCollector(layout);
-    this.socketCaveats = new SocketBufferCaveatCollector(layout, conditions);
+    this.producerDifferences = new ProducerDifferenceDetector(layout, this::report);
+    this.socketDifferences = new SocketBufferDifferenceDetector(layout, conditions);
     this.partitions =
         layout.partitions().stream()
             .map(each ->
                 new PartitionMetricCollector(
                     each, layout.initialImage().partition(each), layout.brokers()))
             .toList();
-    this.brokerCaveats = new BrokerCaveatCollector(layout, partitions, conditions);
-    this.consumerCaveats = new ConsumerCaveatCollector(layout, partitions);
+    this.brokerDifferences =
+        new BrokerDifferenceDetector(layout, partitions, conditions, this::report);
+    this.consumerDifferences = new ConsumerDifferenceDetector(layout, this::report);
     this.producerWaits = new ProducerWaitCollector(config, partitions);
     for (ResolvedTopicConfig topic : layout.plan().topics()) {
       TopicMetricCollector collector = new TopicMetricCollector(warmUpNanos, durationNanos);
@@ -125,10 +131,10 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
         return;
       }
       if (time < durationNanos) {
-        brokerCaveats.on(fact, node, time);
-        producerCaveats.on(fact);
-        socketCaveats.on(fact, node);
-        consumerCaveats.on(fact, node, time);
+        brokerDifferences.on(fact, node, time);
+        producerDifferences.on(fact);
+        socketDifferences.on(fact, node);
+        consumerDifferences.on(fact, node, time);
       }
       if (time >= warmUpNanos) {
         producerWaits.on(fact, time);
@@ -174,7 +180,7 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
                 group -> partitions.get(layout.offsetsPartition(group).id()).isLatestLeader(node));
   }
 
-  /** Keeps the frequent facts away from the long switch of the caveats. */
+  /** Keeps the frequent facts away from the long switches of the detectors. */
   private static boolean isOfEachBatch(Fact fact) {
     return fact instanceof Replicated
         || fact instanceof Appended
@@ -240,18 +246,14 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
                 .flatMap(topic -> partitionsOf(topic).stream())
                 .flatMap(each -> each.truncatedAppends().stream())
                 .toList();
+    consumerDifferences.finish(Math.min(end, durationNanos));
+    brokerDifferences.finish(appendedBytesPerSecond(log));
+    producerDifferences.finish(log.coordinatorLost().keySet());
+    socketDifferences.worst().ifPresent(this::report);
+    conditions.unevenKeys().filter(any -> isStrained(log)).ifPresent(this::report);
     return KafkaMeasurements.of(
         log,
         new KafkaAnnotations(
-            Stream.of(
-                    conditions.unevenKeys().filter(any -> isStrained(log)).stream().toList(),
-                    conditions.statedCaveats(),
-                    consumerCaveats.caveats(Math.min(end, durationNanos)),
-                    brokerCaveats.caveats(appendedBytesPerSecond(log)),
-                    producerCaveats.caveats(log.coordinatorLost().keySet()),
-                    socketCaveats.caveats())
-                .flatMap(List::stream)
-                .toList(),
             producerWaits.sentences(),
             producerWaits.longestBlockNanos(),
             groups.values().stream().mapToLong(ConsumerGroupMetricCollector::skippedByReset).sum(),
@@ -259,7 +261,13 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
             logSizes(),
             delayedSends,
             lostAppends,
-            evictions));
+            evictions),
+        conditions.knownDifferences(),
+        List.copyOf(diagnostics.values()));
+  }
+
+  private void report(Diagnostic diagnostic) {
+    diagnostics.putIfAbsent(List.of(diagnostic.id(), diagnostic.subject()), diagnostic);
   }
 
   /** Otherwise it does not matter how the load is spread over the partitions. */

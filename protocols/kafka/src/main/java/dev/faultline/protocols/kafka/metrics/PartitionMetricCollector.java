@@ -230,15 +230,6 @@ final class PartitionMetricCollector {
     return state.isr();
   }
 
-  /** Returns whether nothing was appended in a period, and last before it by a transaction. */
-  boolean isIdleAfterTransaction(long from, long to) {
-    return appends.reversed().stream()
-        .filter(append -> append.time() < to && tree.contains(leaderLog, append.end()))
-        .findFirst()
-        .filter(last -> last.time() <= from && tree.entryBefore(last.end()).batch().transactional())
-        .isPresent();
-  }
-
   /** Returns whether appends never paused for a quarter of the period that ends now. */
   boolean hasAppendedSteadily(long from, long now) {
     long next = now;

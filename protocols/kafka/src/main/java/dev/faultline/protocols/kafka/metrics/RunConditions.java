@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.RoundTrips;
@@ -28,8 +29,8 @@ public final class RunConditions {
 
   private final RoundTrips roundTrips;
   private final List<Effect.Noise> degradations;
-  private final List<String> statedCaveats;
-  private final Optional<String> unevenKeys;
+  private final List<Diagnostic> knownDifferences;
+  private final Optional<Diagnostic> unevenKeys;
   private final boolean mayLosePower;
   private final boolean onlyStopsGracefully;
   private final long loadPeakEnd;
@@ -37,14 +38,14 @@ public final class RunConditions {
   private RunConditions(
       RoundTrips roundTrips,
       List<Effect.Noise> degradations,
-      List<String> statedCaveats,
-      Optional<String> unevenKeys,
+      List<Diagnostic> knownDifferences,
+      Optional<Diagnostic> unevenKeys,
       boolean mayLosePower,
       boolean onlyStopsGracefully,
       long loadPeakEnd) {
     this.roundTrips = roundTrips;
     this.degradations = degradations;
-    this.statedCaveats = statedCaveats;
+    this.knownDifferences = knownDifferences;
     this.unevenKeys = unevenKeys;
     this.mayLosePower = mayLosePower;
     this.onlyStopsGracefully = onlyStopsGracefully;
@@ -52,26 +53,26 @@ public final class RunConditions {
   }
 
   public static RunConditions of(ResolvedClusterConfig plan, RunSettings run) {
-    ScenarioCaveats caveats = new ScenarioCaveats(plan, run);
+    ScenarioDifferences differences = new ScenarioDifferences(plan, run);
     PlannedFaults faults = PlannedFaults.of(run);
     List<Effect> downs = faults.effects().filter(Effect::keepsDown).toList();
     return new RunConditions(
         new RoundTrips(run.network(), run.placement()),
         faults.network().toList(),
-        caveats.sentences(),
-        caveats.unevenKeys(),
+        differences.ofFaults(),
+        differences.unevenKeys(),
         downs.stream().anyMatch(Effect.Crash.class::isInstance),
         !downs.isEmpty() && downs.stream().allMatch(Effect.Stop.class::isInstance),
         LoadPeak.end(run));
   }
 
-  /** Returns the caveats that follow from the scenario alone. */
-  List<String> statedCaveats() {
-    return statedCaveats;
+  /** Returns the differences from Kafka that follow from the scenario alone. */
+  public List<Diagnostic> knownDifferences() {
+    return knownDifferences;
   }
 
-  /** Returns the caveat on keys that load the partitions unevenly. */
-  Optional<String> unevenKeys() {
+  /** Returns the note on keys that load the partitions unevenly. */
+  Optional<Diagnostic> unevenKeys() {
     return unevenKeys;
   }
 

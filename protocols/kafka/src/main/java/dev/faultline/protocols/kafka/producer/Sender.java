@@ -14,7 +14,6 @@ import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.Acknowledged;
 import dev.faultline.protocols.kafka.KafkaFact.BatchCut;
 import dev.faultline.protocols.kafka.KafkaFact.BatchDelayed;
-import dev.faultline.protocols.kafka.KafkaFact.FailedWithUnknownOutcome;
 import dev.faultline.protocols.kafka.KafkaFact.SendFailed;
 import dev.faultline.protocols.kafka.KafkaFact.TimedOutWithFullBuffer;
 import dev.faultline.protocols.kafka.KafkaFact.WorkPending;
@@ -466,9 +465,6 @@ public final class Sender {
       route(batch.queue);
     } else {
       batch.reportError(error.label());
-      if (batch.mayBeWritten && transactionalId.isEmpty()) {
-        context.report(new FailedWithUnknownOutcome(error.label()));
-      }
       fail(batch);
     }
   }

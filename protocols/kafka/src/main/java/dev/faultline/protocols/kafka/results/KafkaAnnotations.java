@@ -13,7 +13,6 @@ import java.util.Optional;
 /**
  * What the outputs show of a run beside its figures.
  *
- * @param caveats the differences from Kafka that this run's result depends on, a sentence each
  * @param producerWaits what sends waited for inside their producer, a sentence each
  * @param longestBlockNanos the longest wait of a send for {@code buffer.memory}
  * @param skippedByReset the records that groups passed by a reset to the latest offset
@@ -22,7 +21,6 @@ import java.util.Optional;
  * @param lostAppends when records were appended that were truncated later
  */
 public record KafkaAnnotations(
-    List<String> caveats,
     List<String> producerWaits,
     long longestBlockNanos,
     long skippedByReset,
@@ -46,7 +44,6 @@ public record KafkaAnnotations(
   static final KafkaAnnotations NONE =
       new KafkaAnnotations(
           List.of(),
-          List.of(),
           0,
           0,
           Map.of(),
@@ -56,7 +53,6 @@ public record KafkaAnnotations(
           List.of());
 
   public KafkaAnnotations {
-    caveats = List.copyOf(caveats);
     producerWaits = List.copyOf(producerWaits);
     committedLags = Map.copyOf(committedLags);
     evictions = List.copyOf(evictions);

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.results;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.LagSample;
@@ -16,12 +17,13 @@ import java.util.stream.Stream;
 
 /** The member {@code log} of a run's JSON object. */
 record KafkaMetricsJson(KafkaMetricCalculator log, KafkaAnnotations annotations) {
-  static Map<String, Object> of(KafkaMetricCalculator log, KafkaAnnotations annotations) {
+  static Map<String, Object> of(
+      KafkaMetricCalculator log, KafkaAnnotations annotations, List<Diagnostic> diagnostics) {
     Map<String, Object> json = new KafkaMetricsJson(log, annotations).all();
     json.put("logBytes", annotations.logSizes().peakBytes());
     json.put("sendBlockedMillis", Duration.ofNanos(annotations.longestBlockNanos()));
     json.put("producerWaits", annotations.producerWaits());
-    json.put("unlikeKafka", annotations.caveats());
+    json.put("unlikeKafka", diagnostics.stream().map(Diagnostic::sentence).toList());
     return json;
   }
 

@@ -42,7 +42,6 @@ final class KafkaSummaryFormatter {
     text.logSize();
     text.partitions();
     text.consumers();
-    text.unlessEmpty("unlike Kafka", annotations.caveats());
     return List.copyOf(text.rows);
   }
 

@@ -4,6 +4,7 @@ import static dev.faultline.protocols.kafka.config.KafkaCorrection.KAFKA_ALWAYS_
 import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECOVERY_BOUND_IGNORES_IMPOSSIBLE_SENDS;
 
 import dev.faultline.check.FactCoverageGoal;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.disk.Disk;
 import dev.faultline.fault.AddPartitions;
 import dev.faultline.fault.ReadinessProbe;
@@ -47,6 +48,7 @@ import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PartitionedTopics;
@@ -64,12 +66,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The brokers, controllers, consumers and producers of one cluster. */
 public final class KafkaDeployment
     implements DeclaredDeployment<KafkaMessage>,
         MetricCollector.Provider,
+        DiagnosticProvider,
         RunRequirements,
         RunDependentDeployment,
         PartitionedTopics {
@@ -293,6 +297,11 @@ public final class KafkaDeployment
             KafkaConfigWarnings.misfits(plan, run).stream(),
             ReplicaPlacementCheck.of(setup.layout(), run.placement().sites()).stream())
         .toList();
+  }
+
+  @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return conditions.knownDifferences();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.faultline.protocols.kafka.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaSafetyRules;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
@@ -8,6 +10,7 @@ import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.flawed.FlawTrackingKafkaRules;
 import dev.faultline.protocols.kafka.flawed.KafkaFlaws;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
+import dev.faultline.protocols.kafka.metrics.KafkaDiagnostics;
 import dev.faultline.protocols.kafka.producer.RecordsWorkloadService;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -24,7 +27,8 @@ import java.util.stream.Stream;
 
 /** The protocol {@code kafka}. */
 @BuiltInProtocol(KafkaProtocol.NAME)
-public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
+public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig>
+    implements ModelScope.Provider {
   static final String NAME = "kafka";
 
   public KafkaProtocol() {
@@ -38,6 +42,39 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig> {
                     ResolvedClusterConfig.BROKERS,
                     ResolvedClusterConfig.CONTROLLERS,
                     ResolvedClusterConfig.CONSUMERS)));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "Kafka 4.3 and its Java clients",
+        List.of(
+            "replication and elections",
+            "timeouts, retries and batching",
+            "idempotence and transactions",
+            "consumer groups and rebalances",
+            "retention and reassignments"),
+        List.of(
+            "other clients",
+            "broker throughput",
+            "start-up and log recovery time",
+            "data from before the run",
+            "other versions",
+            "records without keys",
+            "TCP windows",
+            "changes of settings during a run",
+            "compaction",
+            "compression",
+            "quotas",
+            "security",
+            "tiered storage",
+            "share groups",
+            "Kafka Streams"));
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return KafkaDiagnostics.ALL;
   }
 
   @Override

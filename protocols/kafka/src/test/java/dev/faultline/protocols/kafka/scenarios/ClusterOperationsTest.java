@@ -116,8 +116,7 @@ class ClusterOperationsTest {
             factor.equals("1x")
                 ? "faults=[]"
                 : "faults=[{at: 6s, for: 1s, disk: {target: b1, sync: " + factor + "}}]");
-    assertThat(run.row("unlike Kafka").stream().anyMatch(each -> each.contains("two indexes")))
-        .isEqualTo(isSaid);
+    assertThat(run.diagnostics().contains("two indexes")).isEqualTo(isSaid);
   }
 
   @Test

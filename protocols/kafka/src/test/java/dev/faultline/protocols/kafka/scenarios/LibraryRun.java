@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.scenarios;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.kafka.results.KafkaMetric;
 import dev.faultline.protocols.kafka.results.KafkaMetricCalculator;
 import dev.faultline.protocols.kafka.results.KafkaRunMetrics.GroupFigures;
@@ -58,6 +59,13 @@ record LibraryRun(RunResult result) {
         .filter(row -> row.name().equals(name))
         .flatMap(row -> row.items().stream())
         .toList();
+  }
+
+  /** Returns the diagnostics that the run has found, one on each line, with their ids. */
+  String diagnostics() {
+    return result.measurements().diagnostics().stream()
+        .map(Diagnostic::toString)
+        .collect(Collectors.joining("\n"));
   }
 
   KafkaMetricCalculator log() {

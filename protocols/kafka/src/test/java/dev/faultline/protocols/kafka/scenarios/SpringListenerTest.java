@@ -70,6 +70,6 @@ class SpringListenerTest {
                 + exactlyOnce
                 + " }",
             "faults=[{at: 8s, for: " + pause + ", pause: {target: b2}}]");
-    assertThat(run.text("unlike Kafka").contains(words)).isEqualTo(isNamed);
+    assertThat(run.diagnostics().contains(words)).isEqualTo(isNamed);
   }
 }

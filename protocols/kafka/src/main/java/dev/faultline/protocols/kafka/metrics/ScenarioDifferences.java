@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
@@ -20,25 +21,27 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Names the differences from Kafka that a scenario's keys and faults depend on. */
-record ScenarioCaveats(ResolvedClusterConfig plan, RunSettings run) {
+record ScenarioDifferences(ResolvedClusterConfig plan, RunSettings run) {
   /** With so many keys for each partition, the busiest one is close to the mean. */
   private static final int ENOUGH_KEYS = 50;
 
   /** The load of the busiest partition, in times the mean, from which it is named. */
   private static final double NOTABLE_SKEW = 1.5;
 
-  List<String> sentences() {
+  List<Diagnostic> ofFaults() {
     return Stream.of(
             when(
                 jumps(FaultTargetMatcher.ofClients(run), atLeast(Duration.ofSeconds(1))),
-                "a jump of a producer's clock changed only its timestamps; Kafka's also measures its timeouts by that clock"),
+                KafkaDiagnostics.PRODUCER_CLOCK.of(
+                    "a jump of a producer's clock changes only its timestamps; Kafka's also measures its timeouts by that clock")),
             when(
                 plan.groups().stream()
                     .anyMatch(group ->
                         jumps(
                             matcher(ResolvedClusterConfig.CONSUMERS),
                             by -> endangersMembership(by, group.consumer()))),
-                "a jump of a consumer's clock had no effect; Kafka's times its heartbeats and polls by that clock, and can drop out of its group"),
+                KafkaDiagnostics.CONSUMER_CLOCK.of(
+                    "a jump of a consumer's clock has no effect; Kafka's times its heartbeats and polls by that clock, and can drop out of its group")),
             when(
                 jumps(
                     matcher(
@@ -46,14 +49,16 @@ record ScenarioCaveats(ResolvedClusterConfig plan, RunSettings run) {
                             ? ResolvedClusterConfig.BROKERS
                             : ResolvedClusterConfig.CONTROLLERS),
                     atLeast(plan.config().broker().controllerQuorumFetchTimeout())),
-                "a jump of a controller's clock did not affect the quorum; in Kafka it can start or delay an election"),
+                KafkaDiagnostics.CONTROLLER_CLOCK.of(
+                    "a jump of a controller's clock does not affect the quorum; in Kafka it can start or delay an election")),
             when(
                 PlannedFaults.of(run)
                     .effects()
                     .anyMatch(effect ->
                         effect instanceof Effect.CorruptDisk corrupt
                             && matcher(ResolvedClusterConfig.BROKERS).mayBeHitBy(corrupt.target())),
-                "a broker drops damaged records at its next start, and serves none; Kafka checks only unflushed segments, so readers can stop at such a record"))
+                KafkaDiagnostics.DAMAGED_RECORDS.of(
+                    "a broker drops damaged records at its next start, and serves none; Kafka checks only unflushed segments, so readers can stop at such a record")))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -83,7 +88,7 @@ record ScenarioCaveats(ResolvedClusterConfig plan, RunSettings run) {
   }
 
   /** One key, or another distribution, is skew on purpose. */
-  Optional<String> unevenKeys() {
+  Optional<Diagnostic> unevenKeys() {
     return run.workload()
         .filter(any -> run.operations().isEmpty() || run.replayed())
         .map(WorkloadSettings::keys)
@@ -95,7 +100,7 @@ record ScenarioCaveats(ResolvedClusterConfig plan, RunSettings run) {
                 .findFirst());
   }
 
-  private static Optional<String> skew(int keys, ResolvedTopicConfig topic) {
+  private static Optional<Diagnostic> skew(int keys, ResolvedTopicConfig topic) {
     if (keys >= ENOUGH_KEYS * topic.partitions()) {
       return Optional.empty();
     }
@@ -107,18 +112,20 @@ record ScenarioCaveats(ResolvedClusterConfig plan, RunSettings run) {
     long empty = IntStream.of(counts).filter(count -> count == 0).count();
     return when(
         skew >= NOTABLE_SKEW,
-        "the "
-            + keys
-            + " keys give one partition of "
-            + topic.name()
-            + " "
-            + NumberFormats.plain(Math.round(10 * skew) / 10.0)
-            + " times its share"
-            + (empty == 0 ? "" : ", and " + empty + " no record")
-            + "; raise workload.keys.count if your records have more keys, or none");
+        KafkaDiagnostics.UNEVEN_KEYS
+            .of(
+                "the "
+                    + keys
+                    + " keys give one partition of "
+                    + topic.name()
+                    + " "
+                    + NumberFormats.plain(Math.round(10 * skew) / 10.0)
+                    + " times its share"
+                    + (empty == 0 ? "" : ", and " + empty + " no record"))
+            .withRemedy("raise workload.keys.count if your records have more keys, or none"));
   }
 
-  private static Optional<String> when(boolean applies, String sentence) {
-    return applies ? Optional.of(sentence) : Optional.empty();
+  private static Optional<Diagnostic> when(boolean applies, Diagnostic diagnostic) {
+    return applies ? Optional.of(diagnostic) : Optional.empty();
   }
 }

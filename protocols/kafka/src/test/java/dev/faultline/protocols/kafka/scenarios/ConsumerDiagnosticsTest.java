@@ -15,8 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a summary says about consumers beside the figures. */
-class ConsumerCaveatsTest {
-  private static final String UNLIKE = "unlike Kafka";
+class ConsumerDiagnosticsTest {
 
   private static LibraryRun run(int consumers, String faults, String... overrides) {
     List<String> all =
@@ -31,13 +30,13 @@ class ConsumerCaveatsTest {
   }
 
   private static boolean says(LibraryRun run, String words) {
-    return run.row(UNLIKE).stream().anyMatch(sentence -> sentence.contains(words));
+    return run.diagnostics().contains(words);
   }
 
   @Test
   void groupWithoutFaultsHasNone() {
-    assertThat(run(2, "").row(UNLIKE)).isEmpty();
-    assertThat(run(2, "", CONSUMER + "group.protocol=consumer").row(UNLIKE)).isEmpty();
+    assertThat(run(2, "").diagnostics()).isEmpty();
+    assertThat(run(2, "", CONSUMER + "group.protocol=consumer").diagnostics()).isEmpty();
   }
 
   @ParameterizedTest
@@ -184,26 +183,5 @@ class ConsumerCaveatsTest {
         .map(Problem::cause)
         .flatMap(Optional::stream)
         .toList();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "app, false, 0/s, true",
-    "app, true, 0/s, false",
-    "app, false, 5/s, false",
-    "null, false, 0/s, false"
-  })
-  void markerAtTheEndOfAnIdlePartitionIsNamed(
-      String transactionalId, boolean autoCommit, String laterRate, boolean isNamed) {
-    LibraryRun run =
-        run(
-            1,
-            "",
-            "workload={ clients: 1, keys: { count: 100 }, arrivals: { curve: [{ at: 0s, rate: 5/s }, { at: 12s, rate: 5/s }, { at: 12s, rate: "
-                + laterRate
-                + " }] } }",
-            "system.config.producer.transactional.id=" + transactionalId,
-            CONSUMER + "enable.auto.commit=" + autoCommit);
-    assertThat(says(run, "omits transaction markers")).isEqualTo(isNamed);
   }
 }

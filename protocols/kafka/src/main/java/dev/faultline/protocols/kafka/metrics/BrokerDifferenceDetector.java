@@ -1,6 +1,6 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import dev.faultline.figures.Caveats;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.kafka.KafkaFact.AppendsSlowed;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.BrokerRegistered;
@@ -20,12 +20,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Names the differences from Kafka's servers that may have made this run's result too optimistic.
  */
-final class BrokerCaveatCollector {
+final class BrokerDifferenceDetector {
   /** Kafka's {@code initial.broker.registration.timeout.ms}. */
   private static final long REGISTRATION_TIMEOUT_NANOS = 60_000_000_000L;
 
@@ -38,22 +39,9 @@ final class BrokerCaveatCollector {
   /** A broker that gets so much within a run has gigabytes to recover after some hours. */
   private static final long NOTABLE_LOG_BYTES = 10_000_000;
 
-  /** In the order in which they are shown. */
-  private enum Kind {
-    SLOW_DISK,
-    SLOW_FLUSH,
-    CAPACITY,
-    COPY,
-    KEY_ORDER,
-    LEADER_CHANGE,
-    RECOVERY,
-    COMBINED_FLUSH,
-    REGISTRATION
-  }
-
   private record Election(NodeId broker, long time) {}
 
-  private final Caveats<Kind> caveats = new Caveats<>();
+  private final Consumer<Diagnostic> report;
   private final ClusterLayout layout;
   private final RunConditions conditions;
   private final Set<NodeId> shutDownCleanly = new HashSet<>();
@@ -70,8 +58,12 @@ final class BrokerCaveatCollector {
   private @Nullable Election lastElection;
   private int simultaneousElections;
 
-  BrokerCaveatCollector(
-      ClusterLayout layout, List<PartitionMetricCollector> partitions, RunConditions conditions) {
+  BrokerDifferenceDetector(
+      ClusterLayout layout,
+      List<PartitionMetricCollector> partitions,
+      RunConditions conditions,
+      Consumer<Diagnostic> report) {
+    this.report = report;
     this.conditions = conditions;
     this.partitions = partitions;
     this.layout = layout;
@@ -86,19 +78,23 @@ final class BrokerCaveatCollector {
       case BecameLeader leader when leader.epoch() > 0 -> elected(node, time);
       case ReplicasAssigned assigned -> assigned(assigned);
       case AppendsSlowed(long nanos) ->
-          caveats.add(
-              Kind.SLOW_DISK,
-              "an append to the slow disk of "
-                  + node
-                  + " was assumed to take "
-                  + NumberFormats.scaledDuration(nanos)
-                  + ", the factor times appendTime, without waiting for other appends; reads stayed fast, but a slow leader in Kafka can drop healthy followers from the ISR");
+          report.accept(
+              KafkaDiagnostics.SLOW_DISK
+                  .of(
+                      "an append to the slow disk of "
+                          + node
+                          + " was assumed to take "
+                          + NumberFormats.scaledDuration(nanos)
+                          + ", the factor times appendTime, without waiting for other appends; reads stayed fast, but a slow leader in Kafka can drop healthy followers from the ISR")
+                  .withSubject("append"));
       case FlushesSlowed() ->
-          caveats.add(
-              Kind.SLOW_FLUSH,
-              "a flush on the slow disk of "
-                  + node
-                  + " took one sync; Kafka syncs the segment and two indexes in turn, for each partition");
+          report.accept(
+              KafkaDiagnostics.SLOW_DISK
+                  .of(
+                      "a flush on the slow disk of "
+                          + node
+                          + " took one sync; Kafka syncs the segment and two indexes in turn, for each partition")
+                  .withSubject("flush"));
       default -> {}
     }
   }
@@ -110,12 +106,14 @@ final class BrokerCaveatCollector {
     lastElection = election;
     if (simultaneousElections == NOTABLE_LEADERSHIPS
         && layout.plan().config().leaderChange().equals(KafkaConfig.DEFAULT.leaderChange())) {
-      caveats.add(
-          Kind.LEADER_CHANGE,
-          broker
-              + " took over "
-              + NOTABLE_LEADERSHIPS
-              + " or more partitions as fast as one; Kafka syncs a file for each, so raise leaderChange");
+      report.accept(
+          KafkaDiagnostics.LEADER_CHANGE
+              .of(
+                  broker
+                      + " took over "
+                      + NOTABLE_LEADERSHIPS
+                      + " or more partitions as fast as one; Kafka syncs a file for each")
+              .withRemedy("raise leaderChange"));
     }
   }
 
@@ -136,25 +134,26 @@ final class BrokerCaveatCollector {
   private void recovered(NodeId broker, LogRecovered recovery, long time) {
     restartedAt.put(broker, time);
     if (recovery.blankDisk()) {
-      caveats.add(
-          Kind.COPY,
-          broker + " had to copy only the records of this run; a real broker takes much longer");
+      report.accept(
+          KafkaDiagnostics.COPY_TIME.of(
+              broker
+                  + " had to copy only the records of this run; a Kafka broker takes much longer"));
     } else if (stoppedUncleanly.contains(broker) && recovery.end().offset() > 0) {
       recoveredUncleanly.add(broker);
       long records = recoveredRecords.merge(broker, recovery.end().offset(), Long::sum);
       if (conditions.onlyStopsGracefully()) {
-        caveats.add(
-            Kind.RECOVERY,
-            broker
-                + " did not complete a controlled shutdown, yet recovered its logs in no time; Kafka can need minutes");
+        report.accept(
+            KafkaDiagnostics.LOG_RECOVERY.of(
+                broker
+                    + " did not complete a controlled shutdown, yet recovered its logs in no time; Kafka can need minutes"));
       } else if (lacksReplicas(recovery.partition())
           || records * layout.plan().config().recordBytes() >= NOTABLE_LOG_BYTES) {
         addRecovery();
       }
       if (conditions.mayLosePower() && layout.plan().controllers().contains(broker)) {
-        caveats.add(
-            Kind.COMBINED_FLUSH,
-            "each metadata write also flushed the logs of its node, so a power loss can lose more in Kafka");
+        report.accept(
+            KafkaDiagnostics.SHARED_FLUSH.of(
+                "each metadata write also flushed the logs of its node, so a power loss can lose more in Kafka"));
       }
     }
   }
@@ -171,39 +170,40 @@ final class BrokerCaveatCollector {
    * later.
    */
   private void addRecovery() {
-    caveats.add(
-        Kind.RECOVERY,
-        "brokers recovered their logs in no time; after an unclean shutdown Kafka can need minutes");
+    report.accept(
+        KafkaDiagnostics.LOG_RECOVERY.of(
+            "brokers recovered their logs in no time; after an unclean shutdown Kafka can need minutes"));
   }
 
   private void registered(NodeId broker, long time) {
     down.remove(broker);
     if (time - restartedAt.getOrDefault(broker, time) > REGISTRATION_TIMEOUT_NANOS) {
-      caveats.add(
-          Kind.REGISTRATION,
-          broker + " waited over 60 s to register; Kafka exits then, and needs another restart");
+      report.accept(
+          KafkaDiagnostics.REGISTRATION_TIMEOUT.of(
+              broker
+                  + " waited over 60 s to register; Kafka exits then, and needs another restart"));
     }
   }
 
   private void assigned(ReplicasAssigned assigned) {
     if (assigned.replicas().size() > layout.topic(assigned.partition()).replicationFactor()) {
-      caveats.add(
-          Kind.COPY,
-          "the reassignment copied only the records of this run, without a throttle; a real one takes much longer");
+      report.accept(
+          KafkaDiagnostics.COPY_TIME.of(
+              "the reassignment copied only the records of this run, without a throttle; one in Kafka takes much longer"));
     } else if (layout.replicas(assigned.partition()).isEmpty()) {
-      caveats.add(
-          Kind.KEY_ORDER,
-          "added partitions take over keys, whose order across partitions is not checked");
+      report.accept(
+          KafkaDiagnostics.KEY_ORDER.of(
+              "added partitions take over keys, whose order across partitions is not checked"));
     }
   }
 
-  /** Returns the caveats, given the bytes that all replicas appended in each second. */
-  List<String> caveats(double bytesPerSecond) {
+  /** Ends the run, given the bytes that all replicas appended in each second. */
+  void finish(double bytesPerSecond) {
     if (bytesPerSecond / layout.plan().brokers().size() > NOTABLE_BYTES_PER_SECOND) {
-      caveats.add(
-          Kind.CAPACITY,
-          "brokers have no limit on throughput but network.nodeBandwidth and system.serviceTime, if you set them");
+      report.accept(
+          KafkaDiagnostics.BROKER_THROUGHPUT
+              .of("brokers took a load at which the disks and networks of Kafka's can fall behind")
+              .withRemedy("limit them with network.nodeBandwidth and system.serviceTime"));
     }
-    return caveats.sentences();
   }
 }

@@ -11,16 +11,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a summary says about producers and connections beside the figures. */
-class ProducerCaveatsTest {
+class ProducerDiagnosticsTest {
   private static final String WINDOW = "no TCP window";
   private static final String ONE_PARTITION = BROKER + "num.partitions=1";
 
-  private static String caveats(String... overrides) {
-    return String.join("\n", runCluster(overrides).row("unlike Kafka"));
+  private static String diagnostics(String... overrides) {
+    return runCluster(overrides).diagnostics();
   }
 
   /** Runs one partition on b1 at 20 records a second. */
-  private static String caveatsOfLoad(int recordBytes, String... overrides) {
+  private static String diagnosticsOfLoad(int recordBytes, String... overrides) {
     String[] all = overrides;
     for (String each :
         new String[] {
@@ -31,7 +31,7 @@ class ProducerCaveatsTest {
         }) {
       all = Scenarios.prepend(each, all);
     }
-    return caveats(all);
+    return diagnostics(all);
   }
 
   private static String[] remote(String far) {
@@ -45,13 +45,15 @@ class ProducerCaveatsTest {
   @ParameterizedTest
   @CsvSource({"c1, producer c1 to b1", "b3, follower b3 to b1", "r1, consumer r1 to b1"})
   void aRemoteConnectionIsNamedIfItExceedsTheSocketBuffers(String far, String connection) {
-    assertThat(caveatsOfLoad(100_000, remote(far))).containsOnlyOnce(WINDOW).contains(connection);
-    assertThat(caveatsOfLoad(2_000, remote(far))).doesNotContain(WINDOW);
+    assertThat(diagnosticsOfLoad(100_000, remote(far)))
+        .containsOnlyOnce(WINDOW)
+        .contains(connection);
+    assertThat(diagnosticsOfLoad(2_000, remote(far))).doesNotContain(WINDOW);
   }
 
   @Test
   void waitingForBandwidthIsNoRoundTrip() {
-    assertThat(caveatsOfLoad(500_000, "network.bandwidth=100Mbit/s")).doesNotContain(WINDOW);
+    assertThat(diagnosticsOfLoad(500_000, "network.bandwidth=100Mbit/s")).doesNotContain(WINDOW);
   }
 
   @ParameterizedTest
@@ -59,38 +61,38 @@ class ProducerCaveatsTest {
   void theLatencyOfAFaultCounts(String to, boolean isNamed) {
     String fault =
         "faults=[{at: 6s, for: 3s, network: {from: b1, to: " + to + ", latency: 100ms}}]";
-    assertThat(caveatsOfLoad(100_000, fault).contains(WINDOW)).isEqualTo(isNamed);
+    assertThat(diagnosticsOfLoad(100_000, fault).contains(WINDOW)).isEqualTo(isNamed);
   }
 
   @ParameterizedTest
   @CsvSource({"false, 10000, true", "true, 10000, true", "false, 20000, false"})
   void cutBatchesAreNamed(boolean idempotent, int limit, boolean isNamed) {
-    String caveats =
-        caveatsOfLoad(
+    String diagnostics =
+        diagnosticsOfLoad(
             4000,
             PRODUCER + "enable.idempotence=" + idempotent,
             PRODUCER + "linger.ms=500",
             BROKER + "message.max.bytes=" + limit);
-    assertThat(caveats.contains("splits them")).isEqualTo(isNamed);
+    assertThat(diagnostics.contains("splits them")).isEqualTo(isNamed);
   }
 
   @ParameterizedTest
   @CsvSource({"40000, true", "33554432, false"})
   void aTimeoutIsNamedIfTheBufferIsFull(int bufferMemory, boolean isNamed) {
-    String caveats =
-        caveats(
+    String diagnostics =
+        diagnostics(
             "duration=15s",
             PRODUCER + "buffer.memory=" + bufferMemory,
             PRODUCER + "request.timeout.ms=3s",
             "faults=[{at: 6s, for: 8s, crash: {target: b1}}]");
-    assertThat(caveats.contains("buffer was full")).isEqualTo(isNamed);
+    assertThat(diagnostics.contains("buffer was full")).isEqualTo(isNamed);
   }
 
   @ParameterizedTest
   @CsvSource({"'[[b5]]', true", "'[[b5, b1, b2]]', false"})
   void aMarkerForAPartitionWithoutLeaderIsNamed(String replicas, boolean isNamed) {
-    String caveats =
-        caveats(
+    String diagnostics =
+        diagnostics(
             "duration=20s",
             "system.nodes.brokers=5",
             "system.config.commitInterval=5s",
@@ -99,14 +101,7 @@ class ProducerCaveatsTest {
             PRODUCER + "request.timeout.ms=1s",
             PRODUCER + "delivery.timeout.ms=2s",
             "faults=[{at: 7s, for: 10s, stop: {target: b5}}]");
-    assertThat(caveats.contains("marker waited")).isEqualTo(isNamed);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"c1, true", "clients, true", "b1, false"})
-  void aJumpOfAProducersClockIsNamed(String target, boolean isNamed) {
-    String fault = "faults=[{at: 6s, clock: {target: " + target + ", jump: 1m}}]";
-    assertThat(caveats("duration=8s", fault).contains("producer's clock")).isEqualTo(isNamed);
+    assertThat(diagnostics.contains("marker waited")).isEqualTo(isNamed);
   }
 
   @ParameterizedTest
@@ -117,19 +112,19 @@ class ProducerCaveatsTest {
   })
   void failuresOfTheTransactionLogAreNamed(
       String fault, String targets, boolean isUnderMinIsr, boolean hasLoss) {
-    String caveats =
-        caveats(
+    String diagnostics =
+        diagnostics(
             "duration=25s",
             PRODUCER + "transactional.id=tx",
             "faults=[{at: 6s, for: 12s, " + fault + ": {target: [" + targets + "]}}]");
-    assertThat(caveats.contains("below its minimum ISR")).isEqualTo(isUnderMinIsr);
-    assertThat(caveats.contains("stay blocked")).isEqualTo(hasLoss);
+    assertThat(diagnostics.contains("below its minimum ISR")).isEqualTo(isUnderMinIsr);
+    assertThat(diagnostics.contains("stay blocked")).isEqualTo(hasLoss);
   }
 
   @Test
   void aFullBatchThatNoRecordWouldJoinIsNotNamedAsCut() {
     assertThat(
-            caveatsOfLoad(
+            diagnosticsOfLoad(
                 6000,
                 "workload.arrivals=constant",
                 BROKER + "message.max.bytes=10000",
@@ -141,7 +136,7 @@ class ProducerCaveatsTest {
   @Test
   void aResetOfAnOldBatchIsNoTimeout() {
     assertThat(
-            caveats(
+            diagnostics(
                 "duration=16s",
                 ONE_PARTITION,
                 PRODUCER + "buffer.memory=40000",
@@ -151,26 +146,14 @@ class ProducerCaveatsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, true", "100, false"})
-  void anErrorThatCountsAsATimeoutIsNamed(int retries, boolean isNamed) {
-    String caveats =
-        caveats(
-            "duration=10s",
-            ONE_PARTITION,
-            PRODUCER + "retries=" + retries,
-            "faults=[{at: 6s, for: 2s, pause: {target: b2}}, {at: 7s, for: 2s, kill: {target: b1}}]");
-    assertThat(caveats.contains("NetworkException count as timed out")).isEqualTo(isNamed);
-  }
-
-  @ParameterizedTest
   @CsvSource({"2s, true", "20s, false"})
   void aTransactionThatOutlastsMaxBlockIsNamed(String maxBlock, boolean isNamed) {
-    String caveats =
-        caveats(
+    String diagnostics =
+        diagnostics(
             "duration=14s",
             PRODUCER + "transactional.id=tx",
             PRODUCER + "max.block.ms=" + maxBlock,
             "faults=[{at: 8s, for: 4s, pause: {target: b2}}]");
-    assertThat(caveats.contains("max.block.ms")).isEqualTo(isNamed);
+    assertThat(diagnostics.contains("max.block.ms")).isEqualTo(isNamed);
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.kafka.metrics;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.protocols.kafka.KafkaFact.BytesCarried;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
@@ -7,14 +8,14 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Names the connection that carried the most in a round trip, if Kafka's default socket buffers
  * allow less. The simulated TCP has no window.
  */
-final class SocketBufferCaveatCollector {
+final class SocketBufferDifferenceDetector {
   /** Who opens a connection, with the smaller of its two buffers and the settings of both. */
   private enum Role {
     PRODUCER("producer", 102_400, "send.buffer.bytes and socket.receive.buffer.bytes"),
@@ -39,9 +40,9 @@ final class SocketBufferCaveatCollector {
   private final RunConditions conditions;
   private final Map<Link, Long> longestRoundTrips = new HashMap<>();
   private double mostWindows = 1;
-  private List<String> caveats = List.of();
+  private Optional<Diagnostic> worst = Optional.empty();
 
-  SocketBufferCaveatCollector(ClusterLayout layout, RunConditions conditions) {
+  SocketBufferDifferenceDetector(ClusterLayout layout, RunConditions conditions) {
     this.layout = layout;
     this.conditions = conditions;
   }
@@ -65,26 +66,27 @@ final class SocketBufferCaveatCollector {
             : layout.brokers().contains(node) ? Role.FOLLOWER : Role.CONSUMER;
     if (bytes / role.windowBytes > mostWindows) {
       mostWindows = bytes / role.windowBytes;
-      caveats =
-          List.of(
-              "connections have no TCP window: that of "
-                  + role.noun
-                  + " "
-                  + node
-                  + " to "
-                  + carried.broker()
-                  + " carried at least "
-                  + MetricUnit.BYTES.format(bytes)
-                  + " per round trip of "
-                  + NumberFormats.scaledDuration(roundTrip)
-                  + "; with Kafka's default "
-                  + role.settings
-                  + " it carries about "
-                  + MetricUnit.BYTES.format((double) role.windowBytes));
+      worst =
+          Optional.of(
+              KafkaDiagnostics.SOCKET_BUFFERS.of(
+                  "connections have no TCP window: that of "
+                      + role.noun
+                      + " "
+                      + node
+                      + " to "
+                      + carried.broker()
+                      + " carried at least "
+                      + MetricUnit.BYTES.format(bytes)
+                      + " per round trip of "
+                      + NumberFormats.scaledDuration(roundTrip)
+                      + "; with Kafka's default "
+                      + role.settings
+                      + " it carries about "
+                      + MetricUnit.BYTES.format((double) role.windowBytes)));
     }
   }
 
-  List<String> caveats() {
-    return caveats;
+  Optional<Diagnostic> worst() {
+    return worst;
   }
 }
