@@ -1,33 +1,34 @@
-import { Fragment } from 'preact';
 import type { RunData, ScopeData } from './data.ts';
 import { sentence } from './panels/words.ts';
 import { unbroken } from './time.ts';
+
+const MAIN_OMISSIONS = 3;
 
 /** The warnings and notes of a run, and what its model leaves out. */
 export function Diagnostics({ run: { diagnostics = [], scope } }: { run: RunData }) {
   if (diagnostics.length === 0 && !scope) return null;
   return (
-    <dl class="figures levels diagnostics">
+    <div class="diagnostics">
       {diagnostics.map(({ severity, id, text }, index) => (
-        <Fragment key={index}>
-          <dt class={`is-${severity}`}>{sentence(severity)}</dt>
-          <dd>
-            {unbroken(text)} <span class="faint">{id}</span>
-          </dd>
-        </Fragment>
+        <p key={index}>
+          <b>{`${sentence(severity)}:`}</b> {unbroken(text)} <span class="faint">{id}</span>
+        </p>
       ))}
       {scope && <Scope of={scope} />}
-    </dl>
+    </div>
   );
 }
 
 function Scope({ of: { system, modelled, notModelled } }: { of: ScopeData }) {
+  const others = notModelled.slice(MAIN_OMISSIONS);
   return (
-    <>
-      <dt>Modelled</dt>
-      <dd>{`${system}: ${modelled.join('; ')}`}</dd>
-      <dt>Not modelled</dt>
-      <dd>{notModelled.join('; ')}</dd>
-    </>
+    <details>
+      <summary>
+        <b>Not modelled:</b> {notModelled.slice(0, MAIN_OMISSIONS).join('; ')}
+        {others.length > 0 && `; ${others.length} more`}
+      </summary>
+      {others.length > 0 && <p>{`Also not modelled: ${others.join('; ')}.`}</p>}
+      <p>{`Modelled: ${system}: ${modelled.join('; ')}.`}</p>
+    </details>
   );
 }

@@ -15,9 +15,10 @@ export function Header(props: { runs: RunData[]; chosen: number; choose: (run: n
   const { runs, chosen, choose } = props;
   const run = runs[chosen];
   const expected = expectation(run);
+  const hasError = run.diagnostics?.some(({ severity }) => severity === 'error');
   return (
     <header class="top">
-      {run.problems && run.verdict === 'pass' ? (
+      {(run.problems || hasError) && run.verdict === 'pass' ? (
         <span class="verdict doubtful">! Passed with problems</span>
       ) : (
         <span class={`verdict ${run.verdict}`}>{VERDICTS[run.verdict]}</span>

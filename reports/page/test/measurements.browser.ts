@@ -79,9 +79,10 @@ for (const opening of ['faults', 'exception'] as const) {
       scope: { system: 'Store 2', modelled: ['reads'], notModelled: ['memory', 'TLS'] },
     });
     const { page, errors } = await open(browser, write(run), DESK);
+    await page.locator('.diagnostics summary').click();
     assert.match(
       await page.locator('.diagnostics').innerText(),
-      /Warning\s+<b>no markup<\/b> store\/clock\s+Modelled\s+Store 2: reads\s+Not modelled\s+memory; TLS/,
+      /Warning: <b>no markup<\/b> store\/clock\s+Not modelled: memory; TLS\s+Modelled: Store 2: reads/,
     );
     assert.deepEqual(errors, []);
   });

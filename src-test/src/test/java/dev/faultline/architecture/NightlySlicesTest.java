@@ -30,9 +30,8 @@ class NightlySlicesTest {
   void eachNightlyTestIsInExactlyOneSlice() throws IOException {
     Stream<TestClass> listed =
         lines().stream()
-            .flatMap(
-                words ->
-                    words.stream().skip(2).map(name -> new TestClass(Path.of(words.get(1)), name)));
+            .flatMap(words ->
+                words.stream().skip(2).map(name -> new TestClass(Path.of(words.get(1)), name)));
 
     assertThat(listed).containsExactlyInAnyOrderElementsOf(nightlyTests());
   }

@@ -22,7 +22,8 @@ public class StableApiTest {
   private static final Path PINNED = Release.UNRELEASED.resolve(ApiFile.FILE);
   private static final String PINNED_HEADER =
       "# The stable types and members that no release has. See ../README.md.\n";
-  private static final Path OVERVIEW = Release.ROOT.resolve("src-test/config/javadoc-overview.html");
+  private static final Path OVERVIEW =
+      Release.ROOT.resolve("src-test/config/javadoc-overview.html");
   private static final String LIST_START = "<!-- StableApiTest generates this list. -->\n<dl>\n";
 
   /**

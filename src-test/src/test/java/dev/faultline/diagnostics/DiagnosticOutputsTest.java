@@ -167,6 +167,43 @@ class DiagnosticOutputsTest {
         .contains("case.yaml:6:", "did you mean 'noisy/difference'?");
   }
 
+  @ParameterizedTest
+  @MethodSource("commands")
+  void noOutputHasASecret(String command) throws IOException {
+    String secret = "hunter2xyz";
+    Done done =
+        run(
+            command.equals("replay") ? "run" : command,
+            "",
+            "--json",
+            "--set",
+            "system.config.password=" + secret);
+
+    assertThat(done.output()).contains(FROM_FACTS, BEFORE_RUN).doesNotContain(secret);
+  }
+
+  @Test
+  void aCollectorThatThrowsIsAnErrorIfItMayHideOne() throws IOException {
+    String[] throwing = {"--set", "system.config.password=" + NoisyProtocol.THROWING};
+    Done done = run("run", "error: [" + FROM_FACTS + "]", throwing);
+
+    assertThat(done.exit()).isOne();
+    assertThat(inOneLine(done)).contains("diagnose() threw", "[figures/failed-collector]");
+    assertThat(run("run", "", throwing).exit()).isZero();
+  }
+
+  @Test
+  void theIdOfAnotherProtocolIsAccepted() throws IOException {
+    assertThat(run("validate", "ignore: [kafka/producer-clock]").exit()).isZero();
+  }
+
+  @Test
+  void aSweepRefusesToVaryTheSection() throws IOException {
+    assertThat(run("sweep --vary diagnostics.error=[load],[faults]", "ignore: [noisy]").output())
+        .hasLineCount(1)
+        .contains("the same for all points");
+  }
+
   @Test
   void anotherValueEndsTheWarningAboutItsDefault() throws IOException {
     assertThat(inOneLine(run("run", "", "--set", "system.config.retry=200ms")))

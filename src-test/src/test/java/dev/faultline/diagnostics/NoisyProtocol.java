@@ -34,10 +34,13 @@ public final class NoisyProtocol extends DeclaredProtocol<NoisyProtocol.Config>
           .map(kind -> new DiagnosticType("noisy/" + StoredDiagnostic.word(kind), kind, "Always."))
           .toList();
 
+  /** With this password, the collector throws. */
+  static final String THROWING = "throwing";
+
   private static final int BEFORE_RUN = 3;
 
   @NotSimulated("compression")
-  public record Config(Duration retry) {}
+  public record Config(Duration retry, String password) {}
 
   sealed interface Message {}
 
@@ -47,26 +50,31 @@ public final class NoisyProtocol extends DeclaredProtocol<NoisyProtocol.Config>
 
   record Served() implements Fact {}
 
-  record Cluster(DeploymentSpec<Message> spec)
+  record Cluster(DeploymentSpec<Message> spec, String password)
       implements DeclaredDeployment<Message>, DiagnosticProvider {
     @Override
     public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
       return isDefault.test("retry")
           ? TYPES.stream()
               .limit(BEFORE_RUN)
-              .map(type -> type.of("retry is at its default"))
+              .map(type -> type.of("retry is at its default").withRemedy("replace " + password))
               .toList()
           : List.of();
     }
 
     @Override
     public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
-      return List.of(new ServedCounter());
+      return List.of(new ServedCounter(password));
     }
   }
 
   private static final class ServedCounter implements DiagnosticCollector {
+    private final String password;
     private long served;
+
+    ServedCounter(String password) {
+      this.password = password;
+    }
 
     @Override
     public List<Class<? extends Fact>> observes() {
@@ -80,10 +88,14 @@ public final class NoisyProtocol extends DeclaredProtocol<NoisyProtocol.Config>
 
     @Override
     public List<Diagnostic> diagnose(long end) {
+      if (password.equals(THROWING)) {
+        throw new IllegalStateException("for the test");
+      }
       return TYPES.stream()
           .skip(BEFORE_RUN)
           .filter(type -> served > 0)
-          .map(type -> type.of(served + " were served").withRemedy("serve fewer"))
+          .map(type ->
+              type.of(served + " were served").withRemedy("serve fewer").withSubject(password))
           .toList();
     }
   }
@@ -104,7 +116,7 @@ public final class NoisyProtocol extends DeclaredProtocol<NoisyProtocol.Config>
 
   @Override
   public Config defaults() {
-    return new Config(Duration.ofMillis(100));
+    return new Config(Duration.ofMillis(100), "none");
   }
 
   @Override
@@ -120,7 +132,8 @@ public final class NoisyProtocol extends DeclaredProtocol<NoisyProtocol.Config>
                     Request::new,
                     Reply.class,
                     Reply::id,
-                    Reply::result)));
+                    Reply::result)),
+        config.password());
   }
 
   /** Its register stays empty, which is linearizable as long as clients only read. */

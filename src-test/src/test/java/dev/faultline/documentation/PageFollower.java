@@ -6,6 +6,7 @@ import dev.faultline.documentation.Page.Block;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -169,12 +170,13 @@ final class PageFollower {
   }
 
   private static boolean isTest(String name) {
+    PathMatcher pattern = Page.ROOT.getFileSystem().getPathMatcher("glob:" + name + ".java");
     // Only sources are searched: other tests create and delete files in the build's folders.
     try {
       for (Path module : Modules.all()) {
         Path tests = Page.ROOT.resolve(module).resolve("src/test");
         try (Stream<Path> files = Files.exists(tests) ? Files.walk(tests) : Stream.empty()) {
-          if (files.anyMatch(file -> file.endsWith(name + ".java"))) {
+          if (files.anyMatch(file -> pattern.matches(file.getFileName()))) {
             return true;
           }
         }

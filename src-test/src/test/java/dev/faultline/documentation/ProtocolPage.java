@@ -61,10 +61,24 @@ final class ProtocolPage {
   }
 
   private static String settings(Protocol<?> protocol) {
-    return settings("Settings", "`system.config`", Glossary.configuration(protocol))
-        + NestedSettings.of(protocol).stream()
-            .map(nested -> settings("Keys of " + code(nested.paths()), "key", nested.settings()))
-            .collect(Collectors.joining());
+    StringBuilder tables =
+        new StringBuilder(
+            settings("Settings", "`system.config`", Glossary.configuration(protocol)));
+    List<Glossary.Setting> previous = List.of();
+    for (var nested : NestedSettings.of(protocol)) {
+      String heading = "Keys of " + code(nested.paths());
+      List<String> omitted =
+          previous.stream()
+              .filter(setting -> !nested.settings().contains(setting))
+              .map(Glossary.Setting::name)
+              .toList();
+      tables.append(
+          omitted.size() == 1 && previous.containsAll(nested.settings())
+              ? "\n## %s\n\nThe keys above, without %s.\n".formatted(heading, code(omitted))
+              : settings(heading, "key", nested.settings()));
+      previous = nested.settings();
+    }
+    return tables.toString();
   }
 
   private static String settings(String heading, String column, List<Glossary.Setting> settings) {

@@ -97,12 +97,10 @@ public record CompletedRun(
 
   /** Returns every warning and note about the scenario and this run. */
   public Diagnostics diagnostics() {
-    Diagnostics known = ofScenario.get();
-    List<Diagnostic> relevant =
-        known.all().stream()
-            .filter(each -> !CommonDiagnostics.BEYOND_BUDGET.matches(each) || !wasUnharmed())
-            .toList();
-    return new Diagnostics(relevant, known.policy()).and(RunDiagnosticFinder.all(this));
+    return ofScenario
+        .get()
+        .except(each -> CommonDiagnostics.BEYOND_BUDGET.matches(each) && wasUnharmed())
+        .and(RunDiagnosticFinder.all(this));
   }
 
   /** The fault budget assumes the worst case, which then explains nothing. */

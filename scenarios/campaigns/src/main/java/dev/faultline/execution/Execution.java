@@ -319,6 +319,7 @@ public final class Execution {
       List<Checkpoint> checkpoints,
       boolean continued,
       long wallNanos) {
+    result.readings().figures().ifPresent(all -> all.redactWith(protocols.secrets()::redacted));
     return new CompletedRun(
         scenario,
         result,

@@ -1,10 +1,10 @@
 package dev.faultline.execution;
 
-import dev.faultline.check.ConsistencyRemarks;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
+import dev.faultline.check.ConsistencyRemarks;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;

@@ -54,9 +54,7 @@ public final class ScenarioDiagnostics {
   public static Diagnostics redacted(
       Scenario scenario, Protocols protocols, List<Diagnostic> found) {
     return new Diagnostics(
-        found.stream()
-            .map(each -> each.withText(protocols.secrets().redacted(each.text())))
-            .toList(),
+        Diagnostics.redacted(found, protocols.secrets()::redacted),
         DiagnosticPolicy.in(scenario.extensions()));
   }
 

@@ -54,7 +54,7 @@ public record Exploration(
     return new Diagnostics(
         excess.stream()
             .map(assumption ->
-                CommonDiagnostics.BEYOND_BUDGET.of(
+                CommonDiagnostics.BROKEN_ASSUMPTION.of(
                     "safety depends on " + assumption + ", which the search ignores"))
             .toList(),
         policy);

@@ -1,6 +1,7 @@
 package dev.faultline.sweep;
 
 import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.scenario.ExploreSection;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -85,6 +86,10 @@ public class SweepPointLoader {
           || axis.path().startsWith(ExploreSection.KEY + ".")) {
         throw new ScenarioException(
             "--vary " + axis.path() + ": only the command explore reads this section");
+      }
+      if (axis.path().split("[.\\[]", 2)[0].equals(DiagnosticPolicy.KEY)) {
+        throw new ScenarioException(
+            "--vary " + axis.path() + ": this section is the same for all points; use --set");
       }
       if (isListed && axis.affectsGenerator()) {
         throw new ScenarioException(

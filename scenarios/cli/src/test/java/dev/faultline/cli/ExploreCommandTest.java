@@ -293,7 +293,7 @@ class ExploreCommandTest {
 
     assertThat(answer.out())
         .containsPattern("warning +safety depends on")
-        .contains("[faults/beyond-budget]");
+        .contains("[faults/broken-assumption]");
   }
 
   static void assertRefused(Answer answer, String problem) {

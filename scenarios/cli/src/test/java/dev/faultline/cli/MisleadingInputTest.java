@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,5 +104,40 @@ class MisleadingInputTest {
 
     assertThat(answer.err()).hasLineCount(1).contains("warning", "line 2 has 0 between eu and us");
     assertThat(answer.out()).contains("p50 83 ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0 | true  | { a: [s1, c1..c4], b: [s2..s6, c5] }         | 5  | a has 4 of 5
+          2 | true  | { a: [s1, b1, c1..c4], b: [s2..s6, b2, c5] } | 5  | a has 4 of 5
+          0 | true  | [a, b, c]                                    | 1  | a has 1 of 1
+          0 | false | { a: [s1, c1..c4], b: [s2..s6, c5] }         | 5  |
+          1 | true  | { a: [s1, b1, c1..c4], b: [s2..s6, c5] }     | 5  |
+          0 | true  | [a, b, c]                                    | 20 |
+          """)
+  void zoneAwareRoutingWarnsOfUnevenClients(
+      int balancers, boolean aware, String zones, int clients, @Nullable String words) {
+    String scenario =
+        """
+        duration: 200ms
+        system:
+          protocol: balancer
+          nodes: { servers: 6, balancers: %d }
+          config: { routing: { zoneAware: %s } }
+        network: { zones: %s }
+        workload: { clients: %d, rate: 50/s, work: 1ms }
+        recovery: false
+        """
+            .formatted(balancers, aware, zones, clients);
+    String said = run(scenario, "").err();
+
+    if (words == null) {
+      assertThat(said).isEmpty();
+    } else {
+      assertThat(said).hasLineCount(1).contains("routing.zoneAware", words);
+    }
   }
 }

@@ -65,7 +65,7 @@ class ScheduleCommandsTest {
     Path recorded = folder.resolve("votes/seed-1");
 
     assertThat(ran.code()).isEqualTo(1);
-    assertThat(ran.err()).isEmpty();
+    assertThat(ran.complaints()).isEmpty();
     assertThat(ran.out())
         .contains("8 steps in", "crash n1", "in flight     RequestVote from n1 to n2");
     assertThat(shell.run("replay", recorded.toString()).out()).contains("the same run");

@@ -59,7 +59,8 @@ final class TestDiagnostics {
 
   /** Logs all that are not ignored, and returns the errors as the message of a failure. */
   Optional<String> report() {
-    Diagnostics all = beforeRuns.and(ofRuns.merged());
+    Diagnostics all =
+        beforeRuns.and(Diagnostics.redacted(ofRuns.merged(), protocols.secrets()::redacted));
     all.lines().forEach(ScenarioUnderTest::remark);
     return all.hasErrors()
         ? Optional.of(

@@ -2,34 +2,48 @@ package dev.faultline.scenario;
 
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.DiagnosticPolicy;
+import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.SpellingSuggester;
-import dev.faultline.simulation.Protocol;
+import dev.faultline.values.Lazy;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Rejects an unknown id in the section {@code diagnostics}, which would never match. */
 final class DiagnosticPolicyValidator {
   private DiagnosticPolicyValidator() {}
 
-  static void refuse(DiagnosticPolicy policy, Protocol<?> protocol, Value section) {
-    List<String> known =
-        Stream.concat(CommonDiagnostics.ALL.stream(), protocol.diagnosticTypes().stream())
-            .flatMap(type -> Stream.of(type.id(), DiagnosticPolicy.group(type.id())))
-            .distinct()
-            .toList();
-    refuse("ignore", policy.ignore(), known, section);
-    refuse("error", policy.error(), known, section);
-  }
-
-  private static void refuse(String key, List<String> ids, List<String> known, Value section) {
-    for (int i = 0; i < ids.size(); i++) {
-      String id = ids.get(i);
-      if (!known.contains(id)) {
-        throw section.refusal(
-            "%s[%s]: expected the id or group of a diagnostic that this system can get, got '%s'%s"
-                .formatted(key, i, id, SpellingSuggester.hint(id, known)));
+  /**
+   * The ids of other protocols are accepted, so that a comparison or a sweep can switch to them.
+   */
+  static void refuse(DiagnosticPolicy policy, Protocols protocols, String protocol, Value section) {
+    List<String> own =
+        names(Stream.concat(CommonDiagnostics.ALL.stream(), typesOf(protocol, protocols)));
+    Supplier<List<String>> others =
+        new Lazy<>(
+            () -> names(protocols.names().stream().flatMap(name -> typesOf(name, protocols))));
+    for (String key : List.of("ignore", "error")) {
+      List<String> ids = key.equals("ignore") ? policy.ignore() : policy.error();
+      for (int i = 0; i < ids.size(); i++) {
+        String id = ids.get(i);
+        if (!own.contains(id) && !others.get().contains(id)) {
+          throw section.refusal(
+              "%s[%s]: expected the id or group of a diagnostic, got '%s'%s"
+                  .formatted(key, i, id, SpellingSuggester.hint(id, own)));
+        }
       }
     }
+  }
+
+  private static Stream<DiagnosticType> typesOf(String protocol, Protocols protocols) {
+    return protocols.guarded(protocol).diagnosticTypes().stream();
+  }
+
+  private static List<String> names(Stream<DiagnosticType> types) {
+    return types
+        .flatMap(type -> Stream.of(type.id(), DiagnosticPolicy.group(type.id())))
+        .distinct()
+        .toList();
   }
 }

@@ -76,7 +76,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
           .ifPresent(section ->
               DiagnosticPolicyValidator.refuse(
                   DiagnosticPolicy.in(read.extensions()),
-                  protocols.guarded(read.system().protocol()),
+                  protocols,
+                  read.system().protocol(),
                   section));
     }
     // A stored run states the settings with which it ran.

@@ -2,8 +2,8 @@ package dev.faultline.check;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What the check of a consistency model says about its pass. A {@link CheckResult} has both parts

@@ -36,7 +36,8 @@ public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel mod
   private Judgement judgement(HistoryReport report, long end) {
     return switch (report.verdict()) {
       case PASS ->
-          new Judgement(Verdict.PASS, report.operations(), ConsistencyRemarks.text(report), Optional.empty());
+          new Judgement(
+              Verdict.PASS, report.operations(), ConsistencyRemarks.text(report), Optional.empty());
       case UNDECIDED ->
           undecided(
               report.operations(), report.reason().orElse("the checker gave up without a verdict"));
@@ -54,7 +55,6 @@ public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel mod
   private static Judgement undecided(long operations, String why) {
     return new Judgement(Verdict.UNDECIDED, operations, Optional.of(why), Optional.empty());
   }
-
 
   /** Reports the most severe finding, at the time when the last of its operations returned. */
   private Violation violation(HistoryReport report, long end) {

@@ -148,6 +148,11 @@ public final class CommonDiagnostics {
           "explore/other-run",
           Kind.WEAK_EVIDENCE,
           "A search starts within a run that differs from the one that was named.");
+  public static final DiagnosticType COLLECTOR_FAILED =
+      new DiagnosticType(
+          "figures/failed-collector",
+          Kind.WEAK_EVIDENCE,
+          "A user's collector threw, so its diagnostics are missing. It is an error if the scenario lists any.");
   public static final DiagnosticType NOTE =
       new DiagnosticType(
           "figures/note",
@@ -186,6 +191,7 @@ public final class CommonDiagnostics {
           WORST_CASE,
           UNCHECKED,
           OTHER_RUN,
+          COLLECTOR_FAILED,
           NOTE);
 
   private CommonDiagnostics() {}

@@ -49,6 +49,10 @@ public record DiagnosticPolicy(
         return Severity.IGNORED;
       }
     }
+    // A missing diagnostic may be one of the errors.
+    if (CommonDiagnostics.COLLECTOR_FAILED.matches(diagnostic) && !error.isEmpty()) {
+      return Severity.ERROR;
+    }
     return diagnostic.kind() == Diagnostic.Kind.EXPLANATION ? Severity.NOTE : Severity.WARNING;
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.diagnostic;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,19 @@ public record Diagnostics(List<Diagnostic> all, DiagnosticPolicy policy) {
 
   public Diagnostics {
     all = all.stream().distinct().toList();
+  }
+
+  /** Applies a function that hides secrets to every text of each diagnostic. */
+  public static List<Diagnostic> redacted(List<Diagnostic> found, UnaryOperator<String> redaction) {
+    return found.stream()
+        .map(each ->
+            new Diagnostic(
+                each.id(),
+                each.kind(),
+                redaction.apply(each.subject()),
+                redaction.apply(each.text()),
+                each.remedy().map(redaction)))
+        .toList();
   }
 
   /** Returns a copy with more diagnostics at the end. */
@@ -29,11 +43,11 @@ public record Diagnostics(List<Diagnostic> all, DiagnosticPolicy policy) {
     return !with(Severity.ERROR).isEmpty();
   }
 
-  /** Returns a copy for an output that shows some diagnostics in another way. Errors stay. */
-  public Diagnostics except(Predicate<Diagnostic> isShownElsewhere) {
+  /** Returns a copy without some diagnostics, unless they are errors. */
+  public Diagnostics except(Predicate<Diagnostic> isOmitted) {
     return new Diagnostics(
         all.stream()
-            .filter(each -> policy.severity(each) == Severity.ERROR || !isShownElsewhere.test(each))
+            .filter(each -> policy.severity(each) == Severity.ERROR || !isOmitted.test(each))
             .toList(),
         policy);
   }

@@ -1,8 +1,8 @@
 package dev.faultline.fault;
 
-import java.util.Optional;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Measurements that are computed on first use, since most runs of a campaign never read them. */
@@ -13,6 +14,7 @@ public final class LazyMeasurements {
   private final List<Part> parts;
   private final Optional<WriteMetrics> writes;
   private @Nullable Measurements all;
+  private UnaryOperator<String> redaction = UnaryOperator.identity();
   private RecordExtensions attachments = RecordExtensions.NONE;
 
   /** Never iterated. */
@@ -64,9 +66,15 @@ public final class LazyMeasurements {
   /** Returns the measurements. Like the rest of a run, the first call is not thread-safe. */
   public Measurements get() {
     if (all == null) {
-      all = Measurements.combined(parts.stream().map(Part::get).toList());
+      all = Measurements.combined(parts.stream().map(Part::get).toList()).redacted(redaction);
     }
     return all;
+  }
+
+  /** Hides secrets in the diagnostics, before the result is shared. */
+  public void redactWith(UnaryOperator<String> function) {
+    redaction = function;
+    all = null;
   }
 
   /** Returns the value of a metric, and leaves the collectors after its own unmeasured. */

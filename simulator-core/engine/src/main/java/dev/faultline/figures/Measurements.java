@@ -2,10 +2,12 @@ package dev.faultline.figures;
 
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,16 @@ public final class Measurements {
   public Measurements withDiagnostics(List<Diagnostic> more) {
     List<Diagnostic> all = Stream.concat(diagnostics.stream(), more.stream()).toList();
     return new Measurements(values, panels, all, inapplicable, problems, sections);
+  }
+
+  Measurements redacted(UnaryOperator<String> redaction) {
+    return new Measurements(
+        values,
+        panels,
+        Diagnostics.redacted(diagnostics, redaction),
+        inapplicable,
+        problems,
+        sections);
   }
 
   /** Returns a copy with one more section. */

@@ -1,5 +1,6 @@
 package dev.faultline.figures;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.FaultStarted;
 import dev.faultline.values.BuiltInCode;
@@ -122,13 +123,17 @@ public final class MetricCollectorGroup {
         try {
           return Objects.requireNonNull(collector.measure(end), "measure() must not return null");
         } catch (RuntimeException thrown) {
-          failed("measure", thrown);
+          failed(collector instanceof DiagnosticCollectorAdapter ? "diagnose" : "measure", thrown);
         }
       }
       String reason = Objects.requireNonNull(firstFailure);
       List<MetricValue> values =
           collector.metrics().stream().map(metric -> metric.unmeasured(reason)).toList();
-      return new Measurements(values, List.of(), values.isEmpty() ? List.of(reason) : List.of());
+      return new Measurements(values, List.of())
+          .withDiagnostics(
+              values.isEmpty()
+                  ? List.of(CommonDiagnostics.COLLECTOR_FAILED.of(reason))
+                  : List.of());
     }
 
     /** A bug in one of our own collectors is an internal error, whether or not a gate reads it. */

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.fuzz;
 
-import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.campaign.Campaign;
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
@@ -26,6 +25,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.InterruptibleProgress;
+import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.execution.Verification;
 import dev.faultline.reports.ParallelTasks;
@@ -293,7 +293,7 @@ public final class FuzzCampaign {
     BudgetSample sample = BudgetSample.of(scenario, plan.settings().seeds(), swarm, protocols);
     List<Diagnostic> known = new ArrayList<>();
     if (!plan.beyondBudget()) {
-      sample.warning(scenario).map(CommonDiagnostics.BEYOND_BUDGET::of).ifPresent(known::add);
+      sample.warning(scenario).map(CommonDiagnostics.BROKEN_ASSUMPTION::of).ifPresent(known::add);
     }
     known.addAll(CampaignDiagnostics.beforeSearch(scenario, protocols));
     listener.beforeSearch(ScenarioDiagnostics.redacted(scenario, protocols, known));

@@ -1,6 +1,5 @@
 package dev.faultline.family.kafka;
 
-import java.util.stream.Stream;
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.family.kafka.guest.ProducerApplication;
 import dev.faultline.figures.MetricCollector;
@@ -23,6 +22,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /** Takes the place of the protocol {@code kafka}, with real brokers and clients as programs. */
 final class RealKafkaProtocol implements Protocol<ProgramConfig> {

@@ -1,6 +1,5 @@
 package dev.faultline.family.kafka;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +45,10 @@ class DifferentialTest {
 
   /** All real runs together take over an hour, so they are made only on request. */
   static LongStream selectedForRealKafka() {
-    return Stream.of("first", "count", "update").allMatch(key -> System.getProperty("faultline.kafka." + key) == null) ? sample() : selected();
+    return Stream.of("first", "count", "update")
+            .allMatch(key -> System.getProperty("faultline.kafka." + key) == null)
+        ? sample()
+        : selected();
   }
 
   @Tag("system")

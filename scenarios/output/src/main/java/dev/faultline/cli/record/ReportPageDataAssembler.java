@@ -90,7 +90,7 @@ public class ReportPageDataAssembler {
   }
 
   private static String expected(CompletedRun run) {
-    if (run.scenario().expect() instanceof Expectation.Pass) {
+    if (run.scenario().expect() instanceof Expectation.Pass && run.errors().isEmpty()) {
       return "";
     }
     return run.asExpected() ? "as expected" : "not as expected";

@@ -109,7 +109,7 @@ public final class SelectedScenario {
       return inputDiagnostics()
           .and(
               FaultBudgetCheck.excess(scenario, protocols).stream()
-                  .map(CommonDiagnostics.BEYOND_BUDGET::of)
+                  .map(CommonDiagnostics.BROKEN_ASSUMPTION::of)
                   .toList());
     }
     return ScenarioDiagnostics.of(scenario, protocols, ofInput)

@@ -1,13 +1,13 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
+import dev.faultline.check.ConsistencyRemarks;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.ClientLoadDiagnostics;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.check.ConsistencyRemarks;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.MetricReportSection;

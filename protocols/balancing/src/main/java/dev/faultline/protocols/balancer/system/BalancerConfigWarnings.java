@@ -3,6 +3,8 @@ package dev.faultline.protocols.balancer.system;
 import static dev.faultline.protocols.balancer.health.BalancingCorrection.PROBE_INTERVAL_FOLLOWS_THE_PROBE;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.network.Locality;
+import dev.faultline.network.Placement;
 import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.Route;
@@ -20,15 +22,21 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Finds settings that do not fit the scenario: probes that time out or miss errors, retries that
- * never happen, and useless hedges.
+ * never happen, useless hedges, and clients that are too skewed for zone-aware routing.
  */
 record BalancerConfigWarnings(Route route, RunSettings run) {
   private static final String PROBE_TIMEOUT = "health.check.timeout";
+
+  /** A zone may have this multiple of an even share of clients: 7 of 20 with three zones. */
+  private static final double TOLERATED_SKEW = 1.1;
 
   List<Misfit> all() {
     CallSettings balancers = route.config().balancerCalls();
@@ -42,9 +50,50 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
             checkHedging("clients", route.config().clientCalls()),
             checkHedging("balancers", balancers),
             checkEmptyHealth(),
-            checkUndetectedErrors())
+            checkUndetectedErrors(),
+            checkZones())
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Warns of unevenly spread clients, since each assumes that all zones have equally many. */
+  private Optional<Misfit> checkZones() {
+    Route first = route.ofClients();
+    if (!first.routing().zoneAware() || first.hosts().size() < first.routing().zoneMinHosts()) {
+      return Optional.empty();
+    }
+    Placement placement = run.placement();
+    // With nearestRegion, each region divides its requests by itself.
+    SortedMap<String, SortedMap<String, Integer>> regions = new TreeMap<>();
+    for (NodeId host : first.hosts()) {
+      Locality place = placement.locality(host);
+      String region = first.routing().nearestRegion() ? place.region() : "";
+      regions.computeIfAbsent(region, any -> new TreeMap<>()).put(place.zone(), 0);
+    }
+    for (NodeId client : run.clients()) {
+      String zone = placement.locality(client).zone();
+      regions.values().forEach(zones -> zones.computeIfPresent(zone, (any, count) -> count + 1));
+    }
+    return regions.values().stream().flatMap(zones -> checkSkew(zones).stream()).findFirst();
+  }
+
+  private static Optional<Misfit> checkSkew(SortedMap<String, Integer> clientsByZone) {
+    int all = clientsByZone.values().stream().mapToInt(count -> count).sum();
+    return clientsByZone.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .filter(most -> most.getValue() > TOLERATED_SKEW * all / clientsByZone.size())
+        .map(most ->
+            warning(
+                "routing.zoneAware",
+                "assumes that clients are spread evenly over "
+                    + clientsByZone.size()
+                    + " zones, but "
+                    + (most.getKey().isEmpty() ? "the nodes without a zone" : most.getKey())
+                    + " has "
+                    + most.getValue()
+                    + " of "
+                    + all
+                    + ", so its servers get more than their share; spread the clients evenly, or turn it off"));
   }
 
   private Optional<Misfit> checkLegacyTiming(CheckSettings check) {

@@ -43,7 +43,6 @@ final class CoapMetricCollector implements MetricCollector {
   private static final Metric ID_WAITS =
       new Metric("messageIdWaits", "waits for a message ID", COUNT);
 
-  private final CoapConfig config;
   private final long from;
   private final long until;
 
@@ -69,7 +68,6 @@ final class CoapMetricCollector implements MetricCollector {
   private record Reading(long token, long time) {}
 
   CoapMetricCollector(CoapConfig config, long from, long until) {
-    this.config = config;
     this.from = from;
     this.until = until;
     this.acknowledged = new long[config.maxRetransmit() + 1];

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -71,8 +72,9 @@ public final class AvailabilityTracker implements DiagnosticCollector {
     } else if (fact instanceof ReplicasChanged change) {
       if (change.ready() == 0) {
         downSince.putIfAbsent(change.service(), time);
-      } else if (downSince.remove(change.service()) instanceof Long since) {
-        past.add(new Outage(change.service(), since, time, true));
+      } else {
+        Optional.ofNullable(downSince.remove(change.service()))
+            .ifPresent(since -> past.add(new Outage(change.service(), since, time, true)));
       }
     }
   }

@@ -74,6 +74,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
               .ifPresent(slo -> addOtherObjective(slo, misfits));
         });
     misfits.addAll(new EdgeWarnings(plan, run).all());
+    addMemoryLimits(misfits);
     plan.config()
         .cluster()
         .autoscaler()
@@ -101,6 +102,22 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
               true));
     }
     return misfits;
+  }
+
+  /** A limit beside a request gets the warning of a setting without effect instead. */
+  private void addMemoryLimits(List<Misfit> misfits) {
+    plan.services().stream()
+        .filter(service -> {
+          Resources resources = service.spec().pod().resources();
+          return resources.limits().memory().isPresent() && resources.requests().memory().isEmpty();
+        })
+        .findFirst()
+        .ifPresent(service ->
+            misfits.add(
+                new Misfit(
+                    path(service) + ".resources.limits.memory",
+                    "memory use is not simulated, so no pod is killed at its limit, which only counts as its request; the fault kill stands for an OOM kill",
+                    false)));
   }
 
   private Misfit unschedulable(ResolvedService service, long pending, long zones) {

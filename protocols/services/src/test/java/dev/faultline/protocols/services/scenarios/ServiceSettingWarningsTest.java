@@ -55,6 +55,7 @@ class ServiceSettingWarningsTest {
       quoteCharacter = '`',
       textBlock =
           """
+          .services.db.resources.limits.memory=1Gi | services.db.resources.limits.memory: memory use is not simulated, so no pod is killed
           .services.db.database.maxConnections=10; .services.api.edges.db.connections=5; faults=[{ at: 1s, rollout: { target: api } }] | services.db.database.maxConnections: its callers' pools can hold 15 connections (3 × 5 of api), more than 10. They open on demand
           .services.api.edges.db.http2.minResolutionInterval=1s | services.api.edges.db.http2.minResolutionInterval has no effect: it needs a policy other than random
           .services.api.edges.db={ timeout: 2m, http2: { keepaliveTime: 10s } } | services.api.edges.db.http2.keepaliveTime: a gRPC server permits a ping every 300s by default, so a call can fail with too_many_pings once the server has sent no data for 30s

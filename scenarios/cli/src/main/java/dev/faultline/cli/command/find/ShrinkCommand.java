@@ -205,7 +205,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         new CancellableTasks(
             environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.LONG_GRACE);
     try {
-      return tasks.one(work::apply);
+      return tasks.one(work);
     } catch (HangException hang) {
       environment.complain(
           "faultline: " + options.scenario() + " was not shrunk: a candidate run hung");

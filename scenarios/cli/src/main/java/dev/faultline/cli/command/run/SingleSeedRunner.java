@@ -1,6 +1,5 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.campaign.HangException;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.PartialLogWriter;
@@ -19,6 +18,7 @@ import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
@@ -177,7 +177,8 @@ final class SingleSeedRunner {
     List<Diagnostic> ofScenario = run.ofScenario().get().all();
     environment.report(
         run.diagnostics()
-            .except(each -> !ofScenario.contains(each) && !CommonDiagnostics.CLIENTS_BEHIND.matches(each)));
+            .except(each ->
+                !ofScenario.contains(each) && !CommonDiagnostics.CLIENTS_BEHIND.matches(each)));
   }
 
   private void printResult(CompletedRun run, String replay) {

@@ -38,6 +38,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -114,9 +115,9 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
 
   @Mixin WatchOption watch;
 
-  /** Creates the command, which executes its runs on the cluster if there is one. */
   private Diagnostics beforeRuns = Diagnostics.NONE;
 
+  /** Creates the command, which executes its runs on the cluster if there is one. */
   public SweepCommand(CliEnvironment environment, Optional<RemoteExecutionCluster> cluster) {
     this.environment = environment;
     this.cluster = cluster;
@@ -189,7 +190,11 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   /** A sweep can take hours, so what is known before it does not wait for its summary. */
   private void announce(Diagnostics known) {
     beforeRuns = known;
-    AbbreviatedLists.lines(known.lines(), MAX_WARNINGS, line -> line).forEach(environment::remark);
+    List<Diagnostic> mostSevereFirst =
+        known.all().stream().sorted(Comparator.comparing(known.policy()::severity)).toList();
+    AbbreviatedLists.lines(
+            new Diagnostics(mostSevereFirst, known.policy()).lines(), MAX_WARNINGS, line -> line)
+        .forEach(environment::remark);
   }
 
   private void validateLimits() {

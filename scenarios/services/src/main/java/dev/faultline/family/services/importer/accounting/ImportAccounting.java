@@ -63,7 +63,8 @@ public record ImportAccounting(List<Entry> entries) {
       BiFunction<String, String, T> ofSubjectAndReason) {
     Map<Group, List<Place>> groups = new LinkedHashMap<>();
     for (Entry entry : entries) {
-      if (reasonOf.apply(entry.disposition()) instanceof String reason) {
+      String reason = reasonOf.apply(entry.disposition());
+      if (reason != null) {
         groups
             .computeIfAbsent(
                 new Group(entry.kind(), entry.name(), reason), absent -> new ArrayList<>())
