@@ -168,16 +168,16 @@ class DiagnosticOutputsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("commands")
+  @ValueSource(
+      strings = {
+        "run",
+        "compare --with network.latency=2ms",
+        "sweep --vary network.latency=1ms,2ms --seeds 2",
+        "fuzz --seeds 1 --no-canary"
+      })
   void noOutputHasASecret(String command) throws IOException {
     String secret = "hunter2xyz";
-    Done done =
-        run(
-            command.equals("replay") ? "run" : command,
-            "",
-            "--json",
-            "--set",
-            "system.config.password=" + secret);
+    Done done = run(command, "", "--json", "--set", "system.config.password=" + secret);
 
     assertThat(done.output()).contains(FROM_FACTS, BEFORE_RUN).doesNotContain(secret);
   }
@@ -190,6 +190,31 @@ class DiagnosticOutputsTest {
     assertThat(done.exit()).isOne();
     assertThat(inOneLine(done)).contains("diagnose() threw", "[figures/failed-collector]");
     assertThat(run("run", "", throwing).exit()).isZero();
+  }
+
+  @Test
+  void theFaultBudgetOfAnUnharmedRunIsReportedOnlyAsAnError() throws IOException {
+    String[] brief = {"--set", "faults=[{at: 500ms, for: 1ms, crash: {target: n1}}]"};
+    String id = CommonDiagnostics.BEYOND_BUDGET.id();
+
+    assertThat(run("run", "", brief).output()).startsWith("PASS").doesNotContain(id);
+    assertThat(run("run", "error: [" + id + "]", brief).exit()).isOne();
+  }
+
+  @Test
+  void aCampaignDoesNotCallStoppedServersABrokenAssumption() throws IOException {
+    Done done =
+        run(
+            "fuzz --seeds 1 --no-canary",
+            "",
+            "--set",
+            "faults=[{at: 500ms, crash: {target: n1}}]",
+            "--set",
+            "fuzz.keep=[faults]");
+
+    assertThat(done.output())
+        .contains(CommonDiagnostics.BEYOND_BUDGET.id())
+        .doesNotContain(CommonDiagnostics.BROKEN_ASSUMPTION.id());
   }
 
   @Test

@@ -89,6 +89,18 @@ class ShrinkCommandTest {
   }
 
   @Test
+  void anEditOfTheStatedScenarioSurvivesLaterRuns() throws IOException {
+    Path run = missedGate();
+    Path stated = run.resolve("generated.yaml");
+    Files.writeString(stated, Shell.read(stated) + "# edited\n");
+
+    shell.run("run", run.toString(), "--out", folder.toString());
+    missedGate();
+
+    assertThat(run.resolve("generated.kept.yaml")).content().contains("# edited");
+  }
+
+  @Test
   void aRecordingWithoutItsScenarioShrinksWithAWarning() throws IOException {
     Path run = missedGate();
     Path other = run.resolve("generated.yaml");

@@ -66,7 +66,7 @@ final class TestDiagnostics {
         ? Optional.of(
             all.with(Severity.ERROR).stream()
                 .map(Diagnostic::toString)
-                .collect(Collectors.joining("\n", "diagnostics.error lists:\n", "")))
+                .collect(Collectors.joining("\n", "these diagnostics are errors:\n", "")))
         : Optional.empty();
   }
 }

@@ -29,8 +29,13 @@ final class DiagnosticPolicyValidator {
         String id = ids.get(i);
         if (!own.contains(id) && !others.get().contains(id)) {
           throw section.refusal(
-              "%s[%s]: expected the id or group of a diagnostic, got '%s'%s"
-                  .formatted(key, i, id, SpellingSuggester.hint(id, own)));
+              key
+                  + "["
+                  + i
+                  + "]: expected the id or group of a diagnostic, got '"
+                  + id
+                  + "'"
+                  + SpellingSuggester.hint(id, own));
         }
       }
     }

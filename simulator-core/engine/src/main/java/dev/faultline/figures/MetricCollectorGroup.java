@@ -130,10 +130,7 @@ public final class MetricCollectorGroup {
       List<MetricValue> values =
           collector.metrics().stream().map(metric -> metric.unmeasured(reason)).toList();
       return new Measurements(values, List.of())
-          .withDiagnostics(
-              values.isEmpty()
-                  ? List.of(CommonDiagnostics.COLLECTOR_FAILED.of(reason))
-                  : List.of());
+          .withDiagnostics(List.of(CommonDiagnostics.COLLECTOR_FAILED.of(reason)));
     }
 
     /** A bug in one of our own collectors is an internal error, whether or not a gate reads it. */

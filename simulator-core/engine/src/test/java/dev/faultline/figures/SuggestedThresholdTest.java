@@ -14,7 +14,7 @@ class SuggestedThresholdTest {
     "2e10, NANOSECONDS, < 10s",
     "8.8e11, NANOSECONDS, < 200s"
   })
-  void isRoundAndViolatedByTheAmount(double amount, MetricUnit unit, String limit) {
-    assertThat(SuggestedThreshold.below(amount, unit)).isEqualTo(limit);
+  void isRoundAndViolatedByTheAmount(double amount, String unit, String limit) {
+    assertThat(SuggestedThreshold.below(amount, MetricUnitNames.parse(unit))).isEqualTo(limit);
   }
 }

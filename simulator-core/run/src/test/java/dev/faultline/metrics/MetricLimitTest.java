@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.figures.MetricUnit;
+import dev.faultline.figures.MetricUnitNames;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +29,9 @@ class MetricLimitTest {
           BYTES_PER_SECOND, 8Mbit/s,  1000000,  1 MB/s
           """)
   void eachUnitIsReadAndShownAsPeopleWriteIt(
-      MetricUnit unit, String written, double amount, String shown) {
+      String name, String written, double amount, String shown) {
+    MetricUnit unit = MetricUnitNames.parse(name);
+
     assertThat(new MetricLimit(Threshold.Comparison.AT_MOST, written).in(unit)).isEqualTo(amount);
     assertThat(unit.format(amount)).isEqualTo(shown);
   }

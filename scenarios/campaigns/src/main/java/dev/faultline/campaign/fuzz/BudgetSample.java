@@ -2,6 +2,8 @@ package dev.faultline.campaign.fuzz;
 
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
@@ -34,16 +36,29 @@ record BudgetSample(List<Scenario> within, List<Scenario> beyond) {
     return (within.isEmpty() ? beyond : within).getFirst();
   }
 
-  Optional<String> warning(Scenario base) {
-    return beyond.stream()
-        .findFirst()
+  Optional<Diagnostic> warning(Scenario base, Protocols protocols) {
+    Optional<Scenario> unsafe =
+        beyond.stream()
+            .filter(drawn -> !FaultBudgetCheck.excess(drawn, protocols).isEmpty())
+            .findFirst();
+    return unsafe
         .map(first ->
-            "the faults and settings that "
-                + base.name()
-                + " keeps in every seed exceed what "
-                + base.system().protocol()
-                + " tolerates"
-                + (within.isEmpty() ? "" : " in some seeds, such as " + first.seed())
-                + "; a violation may not be a bug");
+            CommonDiagnostics.BROKEN_ASSUMPTION.of(
+                excess(base, first) + "; a violation may not be a bug"))
+        .or(() ->
+            beyond.stream()
+                .findFirst()
+                .map(first ->
+                    CommonDiagnostics.BEYOND_BUDGET.of(
+                        excess(base, first) + "; too many servers stay down")));
+  }
+
+  private String excess(Scenario base, Scenario first) {
+    return "the faults and settings that "
+        + base.name()
+        + " keeps in every seed exceed what "
+        + base.system().protocol()
+        + " tolerates"
+        + (within.isEmpty() ? "" : " in some seeds, such as " + first.seed());
   }
 }

@@ -22,7 +22,6 @@ import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.CampaignDiagnostics;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Verdict;
-import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.RunDiagnosticFinder;
@@ -293,7 +292,7 @@ public final class FuzzCampaign {
     BudgetSample sample = BudgetSample.of(scenario, plan.settings().seeds(), swarm, protocols);
     List<Diagnostic> known = new ArrayList<>();
     if (!plan.beyondBudget()) {
-      sample.warning(scenario).map(CommonDiagnostics.BROKEN_ASSUMPTION::of).ifPresent(known::add);
+      sample.warning(scenario, protocols).ifPresent(known::add);
     }
     known.addAll(CampaignDiagnostics.beforeSearch(scenario, protocols));
     listener.beforeSearch(ScenarioDiagnostics.redacted(scenario, protocols, known));

@@ -236,7 +236,7 @@ public final class RunFolder {
   /** A recording that runs again in its own folder does not know the scenario that it came from. */
   private void keepOrigin(Path fresh, Contents contents) throws IOException {
     if (contents.origin().isEmpty()
-        && Files.isRegularFile(folder.resolve(GENERATED))
+        && FolderChecksums.of(folder).isUnedited(folder.resolve(GENERATED))
         && FilePaths.hasText(folder.resolve(SCENARIO), contents.yaml())) {
       Files.copy(folder.resolve(GENERATED), fresh.resolve(GENERATED));
     }

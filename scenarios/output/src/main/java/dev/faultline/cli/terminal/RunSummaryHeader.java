@@ -70,7 +70,7 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
         ? Optional.empty()
         : Optional.of(
             (run.result().verdict() == Verdict.PASS ? "but " : "")
-                + "diagnostics.error lists "
+                + (ids.size() == 1 ? "with the error " : "with the errors ")
                 + String.join(", ", ids));
   }
 
