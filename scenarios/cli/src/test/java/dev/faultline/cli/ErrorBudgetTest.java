@@ -334,9 +334,9 @@ class ErrorBudgetTest {
     Shell shell = Shell.in(folder);
     String file = shell.write("routes.yaml", ROUTES).toString();
 
-    assertThat(shell.run("run", file, "--no-files", "--set=slo.availability=99.9%").err())
+    assertThat(shell.run("run", file, "--no-files", "--set=slo.availability=99.9%").complaints())
         .contains("the alerts use 99.99%, but the error budget uses slo.availability, 99.9%");
-    assertThat(shell.run("run", file, "--no-files", "--set=slo.availability=99.99%").err())
+    assertThat(shell.run("run", file, "--no-files", "--set=slo.availability=99.99%").complaints())
         .isEmpty();
   }
 

@@ -52,6 +52,16 @@ class FuzzBeyondBudgetTest extends Fuzzing {
   }
 
   @Test
+  void anUnsafeFaultThatEverySeedKeepsIsABrokenAssumption() throws IOException {
+    Answer answer =
+        campaignOver(
+            LONG_PAUSES, "--seeds", "2..2", "--no-shrink", "--set", "fuzz.keep=[faults, system]");
+
+    assertThat((answer.err() + answer.out()).replaceAll("\\s+", " "))
+        .contains("a violation may not be a bug [faults/broken-assumption]");
+  }
+
+  @Test
   void unfinishedShrinkingDoesNotShowThatTheFaultIsNeeded() throws IOException {
     Answer answer =
         campaignOver(LONG_PAUSES, "--seeds", "2..50", "--stop-after", "1", "--shrink-runs", "4");
@@ -64,9 +74,10 @@ class FuzzBeyondBudgetTest extends Fuzzing {
   void runWarnsOfAGeneratedSeedOnlyIfItHasTheStatedFault() throws IOException {
     String file = Files.writeString(folder.resolve("locks.yaml"), LONG_PAUSES).toString();
 
-    assertThat(shell.run("run", file, "--swarm", "--seed", "4", "--no-files").err())
+    assertThat(shell.run("run", file, "--swarm", "--seed", "4", "--no-files").complaints())
         .contains("redlock relies on pauses of at most ");
-    assertThat(shell.run("run", file, "--swarm", "--seed", "2", "--no-files").err()).isEmpty();
+    assertThat(shell.run("run", file, "--swarm", "--seed", "2", "--no-files").complaints())
+        .isEmpty();
   }
 
   @Test

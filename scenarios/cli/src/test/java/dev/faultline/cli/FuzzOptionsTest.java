@@ -43,8 +43,8 @@ class FuzzOptionsTest extends Fuzzing {
     Path kept = shell.scenario(SOUND, forGood, "fuzz: { keep: [faults] }");
     assertThat(fuzz(kept, "--seeds", "1", "--no-shrink").complaints())
         .startsWith(
-            "faultline: warning: the faults and settings that sound keeps in every seed exceed what probe tolerates; a violation may not be"
-                + " a bug\n");
+            "faultline: warning: the faults and settings that sound keeps in every seed exceed what probe tolerates; too many servers"
+                + " stay down\n");
 
     Path drawn = shell.scenario(SOUND, forGood, "fuzz: { faults: [] }");
     assertThat(fuzz(drawn, "--seeds", "1", "--no-shrink").complaints())

@@ -311,7 +311,7 @@ class ProgramCommandsTest {
                     "disk.checksums=false",
                     ".properties={jdk.tls.namedGroups: x25519, sun.net.httpserver.nodelay: true}",
                     "faults=[{at: 1s, for: 1s, partition: {isolate: leader}}]")
-                .err())
+                .complaints())
         .contains(
             "disk.checksums: has no effect",
             "facts.leader: is missing",

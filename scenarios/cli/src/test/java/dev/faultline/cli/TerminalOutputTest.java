@@ -73,8 +73,11 @@ class TerminalOutputTest {
     Arrays.setAll(words, i -> words[i].replace("OUT", folder.resolve("out").toString()));
     words[words.length - 1] = scenario.toString();
 
-    assertThat(shell.run(words).err())
+    Shell.Answer answer = shell.run(words);
+
+    assertThat((answer.err() + answer.out()).replaceAll("\\s+", " "))
+        .doesNotContain("\u001b")
         .containsOnlyOnce(
-            "note: workload.arrivals: 2 arrivals from data.csv: column 'time\\u001b]0;x (ms)' in ms");
+            "workload.arrivals: 2 arrivals from data.csv: column 'time\\u001b]0;x (ms)' in ms");
   }
 }
