@@ -95,7 +95,10 @@ class WorkloadTimeoutTest {
                 system: { protocol: quorum-store, nodes: 3, config: { readConsistency: QUORUM, writeConsistency: QUORUM } }
                 network: { tcp: true }
                 workload: { clients: 2, rate: 20/s, open: unlimited, keys: { count: 1000 } }
-                faults: [{ at: 10s, for: 15s, stop: { target: n3 } }, { at: 15s, for: 10s, stop: { target: n2 } }]
+                faults:
+                  - { at: 10s, for: 15s, stop: { target: n3 } }
+                  - { at: 11s, for: 2300ms, pause: { target: n2 } }
+                  - { at: 15s, for: 10s, stop: { target: n2 } }
                 """));
 
     assertThat(timedOut(run)).isPositive();
