@@ -152,7 +152,7 @@ public final class CommonDiagnostics {
       new DiagnosticType(
           "figures/failed-collector",
           Kind.WEAK_EVIDENCE,
-          "A user's collector threw, so its diagnostics are missing. It is an error if the scenario lists any.");
+          "A user's collector or provider threw, so its diagnostics are missing. It is an error if the scenario lists any.");
   public static final DiagnosticType NOTE =
       new DiagnosticType(
           "figures/note",

@@ -42,7 +42,12 @@ public record Tier(String name, char letter, int usual, int least) {
 
   /** Returns the given servers that belong to this tier, in their order. */
   public List<NodeId> among(List<NodeId> servers) {
-    return servers.stream().filter(server -> server.name().charAt(0) == letter).toList();
+    return servers.stream().filter(this::includes).toList();
+  }
+
+  /** Returns whether a node belongs to this tier. */
+  public boolean includes(NodeId node) {
+    return node.name().charAt(0) == letter;
   }
 
   /** Validates a protocol's tiers and returns them; null is passed through. */

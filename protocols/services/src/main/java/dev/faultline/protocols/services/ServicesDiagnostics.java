@@ -110,7 +110,7 @@ public final class ServicesDiagnostics {
       new DiagnosticType(
           "services/stale-endpoints",
           Kind.EXPLANATION,
-          "Many of the losses are calls of a client that kept to pods which were no longer ready.");
+          "A client kept calling pods that were no longer ready, often enough to account for many of the losses.");
 
   public static final List<DiagnosticType> ALL =
       List.of(

@@ -83,7 +83,7 @@ public final class QuorumDiagnostics {
       new DiagnosticType(
           "quorum-store/overload",
           Kind.EXPLANATION,
-          "Requests that replicas dropped explain at least a tenth of the failed ones.");
+          "Requests that replicas dropped can account for at least a tenth of the failed ones.");
   public static final DiagnosticType LOST_WRITES =
       new DiagnosticType(
           "quorum-store/lost-writes",

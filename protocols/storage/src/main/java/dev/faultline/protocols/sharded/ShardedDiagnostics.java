@@ -25,7 +25,7 @@ public final class ShardedDiagnostics {
       new DiagnosticType(
           "sharded-store/dead-server",
           Kind.DIFFERENCE,
-          "A server was down for so long that TiKV and CockroachDB would have replaced its replicas.");
+          "A server was down for so long that CockroachDB would have replaced its replicas.");
   public static final DiagnosticType MOVE_COST =
       new DiagnosticType(
           "sharded-store/move-cost",

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.mqtt.system;
 
+import static dev.faultline.figures.ProblemThresholds.isNotableShare;
 import static dev.faultline.protocols.mqtt.MqttDiagnostics.BEFORE_SUBSCRIPTION;
 import static dev.faultline.protocols.mqtt.MqttDiagnostics.FIRST_HOP;
 import static dev.faultline.protocols.mqtt.MqttDiagnostics.LOST_SESSIONS;
@@ -236,10 +237,6 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
         DUPLICATES.problemIfAny(
             config.deliveryQos() == 2 ? duplicates : 0, "duplicate", "delivered at QoS 2");
     return Stream.of(loss, repetition, wait).flatMap(Optional::stream).toList();
-  }
-
-  private static boolean isNotableShare(long part, long whole) {
-    return whole > 0 && (double) part >= ProblemThresholds.NOTABLE_SHARE * (double) whole;
   }
 
   private List<Diagnostic> explanations(long lost, long dropped, long duplicates) {

@@ -72,6 +72,10 @@ final class BlockRepairTimes {
     return underReplicated.isEmpty();
   }
 
+  boolean hasRepairTime(long end) {
+    return repairing.longest(end).isPresent();
+  }
+
   boolean sawUnderReplication() {
     return underReplicated.peak() > 0 || sawMissing();
   }

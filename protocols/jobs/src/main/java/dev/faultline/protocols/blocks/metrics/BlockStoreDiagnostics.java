@@ -64,6 +64,11 @@ public final class BlockStoreDiagnostics {
           "block-store/degraded-writes",
           Kind.EXPLANATION,
           "Writes with too few replicas can account for a tenth or more of the lost blocks.");
+  static final DiagnosticType UNREPAIRED_BLOCKS =
+      new DiagnosticType(
+          "block-store/unrepaired-blocks",
+          Kind.WEAK_EVIDENCE,
+          "Blocks were lost, and `repairTime` covers only the others.");
   static final DiagnosticType LOSS_ASSUMPTION =
       new DiagnosticType(
           "block-store/loss-assumption",
@@ -84,6 +89,7 @@ public final class BlockStoreDiagnostics {
           SAFE_MODE_EXIT,
           SAFE_MODE,
           DEGRADED_WRITES,
+          UNREPAIRED_BLOCKS,
           LOSS_ASSUMPTION);
 
   private BlockStoreDiagnostics() {}

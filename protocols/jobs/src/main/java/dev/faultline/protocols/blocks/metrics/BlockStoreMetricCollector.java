@@ -140,12 +140,20 @@ public final class BlockStoreMetricCollector implements LostWritesMetricCollecto
             values, repairs.sawUnderReplication() ? List.of(repairs.chart(end)) : List.of())
         .withDiagnostics(showsRisk ? risk.diagnostics() : List.of())
         .withDiagnostics(causeOfLoss())
+        .withDiagnostics(omittedRepairs(end))
         .withInapplicable(inapplicable())
         .withProblems(
             BlockStoreMetrics.LOST_BLOCKS
                 .problemIfAny(repairs.lostBlocks(), "block", "lost")
                 .stream()
                 .toList());
+  }
+
+  private List<Diagnostic> omittedRepairs(long end) {
+    return repairs.lostBlocks() > 0 && repairs.hasRepairTime(end)
+        ? List.of(
+            BlockStoreDiagnostics.UNREPAIRED_BLOCKS.of("the repair time omits the lost blocks"))
+        : List.of();
   }
 
   /** Each degraded write can account for one lost block. */

@@ -10,7 +10,7 @@ public final class StreamDiagnostics {
       new DiagnosticType(
           "stream/high-availability",
           Kind.DIFFERENCE,
-          "A fault can stop the job manager, and no type of high availability is stated.");
+          "A fault can stop the job manager, and high availability is not enabled.");
   public static final DiagnosticType LEADER_LEASE =
       new DiagnosticType(
           "stream/leader-lease",

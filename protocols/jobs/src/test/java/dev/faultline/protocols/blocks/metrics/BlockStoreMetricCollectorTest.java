@@ -101,6 +101,20 @@ class BlockStoreMetricCollectorTest {
   }
 
   @Test
+  void aRepairTimeSaysThatItOmitsLostBlocks() {
+    at(10, "n1", new Crashed(), new Wiped());
+    at(40, "m1", QUEUED);
+    at(45, "n4", STORED);
+    assertThat(meter.measure(200).diagnostics()).isEmpty();
+
+    List.of("n2", "n3", "n4").forEach(node -> at(50, node, new Crashed(), new Wiped()));
+
+    assertThat(meter.measure(200).diagnostics())
+        .singleElement()
+        .matches(BlockStoreDiagnostics.UNREPAIRED_BLOCKS::matches);
+  }
+
+  @Test
   void theRecoveryPhaseDoesNotCompleteARepair() {
     at(10, "n1", new Crashed());
     at(40, "m1", QUEUED);

@@ -80,7 +80,7 @@ public final class KafkaDiagnostics {
       new DiagnosticType(
           "kafka/producer-timeout",
           Kind.DIFFERENCE,
-          "A producer gave up a request sooner than Kafka's may.");
+          "A producer can give up a request sooner than Kafka's.");
   static final DiagnosticType MAX_BLOCK =
       new DiagnosticType(
           "kafka/max-block",

@@ -80,13 +80,13 @@ public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig>
             "volume attachment",
             "DNS",
             "cloud load balancers and controllers",
-            "idle timeouts and conntrack",
+            "idle timeouts of HTTP connections, and conntrack",
             "the cost and life cycle of sidecars",
             "message queues and asynchronous calls",
-            "the cancellation of abandoned calls",
+            "the cancellation of a call before its deadline",
             "init containers, DaemonSets and Jobs",
             "priorities, preemption, node selectors and taints",
-            "routing by path, header, session or topology",
+            "routing by path, header or session, and kube-proxy's by topology",
             "stored data and replication lag",
             "PromQL and Alertmanager"));
   }

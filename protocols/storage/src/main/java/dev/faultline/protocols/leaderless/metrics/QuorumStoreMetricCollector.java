@@ -1,6 +1,6 @@
 package dev.faultline.protocols.leaderless.metrics;
 
-import static dev.faultline.protocols.leaderless.metrics.QuorumRunDiagnoser.isNotableShare;
+import static dev.faultline.figures.ProblemThresholds.isNotableShare;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.ViolationMessage;
@@ -102,7 +102,8 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
   private final long durationNanos;
   private final QuorumInvariantChecker auditor;
   private final RangeMovementDurationTracker movements;
-  private final QuorumRunDiagnoser diagnoser;
+  private final QuorumFailureExplainer failures;
+  private final QuorumDifferenceFinder differences;
   private final Map<Measure, Long> amounts = new EnumMap<>(Measure.class);
   private final List<Panel.Point> pendingHints = new ArrayList<>(List.of(new Panel.Point(0, 0)));
   private final NavigableSet<Long> crashes = new TreeSet<>();
@@ -116,7 +117,8 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
     this.warmUpNanos = warmUpNanos;
     this.durationNanos = durationNanos;
     this.movements = new RangeMovementDurationTracker(durationNanos);
-    this.diagnoser = new QuorumRunDiagnoser(config, durationNanos);
+    this.failures = new QuorumFailureExplainer(config);
+    this.differences = new QuorumDifferenceFinder(config, failures);
     this.auditor = new QuorumInvariantChecker(config, new AnomalyCounter());
   }
 
@@ -191,14 +193,17 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
     if (fact instanceof HintMerged) {
       int hintsBefore = auditor.pendingHints();
       auditor.on(new Sighting(fact, node, time, 0));
-      diagnoser.onHint(auditor.pendingHints() == hintsBefore);
+      differences.onHint(auditor.pendingHints() == hintsBefore);
     } else {
       auditor.on(new Sighting(fact, node, time, 0));
     }
     if (fact instanceof Crashed) {
       crashes.add(time);
     }
-    diagnoser.on(fact, node, time);
+    if (time < durationNanos) {
+      failures.on(fact, node);
+      differences.on(fact, node, time);
+    }
     sampleHints(time);
     movements.on(fact, node, time);
     boolean isMeasured = time >= warmUpNanos && time <= durationNanos;
@@ -217,7 +222,7 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
   @Override
   public void onOperation(long scheduled, long ended, boolean succeeded) {
     if (!succeeded) {
-      diagnoser.onFailure();
+      failures.onFailure();
     }
   }
 
@@ -230,7 +235,7 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
         }
       }
       // The Java driver tries a second coordinator, so its own count is used.
-      case Unavailable refused when !diagnoser.usesJavaDriver() -> count(Measure.UNAVAILABLE);
+      case Unavailable refused when !failures.usesJavaDriver() -> count(Measure.UNAVAILABLE);
       case TimedOut timedOut -> count(Measure.TIMEOUTS);
       case FailedOver failover -> count(Measure.FAILOVERS);
       case Speculated speculated -> count(Measure.SPECULATIONS);
@@ -317,7 +322,8 @@ public final class QuorumStoreMetricCollector implements LostWritesMetricCollect
   }
 
   private List<Diagnostic> diagnostics() {
-    List<Diagnostic> found = new ArrayList<>(diagnoser.diagnose());
+    List<Diagnostic> found = new ArrayList<>(failures.diagnose());
+    found.addAll(differences.diagnose());
     movements.diagnose(config.isDynamo()).ifPresent(found::add);
     long lost = amounts.getOrDefault(Measure.LOST_WRITES, 0L);
     long overwritten = lossCauses.getOrDefault(Excuse.TIMESTAMPS, 0L);

@@ -63,7 +63,7 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig>
             "rows with several columns",
             "changes of the replication factor",
             "the dynamic snitch",
-            "digest reads",
+            "the bandwidth that digest reads save",
             "one copy of a write per remote region",
             "separate pools for reads and writes",
             "token allocation"));

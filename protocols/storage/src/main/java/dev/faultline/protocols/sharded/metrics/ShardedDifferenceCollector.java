@@ -75,13 +75,13 @@ public final class ShardedDifferenceCollector implements DiagnosticCollector {
           found.add(
               MOVE_COST.of(
                   "moves cost only bandwidth and log writes here; those of TiKV and CockroachDB also cost CPU and compactions, but have no cutover"));
-      case Crashed crash when isIn(ShardedClusterSetup.DIRECTORY, node) ->
+      case Crashed crash when ShardedClusterSetup.DIRECTORY.includes(node) ->
           found.add(
               DIRECTORY
                   .of(
                       "requests with a cached route do not need the directory; in TiDB each transaction needs a timestamp from PD's leader")
                   .withSubject("down"));
-      case Crashed crash when isIn(Tier.SERVERS, node) -> {
+      case Crashed crash when Tier.SERVERS.includes(node) -> {
         endPeriod(time);
         downSince.putIfAbsent(node, time);
       }
@@ -91,10 +91,6 @@ public final class ShardedDifferenceCollector implements DiagnosticCollector {
       }
       default -> {}
     }
-  }
-
-  private static boolean isIn(Tier tier, NodeId node) {
-    return !tier.among(List.of(node)).isEmpty();
   }
 
   private void elected(LeadsReplicaSet leader) {

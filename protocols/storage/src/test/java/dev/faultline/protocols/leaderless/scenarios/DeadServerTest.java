@@ -44,6 +44,7 @@ class DeadServerTest {
     assertThat(run.notes())
         .anyMatch(note -> note.contains("streams all its data"))
         .noneMatch(note -> note.contains("dead server's ranges"))
+        .noneMatch(note -> note.contains("lost its disk and stays out"))
         .noneMatch(note -> note.contains("membership change"));
   }
 
