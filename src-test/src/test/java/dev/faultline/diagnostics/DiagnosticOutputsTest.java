@@ -182,9 +182,10 @@ class DiagnosticOutputsTest {
     assertThat(done.output()).contains(FROM_FACTS, BEFORE_RUN).doesNotContain(secret);
   }
 
-  @Test
-  void aCollectorThatThrowsIsAnErrorIfItMayHideOne() throws IOException {
-    String[] throwing = {"--set", "system.config.password=" + NoisyProtocol.THROWING};
+  @ParameterizedTest
+  @ValueSource(strings = {NoisyProtocol.THROWING, NoisyProtocol.THROWING_BEFORE_RUN})
+  void codeThatThrowsIsAnErrorIfItMayHideOne(String password) throws IOException {
+    String[] throwing = {"--set", "system.config.password=" + password};
     Done done = run("run", "error: [" + FROM_FACTS + "]", throwing);
 
     assertThat(done.exit()).isOne();
@@ -213,8 +214,36 @@ class DiagnosticOutputsTest {
             "fuzz.keep=[faults]");
 
     assertThat(done.output())
-        .contains(CommonDiagnostics.BEYOND_BUDGET.id())
+        .containsOnlyOnce(CommonDiagnostics.BEYOND_BUDGET.id())
         .doesNotContain(CommonDiagnostics.BROKEN_ASSUMPTION.id());
+  }
+
+  @Test
+  void aReplayNamesTheFaultThatNeverActed() throws IOException {
+    run("run", "", "--set", "faults=[{random: 1/h, for: 1ms, crash: {target: n1}}]");
+
+    Done done =
+        InProcess.run(
+            "replay",
+            folder.resolve("case/seed-1").toString(),
+            "--classpath",
+            folder.resolve("classes").toString());
+
+    assertThat(inOneLine(done)).contains("[" + CommonDiagnostics.FAULT_NO_EFFECT.id() + "]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run", "compare --with network.latency=2ms"})
+  void warningsAboutTheScenarioStandBesideJson(String command) throws IOException {
+    assertThat(run(command, "", "--json").output().lines())
+        .anyMatch(line -> line.startsWith("faultline: ") && line.endsWith("[" + BEFORE_RUN + "]"));
+  }
+
+  @Test
+  void aSweepAnnouncesEveryIdHoweverManyPointsShareAnother() throws IOException {
+    Done done = run("sweep --vary system.config.password=a1,a2,a3,a4,a5,a6 --seeds 1", "");
+
+    assertThat(inOneLine(done)).contains(IDS.stream().map(id -> "[" + id + "]").toList());
   }
 
   @Test

@@ -37,6 +37,9 @@ public final class NoisyProtocol extends DeclaredProtocol<NoisyProtocol.Config>
   /** With this password, the collector throws. */
   static final String THROWING = "throwing";
 
+  /** With this password, the provider throws. */
+  static final String THROWING_BEFORE_RUN = "throwing-early";
+
   private static final int BEFORE_RUN = 3;
 
   @NotSimulated("compression")
@@ -54,6 +57,9 @@ public final class NoisyProtocol extends DeclaredProtocol<NoisyProtocol.Config>
       implements DeclaredDeployment<Message>, DiagnosticProvider {
     @Override
     public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+      if (password.equals(THROWING_BEFORE_RUN)) {
+        throw new IllegalStateException("for the test");
+      }
       return isDefault.test("retry")
           ? TYPES.stream()
               .limit(BEFORE_RUN)

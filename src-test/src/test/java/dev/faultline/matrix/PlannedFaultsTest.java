@@ -23,9 +23,6 @@ import dev.faultline.simulation.Simulation;
 import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
-import java.io.IOException;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,7 +56,7 @@ class PlannedFaultsTest {
           + "operations: [{ at: 1100ms, client: c1, attack: {} }]";
   private static final String PROGRAM =
       "duration: 4s\nnetwork: { tcp: true }\nsystem: { protocol: program, nodes: 2, config: { main: "
-          + Echo.class.getName()
+          + EchoProgram.class.getName()
           + " } }";
 
   private static final String LOAD = "\nworkload: { clients: 1, rate: 20/s }";
@@ -174,7 +171,9 @@ class PlannedFaultsTest {
     assertThat(predicted(run, PlannedFaultsTest::stops)).containsAll(observed.stopped);
     List<NodeId> cutOff = predicted(run, PlannedFaultsTest::blocksLinks);
     assertThat(observed.blockedLinks).noneMatch(ends -> Collections.disjoint(ends, cutOff));
-    List<DurationRange> windows = FaultIntervalFinder.find(scenario, PROTOCOLS, any -> true);
+    List<DurationRange> windows =
+        FaultIntervalFinder.find(
+            scenario, PROTOCOLS, effect -> stops(effect) || blocksLinks(effect));
     assertThat(observed.times)
         .allMatch(time -> windows.stream().anyMatch(window -> includes(window, time)));
     assertThat(observed.mostLost).as("servers lost in the run").isEqualTo(fault.lost());
@@ -292,37 +291,6 @@ class PlannedFaultsTest {
     private boolean isRunning(NodeId server) {
       Machine<?> machine = cluster.get(server);
       return machine.isUp() && !machine.isPaused();
-    }
-  }
-
-  /** A program in which each node serves one byte at a time, and keeps calling {@code n1}. */
-  public static final class Echo {
-    private static final int PORT = 7000;
-
-    private Echo() {}
-
-    public static void main(String[] args) throws Exception {
-      ServerSocket listener = new ServerSocket(PORT);
-      new Thread(() -> serve(listener)).start();
-      while (true) {
-        Thread.sleep(200);
-        try (Socket socket = new Socket("n1", PORT)) {
-          socket.getOutputStream().write(1);
-          System.out.println(socket.getInputStream().read());
-        } catch (IOException reset) {
-          System.out.println(reset);
-        }
-      }
-    }
-
-    private static void serve(ServerSocket listener) {
-      while (true) {
-        try (Socket socket = listener.accept()) {
-          socket.getOutputStream().write(socket.getInputStream().read());
-        } catch (IOException reset) {
-          System.out.println(reset);
-        }
-      }
     }
   }
 }

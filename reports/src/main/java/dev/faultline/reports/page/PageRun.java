@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * @param names the display names of its nodes
  * @param tiers the tier of each server, in a system that has several
  * @param problems what went wrong although no check was violated
- * @param diagnostics all of the run
+ * @param diagnostics those of the run that are not shown as its problems
  * @param scope what the protocol models, if it is the model of a real system
  * @param summary lazy, because it may need a second simulation
  */

@@ -137,8 +137,7 @@ final class RunPageDataBuilder {
         details.get());
   }
 
-  private static List<ReportPageData.ShownDiagnostic> diagnostics(Diagnostics all) {
-    Diagnostics shown = all.except(UncheckedProblem::hasOwnRows);
+  private static List<ReportPageData.ShownDiagnostic> diagnostics(Diagnostics shown) {
     return Stream.of(Severity.ERROR, Severity.WARNING, Severity.NOTE)
         .flatMap(severity ->
             shown.with(severity).stream()

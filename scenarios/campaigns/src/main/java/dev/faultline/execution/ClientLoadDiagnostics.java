@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Warnings for runs in which the clients did not send the requested load, or the servers could not
@@ -28,14 +29,14 @@ public final class ClientLoadDiagnostics {
 
   private ClientLoadDiagnostics() {}
 
-  /** Names the one bottleneck, if there is any: a server, the sessions, or the clients. */
-  static Optional<Diagnostic> ofBottleneck(CompletedRun run) {
-    return saturation(run)
-        .map(CommonDiagnostics.SATURATED::of)
-        .or(() ->
-            sessionLimit(run.result())
-                .or(() -> warning(run.result()))
-                .map(CommonDiagnostics.CLIENTS_BEHIND::of));
+  /** Names the bottlenecks: a server, the sessions, or else the clients. */
+  static Stream<Diagnostic> ofBottlenecks(CompletedRun run) {
+    return Stream.concat(
+        saturation(run).map(CommonDiagnostics.SATURATED::of).stream(),
+        sessionLimit(run.result())
+            .or(() -> warning(run.result()))
+            .map(CommonDiagnostics.CLIENTS_BEHIND::of)
+            .stream());
   }
 
   /** Returns the most sessions that a client had, if any had more than one. */

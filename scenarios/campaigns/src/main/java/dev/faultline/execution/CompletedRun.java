@@ -103,6 +103,22 @@ public record CompletedRun(
         .and(RunDiagnosticFinder.all(this));
   }
 
+  /**
+   * Leaves out those that summaries show as {@link #problems}. A replay may have one of that type
+   * from its first run, without having the problem.
+   */
+  public Diagnostics diagnosticsBesideProblems() {
+    List<Diagnostic> known = ofScenario.get().all();
+    return diagnostics().except(each -> UncheckedProblem.hasOwnRows(each) && !known.contains(each));
+  }
+
+  /** JSON is often filtered, which must not hide that the run is not the one that was asked for. */
+  public Diagnostics diagnosticsBesideJson() {
+    List<Diagnostic> known = ofScenario.get().all();
+    return diagnostics()
+        .except(each -> !known.contains(each) && !CommonDiagnostics.CLIENTS_BEHIND.matches(each));
+  }
+
   /** The fault budget assumes the worst case, which then explains nothing. */
   private boolean wasUnharmed() {
     return result.verdict() == Verdict.PASS

@@ -41,7 +41,7 @@ public final class RunDiagnosticFinder {
     }
     return Stream.of(
             run.timeoutWarning().stream().map(CommonDiagnostics.LOAD_TIMEOUT::of),
-            ClientLoadDiagnostics.ofBottleneck(run).stream(),
+            ClientLoadDiagnostics.ofBottlenecks(run),
             idleBandwidth(run.result()).stream(),
             ofSystem(run.result()).stream(),
             worstCases(run))

@@ -2,6 +2,8 @@ package dev.faultline.execution;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
@@ -21,14 +23,14 @@ import java.util.stream.Stream;
 public final class UnreportedMetricWarnings {
   private UnreportedMetricWarnings() {}
 
-  public static List<String> of(Scenario scenario, Deployment<?> system, Protocols protocols) {
+  public static List<Diagnostic> of(Scenario scenario, Deployment<?> system, Protocols protocols) {
     return scenario.thresholds().stream()
         .flatMap(gate -> warning(gate, scenario, system, protocols).stream())
         .distinct()
         .toList();
   }
 
-  private static Optional<String> warning(
+  private static Optional<Diagnostic> warning(
       Validation gate, Scenario scenario, Deployment<?> system, Protocols protocols) {
     String protocol = scenario.system().protocol();
     if (gate instanceof WritesLost && !countsLostWrites(system, scenario)) {
@@ -36,17 +38,21 @@ public final class UnreportedMetricWarnings {
           AvailableChecks.of(protocol, system, protocols.service(scenario)).guaranteed().stream()
               .map(ConsistencyModel::key);
       return Optional.of(
-          "'writesLost' will be undecided: "
-              + protocol
-              + " does not count lost writes; use checks: "
-              + Stream.concat(models, Stream.of(protocol)).toList()
-              + " for what it guarantees, or requestsLost for failed requests");
+          CommonDiagnostics.CHECK_NO_EFFECT
+              .of("'writesLost' will be undecided: " + protocol + " does not count lost writes")
+              .withRemedy(
+                  "use checks: "
+                      + Stream.concat(models, Stream.of(protocol)).toList()
+                      + " for what it guarantees, or requestsLost for failed requests"));
     }
     if (gate instanceof TimeToDetect && !system.detectsFailures() && !hasSuspicions(system)) {
       return Optional.of(
-          "'timeToDetect' will be undecided: "
-              + protocol
-              + " declares no failure detection with these settings; use timeToRecover");
+          CommonDiagnostics.CHECK_NO_EFFECT
+              .of(
+                  "'timeToDetect' will be undecided: "
+                      + protocol
+                      + " declares no failure detection with these settings")
+              .withRemedy("use timeToRecover"));
     }
     return Optional.empty();
   }

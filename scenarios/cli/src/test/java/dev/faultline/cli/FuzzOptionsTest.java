@@ -42,9 +42,8 @@ class FuzzOptionsTest extends Fuzzing {
     String forGood = "faults: [{ at: 1s, crash: { target: n1 } }]";
     Path kept = shell.scenario(SOUND, forGood, "fuzz: { keep: [faults] }");
     assertThat(fuzz(kept, "--seeds", "1", "--no-shrink").complaints())
-        .startsWith(
-            "faultline: warning: the faults and settings that sound keeps in every seed exceed what probe tolerates; too many servers"
-                + " stay down\n");
+        .isEqualTo(
+            "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe tolerates 0\n");
 
     Path drawn = shell.scenario(SOUND, forGood, "fuzz: { faults: [] }");
     assertThat(fuzz(drawn, "--seeds", "1", "--no-shrink").complaints())
@@ -73,6 +72,23 @@ class FuzzOptionsTest extends Fuzzing {
           .contains("exceed what raft tolerates in some seeds, such as 2;");
     }
     assertThat(fuzz(drifting, "--seeds=4..4", "--no-shrink").complaints()).doesNotContain("exceed");
+  }
+
+  @Tag("system")
+  @Test
+  void aKeptCrashThatOnlyTheDrawnSettingsDoNotTolerateIsSaid() {
+    Path scenario =
+        shell.write(
+            "one-down.yaml",
+            """
+            duration: 1s
+            system: { protocol: paxos, nodes: 3 }
+            faults: [{ at: 500ms, crash: { target: n1 } }]
+            fuzz: { keep: [faults], config: { quorum: { flexible: { prepare: 3, accept: 1 } } } }
+            """);
+
+    assertThat(fuzz(scenario, "--seeds=1", "--no-shrink").complaints())
+        .contains("exceed what paxos tolerates; too many servers stay down");
   }
 
   @Test

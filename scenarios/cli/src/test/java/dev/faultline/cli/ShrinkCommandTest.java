@@ -10,6 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
 class ShrinkCommandTest {
@@ -73,10 +75,12 @@ class ShrinkCommandTest {
     return folder.resolve("failover/seed-5");
   }
 
-  @Test
-  void theFolderOfAMissedGateShrinksWithTheRolesOfItsFaults() throws IOException {
-    Path run = missedGate();
-    assertThat(shell.run("run", run.toString(), "--out", folder.toString()).code()).isOne();
+  @ParameterizedTest
+  @ValueSource(strings = {"", "elsewhere"})
+  void theFolderOfAMissedGateShrinksWithTheRolesOfItsFaults(String outOfRerun) throws IOException {
+    Path out = folder.resolve(outOfRerun);
+    assertThat(shell.run("run", missedGate().toString(), "--out", out.toString()).code()).isOne();
+    Path run = out.resolve("failover/seed-5");
 
     Answer answer = shrink(run);
 

@@ -3,6 +3,9 @@ package dev.faultline.junit;
 import dev.faultline.cli.terminal.ExplorationSummary;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.explore.Exploration;
@@ -22,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.apiguardian.api.API;
 import org.opentest4j.AssertionFailedError;
 
@@ -117,21 +121,28 @@ public final class ExhaustiveSearch {
    * Runs the search. An interruption of the calling thread ends it.
    *
    * @throws AssertionFailedError if it finds a violation or is undecided, unless the scenario
-   *     expects that; the message has the steps of a counterexample, and the command that runs it
+   *     expects that, or if a diagnostic is an error; the message has the steps of a
+   *     counterexample, and the command that runs it
    * @throws ScenarioException if the scenario has no bounds, or cannot be searched
    */
   public SearchReport check() {
     long began = System.nanoTime();
-    Exploration exploration = explore(subject.load(overrides));
-    if (!exploration.asExpected()) {
+    List<Diagnostic> found = new ArrayList<>();
+    Scenario scenario = subject.load(overrides, found::add);
+    Exploration exploration = explore(scenario, found::add);
+    Diagnostics diagnostics =
+        ScenarioDiagnostics.redacted(scenario, subject.protocols(), found)
+            .and(exploration.diagnostics().all());
+    diagnostics.lines().forEach(ScenarioUnderTest::remark);
+    if (!exploration.asExpected() || diagnostics.hasErrors()) {
       throw new AssertionFailedError(
-          ExplorationSummary.of(exploration, System.nanoTime() - began, INK)
+          ExplorationSummary.of(exploration, diagnostics, System.nanoTime() - began, INK)
               + exploration.counterexample().map(ExhaustiveSearch::reproduction).orElse(""));
     }
     return new SearchReport(exploration);
   }
 
-  private Exploration explore(Scenario scenario) {
+  private Exploration explore(Scenario scenario, Consumer<Diagnostic> found) {
     SearchLimits limits =
         new SearchLimits(maxDepth, maxStates, machine.bytes(), timeLimit, machine.jobs());
     Thread caller = Thread.currentThread();
@@ -143,18 +154,18 @@ public final class ExhaustiveSearch {
           }
         };
     try {
-      Scenario start = event.isPresent() ? prefix(scenario, event.getAsLong()) : scenario;
+      Scenario start = event.isPresent() ? prefix(scenario, event.getAsLong(), found) : scenario;
       return new Explorer(start, subject.protocols(), beyondBudget).explore(limits, listener);
     } catch (NotExplorableException e) {
       throw new ScenarioException(scenario.name() + ": " + e.getMessage());
     }
   }
 
-  private Scenario prefix(Scenario scenario, long last) {
+  private Scenario prefix(Scenario scenario, long last, Consumer<Diagnostic> found) {
     RunPrefix prefix =
         new PrefixConverter(subject.protocols(), beyondBudget, SimulationStartListener.NONE)
-            .convert(subject.load(List.of()), scenario, overrides, last);
-    prefix.remarks().forEach(ScenarioUnderTest::remark);
+            .convert(subject.load(List.of(), repeated -> {}), scenario, overrides, last);
+    prefix.diagnostics().forEach(found);
     return prefix.scenario();
   }
 

@@ -72,6 +72,16 @@ class ExhaustiveSearchTest {
   }
 
   @Test
+  void aDiagnosticThatIsAnErrorFailsAPass() {
+    ExhaustiveSearch search = election().with("system.config.reads=lease").beyondBudget();
+
+    assertThat(search.check().verdict()).isEqualTo(Verdict.PASS);
+    assertThatThrownBy(search.with("diagnostics.error=[faults]")::check)
+        .hasMessageStartingWith("PASS, not as expected")
+        .hasMessageContaining("[faults/broken-assumption]");
+  }
+
+  @Test
   void anUndecidedSearchFails() {
     assertThatThrownBy(election().maxDepth(2)::check)
         .isInstanceOf(AssertionFailedError.class)

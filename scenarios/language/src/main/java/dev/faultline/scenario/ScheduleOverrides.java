@@ -1,5 +1,7 @@
 package dev.faultline.scenario;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.schedule.Schedule;
@@ -21,7 +23,7 @@ public final class ScheduleOverrides {
   private ScheduleOverrides() {}
 
   /** Returns the warning about those that do not have their defaults. */
-  public static Optional<String> warning(Scenario scenario, Protocols protocols) {
+  public static Optional<Diagnostic> warning(Scenario scenario, Protocols protocols) {
     Scenario stated =
         scenario.edited(draft -> draft.extensions = draft.extensions.without(Schedule.class));
     ScenarioWriter writer = new ScenarioWriter(protocols);
@@ -29,7 +31,9 @@ public final class ScheduleOverrides {
         differences("", writer.tree(stated), writer.tree(reset(stated, protocols))).toList();
     return keys.isEmpty()
         ? Optional.empty()
-        : Optional.of("the schedule overrides " + String.join(", ", keys));
+        : Optional.of(
+            CommonDiagnostics.INPUT_IGNORED.of(
+                "the schedule overrides " + String.join(", ", keys)));
   }
 
   private static Stream<String> differences(

@@ -1,7 +1,9 @@
 package dev.faultline.simulation;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCollector;
+import dev.faultline.values.BuiltInCode;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -12,7 +14,22 @@ public final class DiagnosticLookup {
 
   public static List<Diagnostic> beforeRun(
       Deployment<?> system, RunSettings run, Predicate<String> isDefault) {
-    return call(system, "diagnose", provider -> provider.diagnose(run, isDefault));
+    return call(system, "diagnose", provider -> diagnose(provider, run, isDefault));
+  }
+
+  /** No run follows on this deployment, so an exception would not become a violation. */
+  private static List<Diagnostic> diagnose(
+      DiagnosticProvider provider, RunSettings run, Predicate<String> isDefault) {
+    try {
+      return List.copyOf(provider.diagnose(run, isDefault));
+    } catch (RuntimeException thrown) {
+      if (BuiltInCode.includes(provider)) {
+        throw thrown;
+      }
+      return List.of(
+          CommonDiagnostics.COLLECTOR_FAILED.of(
+              provider.getClass().getSimpleName() + ".diagnose() threw " + thrown));
+    }
   }
 
   static List<DiagnosticCollector> collectors(

@@ -7,50 +7,52 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
-import java.util.ArrayList;
-import java.util.List;
+import dev.faultline.scenario.budget.FaultBudgetCheck.Status;
+import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * The drawn scenarios of a campaign's first seeds, divided by the fault budget. Generated faults
  * are within it, but what the scenario keeps may exceed it, always or only with some drawn
  * settings.
+ *
+ * @param firsts the first drawn scenario of each status that occurs, in the order of their seeds
  */
-record BudgetSample(List<Scenario> within, List<Scenario> beyond) {
+record BudgetSample(SequencedMap<Status, Scenario> firsts) {
   private static final int SAMPLED_SEEDS = 20;
 
   static BudgetSample of(Scenario base, Seeds seeds, Swarm swarm, Protocols protocols) {
-    BudgetSample sample = new BudgetSample(new ArrayList<>(), new ArrayList<>());
+    SequencedMap<Status, Scenario> firsts = new LinkedHashMap<>();
     Swarm untargeted = swarm.untargeted();
     // Only the section `fuzz` combines the user's values with drawn ones that may not suit them.
     long count = seeds.first(base.fuzz().isPresent() ? SAMPLED_SEEDS : 1).count();
     for (long i = 0; i < count; i++) {
       Scenario drawn = untargeted.draw(base, seeds.first() + i);
-      (FaultBudgetCheck.permits(drawn, protocols) ? sample.within : sample.beyond).add(drawn);
+      firsts.putIfAbsent(FaultBudgetCheck.statusOf(drawn, protocols), drawn);
     }
-    return sample;
+    return new BudgetSample(firsts);
   }
 
   /** Returns a scenario within the budget if there is one, so that mutations must stay within. */
   Scenario strictest() {
-    return (within.isEmpty() ? beyond : within).getFirst();
+    return first(Status.WITHIN).orElse(firsts.firstEntry().getValue());
   }
 
-  Optional<Diagnostic> warning(Scenario base, Protocols protocols) {
-    Optional<Scenario> unsafe =
-        beyond.stream()
-            .filter(drawn -> !FaultBudgetCheck.excess(drawn, protocols).isEmpty())
-            .findFirst();
-    return unsafe
+  Optional<Diagnostic> warning(Scenario base) {
+    return first(Status.UNSAFE)
         .map(first ->
             CommonDiagnostics.BROKEN_ASSUMPTION.of(
                 excess(base, first) + "; a violation may not be a bug"))
         .or(() ->
-            beyond.stream()
-                .findFirst()
+            first(Status.TOO_MANY_STOPPED)
                 .map(first ->
                     CommonDiagnostics.BEYOND_BUDGET.of(
                         excess(base, first) + "; too many servers stay down")));
+  }
+
+  private Optional<Scenario> first(Status status) {
+    return Optional.ofNullable(firsts.get(status));
   }
 
   private String excess(Scenario base, Scenario first) {
@@ -59,6 +61,6 @@ record BudgetSample(List<Scenario> within, List<Scenario> beyond) {
         + " keeps in every seed exceed what "
         + base.system().protocol()
         + " tolerates"
-        + (within.isEmpty() ? "" : " in some seeds, such as " + first.seed());
+        + (firsts.containsKey(Status.WITHIN) ? " in some seeds, such as " + first.seed() : "");
   }
 }

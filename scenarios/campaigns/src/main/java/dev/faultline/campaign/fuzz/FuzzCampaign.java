@@ -22,6 +22,7 @@ import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.CampaignDiagnostics;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.RunDiagnosticFinder;
@@ -290,11 +291,14 @@ public final class FuzzCampaign {
     new Swarm(protocols).neverDrawn(scenario).forEach(listener::note);
     Swarm swarm = swarm();
     BudgetSample sample = BudgetSample.of(scenario, plan.settings().seeds(), swarm, protocols);
-    List<Diagnostic> known = new ArrayList<>();
-    if (!plan.beyondBudget()) {
-      sample.warning(scenario, protocols).ifPresent(known::add);
-    }
-    known.addAll(CampaignDiagnostics.beforeSearch(scenario, protocols));
+    List<Diagnostic> known = new ArrayList<>(CampaignDiagnostics.beforeSearch(scenario, protocols));
+    // That of the scenario as it is written says the same, with numbers.
+    boolean namesStoppedServers = known.stream().anyMatch(CommonDiagnostics.BEYOND_BUDGET::matches);
+    sample
+        .warning(scenario)
+        .filter(any -> !plan.beyondBudget())
+        .filter(each -> !(namesStoppedServers && CommonDiagnostics.BEYOND_BUDGET.matches(each)))
+        .ifPresent(known::addFirst);
     listener.beforeSearch(ScenarioDiagnostics.redacted(scenario, protocols, known));
     LongFunction<Scenario> scenarios = swarm.scenarios(scenario);
     Predicate<Scenario> valid = new ScenarioValidator(protocols).forVariantsOf(scenario);

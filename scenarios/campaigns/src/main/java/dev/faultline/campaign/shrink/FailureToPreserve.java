@@ -98,14 +98,14 @@ record FailureToPreserve(
         && processes.failureNames().contains(check)) {
       return List.of(new Check.Rules(scenario.system().protocol()));
     }
-    if (check.contains("/")) {
-      return List.of(new Check.Rule(check));
-    }
     List<Check> limits =
         scenario.checks().stream()
             .filter(
                 each -> each instanceof Check.Limit limit && limit.threshold().name().equals(check))
             .toList();
-    return limits.isEmpty() ? scenario.checks() : limits;
+    if (!limits.isEmpty()) {
+      return limits;
+    }
+    return check.contains("/") ? List.of(new Check.Rule(check)) : scenario.checks();
   }
 }

@@ -74,6 +74,11 @@ public final class MinimalScenarioFormatter {
     text.append('\n');
     if (minimal.hasOnlyFewerFaults()) {
       comment("The gate judges this system under this load, so only faults can be removed.", 0);
+      if (minimal.scenario().recorded().isPresent()) {
+        comment(
+            "A file of this size is a recording. If a fault repeated, all faults name nodes, and the file may pass without a fix once another node leads.",
+            0);
+      }
     } else if (minimal.keepsLoad()) {
       comment(
           ShrinkRestrictionsPlugin.of(minimal.scenario(), protocols)

@@ -1,6 +1,8 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.Shape;
+import dev.faultline.metrics.MetricLimit;
+import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.scenario.Scenario;
 import java.util.Optional;
 
@@ -15,7 +17,21 @@ record MissedGateShrinker(FailureToPreserve failure, ShrinkCandidateRunner runne
     Shape signature = Shape.of(failing.violation());
     runner.restrictRuns(run -> signature.isLike(Shape.of(run.violations().getFirst())));
     Scenario stated = failing.scenario().edited(draft -> draft.history = Optional.empty());
-    return WorkloadShrinkPasses.apply(WorkloadShrinkPasses.faultRemoval(), stated, failure, runner)
-        .orElse(failing);
+    ShrinkPass pass =
+        mayNeedFaultsToPass(stated)
+            ? (sample, same) -> sample
+            : WorkloadShrinkPasses.faultRemoval();
+    return WorkloadShrinkPasses.apply(pass, stated, failure, runner).orElse(failing);
+  }
+
+  /**
+   * Only faults may raise a figure, such as repairs. Without them, no fix would reach its limit.
+   */
+  private boolean mayNeedFaultsToPass(Scenario scenario) {
+    return scenario.thresholds().stream()
+        .anyMatch(gate ->
+            gate instanceof MetricThreshold figure
+                && figure.name().equals(failure.check())
+                && !figure.limits().stream().allMatch(MetricLimit::isUpper));
   }
 }

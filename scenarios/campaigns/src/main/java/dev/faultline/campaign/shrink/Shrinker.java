@@ -7,6 +7,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.execution.Vigil;
 import dev.faultline.random.KeyedRandom;
+import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -337,16 +338,18 @@ public final class Shrinker {
 
   /**
    * Turns a scenario that is too large for a scenario file into a recording, which may be larger.
-   * It keeps the roles of its faults, and gets a new fingerprint, because its run may have
-   * continued after the violation.
+   * It gets a new fingerprint, because its run may have continued after the violation. It keeps the
+   * roles of its faults, unless one repeats, which a recording cannot express.
    */
   private Scenario writable(ScenarioWithResult sample) {
     Scenario scenario = sample.scenario();
-    return scenario.recorded().isEmpty() && new ScenarioWriter(protocols).fitsInFile(scenario)
-        ? scenario
-        : scenario
-            .recording(sample.result(), version)
-            .edited(draft -> draft.faults = scenario.faults());
+    if (scenario.recorded().isEmpty() && new ScenarioWriter(protocols).fitsInFile(scenario)) {
+      return scenario;
+    }
+    Scenario recording = scenario.recording(sample.result(), version);
+    return scenario.faults().stream().anyMatch(Fault.Repeated.class::isInstance)
+        ? recording
+        : recording.edited(draft -> draft.faults = scenario.faults());
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.faultline.fault.FaultRule.AtRandom;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Schedule;
+import dev.faultline.fault.RollingRestarts;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.QuorumOnlyRecoveryValidator;
@@ -178,7 +179,7 @@ final class ExplicitFaultRescheduler {
 
   /** Returns the time that a fault needs from its start on. */
   private Duration length(Fault fault) {
-    if (fault.effect() instanceof Effect.RollingRestart) {
+    if (RollingRestarts.in(fault.effect()).isPresent()) {
       // Its length depends on the number of servers, and the written run has room for it.
       return writtenDuration.minus(start(fault).orElse(Duration.ZERO));
     }

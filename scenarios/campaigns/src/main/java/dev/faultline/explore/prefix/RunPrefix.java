@@ -1,8 +1,6 @@
 package dev.faultline.explore.prefix;
 
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.diagnostic.DiagnosticPolicy;
-import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.Scenario;
 import java.util.List;
 
@@ -12,9 +10,4 @@ import java.util.List;
  * @param scenario lists the operations of the schedule, and then the next ones of the run
  * @param diagnostics how the run differs from the one that the user has named
  */
-public record RunPrefix(Scenario scenario, List<Diagnostic> diagnostics) {
-  /** Returns a line for each diagnostic that the scenario does not ignore. */
-  public List<String> remarks() {
-    return new Diagnostics(diagnostics, DiagnosticPolicy.in(scenario.extensions())).lines();
-  }
-}
+public record RunPrefix(Scenario scenario, List<Diagnostic> diagnostics) {}

@@ -6,6 +6,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.workload.Arrivals;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
@@ -79,18 +81,32 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
         .containsExactly("partition");
   }
 
-  @Test
-  void aFileThatIsTooLargeForAScenarioKeepsItsRoles() {
+  @ParameterizedTest
+  @CsvSource({"'at: 3s', target: leader", "'every: 4s, from: 3s', all faults name nodes"})
+  void aFileThatIsTooLargeForAScenarioKeepsItsRolesOrSaysSo(String timing, String expected) {
     Arrivals times =
         new Arrivals.Times(
             LongStream.range(0, 90_000).mapToObj(i -> Duration.ofNanos(i * 20_000_001)).toList());
     Scenario failing =
-        Failing.text(SLOW_FAILOVER)
+        Failing.text(SLOW_FAILOVER.replace("at: 3s", timing))
             .edited(draft ->
                 draft.workload =
                     draft.workload.map(load -> load.withArrivals(Optional.empty(), times)));
 
-    assertThat(replayed(shrink(failing, 1000))).contains("recorded:", "target: leader");
+    assertThat(replayed(shrink(failing, 1000))).contains("recorded:", "crash:", expected);
+  }
+
+  /** Only the server that returns from its long absence can bring deleted rows back. */
+  @Test
+  void aLowerLimitKeepsTheFaultsThatItNeedsToPass() {
+    Scenario failing =
+        Scenarios.load("quorum-store/gc-grace", "system.config.gc_grace_seconds=864000");
+
+    Scenario minimal = shrink(failing, 1000).scenario();
+
+    Scenario fixed =
+        minimal.edited(draft -> draft.system = Scenarios.load("quorum-store/gc-grace").system());
+    assertThat(run(fixed).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test

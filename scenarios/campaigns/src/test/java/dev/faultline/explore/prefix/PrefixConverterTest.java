@@ -180,12 +180,12 @@ class PrefixConverterTest {
     long event = runUntil(RAFT, time).events();
     RunPrefix altered = convert(RAFT, event, "system.config.heartbeat=10ms");
 
-    assertThat(altered.remarks())
+    assertThat(altered.diagnostics())
         .singleElement()
         .asString()
         .contains("alter the run from event", "[explore/other-run]");
     assertThat(altered.scenario().duration()).isBetween(time.minusMillis(60), time.plusMillis(1));
-    assertThat(convert(RAFT, event, "system.flaw=R04").remarks()).isEmpty();
+    assertThat(convert(RAFT, event, "system.flaw=R04").diagnostics()).isEmpty();
   }
 
   @ParameterizedTest

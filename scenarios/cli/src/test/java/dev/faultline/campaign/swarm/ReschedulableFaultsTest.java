@@ -86,6 +86,24 @@ class ReschedulableFaultsTest {
   }
 
   @Test
+  void aRollingRestartThatWaitsForReplicasKeepsItsTime() {
+    Scenario base =
+        load(
+            """
+            duration: 60s
+            system: { protocol: kafka }
+            workload: { clients: 1, rate: 5/s }
+            faults: [{ id: own-roll, at: 10s, rollingRestart: { target: brokers, down: 9s, waitFor: isr } }]
+            """);
+
+    assertThat(withStatedFaults(base))
+        .isNotEmpty()
+        .allSatisfy(drawn ->
+            assertThat(drawn.duration().minus(start(drawn, "own-roll").orElseThrow()))
+                .isGreaterThanOrEqualTo(Duration.ofSeconds(50)));
+  }
+
+  @Test
   void halfOfTheSeedsGetAFaultBeyondTheBudgetWithItsKindTargetAndSize() {
     Scenario base = load(LONG_PAUSE);
     List<Scenario> seeds = withStatedFaults(base);

@@ -11,9 +11,11 @@ import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.MetricTable;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.fault.FaultSpan;
 import dev.faultline.program.launcher.PatchedJdk;
 import dev.faultline.protocols.kafka.rpc.Request;
 import dev.faultline.protocols.kafka.system.KafkaProtocol;
@@ -59,16 +61,17 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
                         request.hangTimeout())
                     .result())
             .toList();
-    warn(scenario, both.faultDuringStartUp(model.getFirst()), environment);
-    if (both.hasSpringCommits()) {
-      environment.warn(
-          "springAckMode has no effect on the real consumers, which commit after each batch and not on assignment, so the results may differ");
-    }
+    Diagnostics known = request.diagnostics().and(differences(scenario, both, model.getFirst()));
+    // The run takes minutes, so these do not wait for its summary.
+    environment.report(known);
     environment.remark("the first simulated seconds are the slowest, because the servers start");
     Optional<PartialLogWriter> logs =
         request.out().map(out -> logWriter(out, scenario, environment));
     CompletedRun real =
-        runner.runPrograms(onRealKafka, request.hangTimeout(), logs, runner::announce).run();
+        runner
+            .runPrograms(
+                onRealKafka.withDiagnostics(known), request.hangTimeout(), logs, runner::announce)
+            .run();
 
     Rows rows = new Rows(environment.ink()).gap();
     rows.row(
@@ -101,19 +104,36 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
     return causes;
   }
 
-  private static void warn(
-      Scenario scenario, Optional<FaultSpan> early, CliEnvironment environment) {
+  /** Finds what the real system cannot run as the model does. */
+  private static List<Diagnostic> differences(
+      Scenario scenario, RealKafkaScenario both, RunResult model) {
+    List<Diagnostic> found = new ArrayList<>();
     String startUp =
         "real servers need up to " + Durations.format(RealKafkaScenario.START_UP) + " to start";
     if (RealKafkaScenario.warmUp(scenario).compareTo(RealKafkaScenario.START_UP) < 0) {
-      environment.remark(startUp + ", so measure.from is raised to that");
+      found.add(
+          CommonDiagnostics.INPUT_READ
+              .of(startUp + ", so measure.from is raised to that")
+              .withSubject("measure.from"));
     }
-    early.ifPresent(fault ->
-        environment.warn(
-            startUp
-                + ", and the model none; the fault "
-                + fault.id()
-                + " begins earlier, so the results may differ"));
+    both.faultDuringStartUp(model)
+        .ifPresent(fault ->
+            found.add(
+                CommonDiagnostics.SETTING_UNSUITABLE
+                    .of(
+                        startUp
+                            + ", and the model none; the fault "
+                            + fault.id()
+                            + " begins earlier, so the results may differ")
+                    .withSubject(fault.id())));
+    if (both.hasSpringCommits()) {
+      found.add(
+          CommonDiagnostics.SETTING_NO_EFFECT
+              .of(
+                  "springAckMode has no effect on the real consumers, which commit after each batch and not on assignment, so the results may differ")
+              .withSubject("springAckMode"));
+    }
+    return found;
   }
 
   private static PartialLogWriter logWriter(

@@ -1,5 +1,7 @@
 package dev.faultline.scenario.budget;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
 import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.Deployment;
@@ -13,7 +15,8 @@ public final class ByzantineBudgetCheck {
   /**
    * Returns a warning if the faults of a run can exceed the budget, with the worst random targets.
    */
-  public static Optional<String> warning(RunSettings run, String protocol, Deployment<?> system) {
+  public static Optional<Diagnostic> warning(
+      RunSettings run, String protocol, Deployment<?> system) {
     Optional<ByzantineFaultSupport> support = ByzantineFaultSupport.of(system);
     if (support.isEmpty()) {
       return Optional.empty();
@@ -28,13 +31,14 @@ public final class ByzantineBudgetCheck {
     return traitors.total() <= tolerated
         ? Optional.empty()
         : Optional.of(
-            "the faults can turn "
-                + traitors.total()
-                + " of "
-                + run.nodes().size()
-                + " nodes into traitors; "
-                + protocol
-                + " tolerates "
-                + tolerated);
+            CommonDiagnostics.BROKEN_ASSUMPTION.of(
+                "the faults can turn "
+                    + traitors.total()
+                    + " of "
+                    + run.nodes().size()
+                    + " nodes into traitors; "
+                    + protocol
+                    + " tolerates "
+                    + tolerated));
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.scenario.budget;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -41,13 +42,30 @@ public final class FaultBudgetCheck {
     this.windows = FaultWindow.of(settings, budgets);
   }
 
+  /** How a scenario relates to the budget. */
+  public enum Status {
+    WITHIN,
+    /** More servers stay down than the protocol tolerates, which cannot explain a violation. */
+    TOO_MANY_STOPPED,
+    /** It has an {@link #excess(Scenario, Protocols) excess}. */
+    UNSAFE
+  }
+
+  /** Compares the scenario with the budget. */
+  public static Status statusOf(Scenario scenario, Protocols protocols) {
+    PreparedRun run = scenario.prepareWithoutChecks(protocols);
+    FaultBudgetCheck check = new FaultBudgetCheck(run.settings(), Budgets.of(run.deployment()));
+    String protocol = scenario.system().protocol();
+    if (!check.isSafe()
+        || ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment()).isPresent()) {
+      return Status.UNSAFE;
+    }
+    return check.stopsTooMany() ? Status.TOO_MANY_STOPPED : Status.WITHIN;
+  }
+
   /** Returns whether the scenario is within the budget, so that a violation would be a bug. */
   public static boolean permits(Scenario scenario, Protocols protocols) {
-    PreparedRun run = scenario.prepareWithoutChecks(protocols);
-    return new FaultBudgetCheck(run.settings(), Budgets.of(run.deployment())).isWithinBudget()
-        && ByzantineBudgetCheck.warning(
-                run.settings(), scenario.system().protocol(), run.deployment())
-            .isEmpty();
+    return statusOf(scenario, protocols) == Status.WITHIN;
   }
 
   /**
@@ -66,7 +84,9 @@ public final class FaultBudgetCheck {
         excess.add(tolerance.describeDataLoss(protocol));
       }
     }
-    ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment()).ifPresent(excess::add);
+    ByzantineBudgetCheck.warning(run.settings(), protocol, run.deployment())
+        .map(Diagnostic::text)
+        .ifPresent(excess::add);
     return excess;
   }
 
@@ -92,9 +112,8 @@ public final class FaultBudgetCheck {
         : "data can be corrupted without detection, which " + protocol + " does not tolerate";
   }
 
-  private boolean isWithinBudget() {
-    return isSafe()
-        && scopes.stream().allMatch(scope -> permanentlyDown(scope) <= scope.budget().stopped());
+  private boolean stopsTooMany() {
+    return scopes.stream().anyMatch(scope -> permanentlyDown(scope) > scope.budget().stopped());
   }
 
   private boolean isSafe() {

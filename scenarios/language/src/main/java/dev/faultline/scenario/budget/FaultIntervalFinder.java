@@ -14,13 +14,13 @@ public final class FaultIntervalFinder {
   private FaultIntervalFinder() {}
 
   /**
-   * Returns the intervals of the faults whose stated effect is selected, sorted by their starts.
+   * Returns the intervals of the faults that expand to a selected effect, sorted by their starts.
    */
   public static List<DurationRange> find(
       Scenario scenario, Protocols protocols, Predicate<Effect> isSelected) {
     PreparedRun run = scenario.prepare(protocols);
     return FaultWindow.of(run.settings(), Budgets.of(run.deployment())).stream()
-        .filter(window -> isSelected.test(window.fault().stated()))
+        .filter(window -> isSelected.test(window.effect()))
         .map(window ->
             new DurationRange(Duration.ofNanos(window.from()), Duration.ofNanos(window.to())))
         .toList();

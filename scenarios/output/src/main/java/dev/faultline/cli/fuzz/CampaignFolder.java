@@ -24,9 +24,6 @@ public final class CampaignFolder implements AutoCloseable {
   /** The file with the recorded run of a failure, before shrinking. */
   public static final String FOUND = FailureFiles.FOUND;
 
-  /** The file with the scenario of that run, which has the rules that drew its faults. */
-  public static final String GENERATED = RunFolder.GENERATED;
-
   /** The file with the scenario of the nearest run that passes. */
   public static final String PASSING = "passing.yaml";
 

@@ -1,6 +1,7 @@
 package dev.faultline.cli.record;
 
 import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.explore.Exploration;
 import dev.faultline.explore.search.SearchBounds;
@@ -29,14 +30,20 @@ public final class ExplorationJson {
   public static String of(
       Exploration exploration,
       Diagnostics diagnostics,
+      Optional<ModelScope> scope,
       long nanos,
       String version,
       Optional<Stored> stored) {
-    return JsonHelpers.document(
-        json -> new ExplorationJson(exploration, json).write(diagnostics, nanos, version, stored));
+    return JsonHelpers.document(json ->
+        new ExplorationJson(exploration, json).write(diagnostics, scope, nanos, version, stored));
   }
 
-  private void write(Diagnostics diagnostics, long nanos, String version, Optional<Stored> stored) {
+  private void write(
+      Diagnostics diagnostics,
+      Optional<ModelScope> scope,
+      long nanos,
+      String version,
+      Optional<Stored> stored) {
     SearchResult search = exploration.search();
     json.writeStringProperty("scenario", exploration.scenario().name());
     json.writeStringProperty("seed", Long.toString(exploration.scenario().seed()));
@@ -56,7 +63,7 @@ public final class ExplorationJson {
     JsonHelpers.strings(json, "assumptions", exploration.assumptions());
     exploration.excess().ifPresent(excess -> json.writeStringProperty("beyondBudget", excess));
     JsonHelpers.strings(json, "undecided", exploration.doubts());
-    DiagnosticsJson.write(json, diagnostics, Optional.empty());
+    DiagnosticsJson.write(json, diagnostics, scope);
     exploration
         .counterexample()
         .ifPresentOrElse(found -> counterexample(found, stored), this::checks);

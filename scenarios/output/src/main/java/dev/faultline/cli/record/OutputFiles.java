@@ -46,6 +46,10 @@ public final class OutputFiles {
     inputs.add(FilePaths.location(file));
   }
 
+  List<Path> inputs() {
+    return inputs.stream().sorted().toList();
+  }
+
   /**
    * Returns the path of a file or a folder of results, or else the first of {@code NAME-2}, {@code
    * NAME-3} and so on at which writing would not replace an input.

@@ -50,7 +50,7 @@ public class ReportPageDataAssembler {
         run.names(),
         tiers(recorded.prepared().deployment()),
         run.uncheckedProblems(),
-        run.diagnostics(),
+        run.diagnosticsBesideProblems(),
         run.scope(),
         () -> RunSummaryFormatter.forPage(run));
   }

@@ -34,7 +34,10 @@ import java.util.regex.Pattern;
 public final class RunFolder {
   public static final String RESULT = "result.json";
   public static final String SCENARIO = "scenario.yaml";
+
+  /** The scenario that a recording came from, with the roles and rules of its faults. */
   public static final String GENERATED = "generated.yaml";
+
   public static final String CHECKPOINTS = "checkpoints.txt";
   public static final String TRACE = "trace.jsonl";
   public static final String LATEST = "latest";
@@ -226,19 +229,26 @@ public final class RunFolder {
               writePage(fresh, contents.page().get());
             }
             illustrator.draw(fresh);
-            keepOrigin(fresh, contents);
+            if (contents.origin().isEmpty()) {
+              copyOrigin(fresh, contents.yaml());
+            }
             others.await();
           }
         });
     pointLatest();
   }
 
-  /** A recording that runs again in its own folder does not know the scenario that it came from. */
-  private void keepOrigin(Path fresh, Contents contents) throws IOException {
-    if (contents.origin().isEmpty()
-        && FolderChecksums.of(folder).isUnedited(folder.resolve(GENERATED))
-        && FilePaths.hasText(folder.resolve(SCENARIO), contents.yaml())) {
-      Files.copy(folder.resolve(GENERATED), fresh.resolve(GENERATED));
+  /**
+   * A recording does not know the scenario that it came from, but the folder that holds it does.
+   */
+  private void copyOrigin(Path fresh, String recording) throws IOException {
+    for (Path input : files.inputs()) {
+      Path origin = input.resolveSibling(GENERATED);
+      if (FolderChecksums.of(FilePaths.parent(input)).isUnedited(origin)
+          && FilePaths.hasText(input, recording)) {
+        Files.copy(origin, fresh.resolve(GENERATED));
+        return;
+      }
     }
   }
 

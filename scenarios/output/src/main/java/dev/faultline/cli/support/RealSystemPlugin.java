@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import java.nio.file.Path;
@@ -11,12 +12,14 @@ public interface RealSystemPlugin {
   /**
    * What the user asked for.
    *
+   * @param diagnostics those of the scenario on the model, which the summary shows
    * @param installation where the real system is
    * @param out the folder for the results of all scenarios; empty to write nothing
    */
   record Request(
       Scenario scenario,
       Protocols protocols,
+      Diagnostics diagnostics,
       Path installation,
       Optional<Path> out,
       Duration hangTimeout) {}

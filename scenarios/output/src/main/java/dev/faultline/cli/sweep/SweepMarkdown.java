@@ -7,7 +7,6 @@ import dev.faultline.sweep.SweepResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Formats a sweep as a Markdown report. */
 final class SweepMarkdown {
@@ -53,8 +52,7 @@ final class SweepMarkdown {
     SweepSummaryTable.sections(result).forEach(each -> blocks.add(table(each)));
     SweepMetricTables figures = SweepMetricTables.of(result);
     figures.tables().forEach(each -> blocks.add(table(each)));
-    Stream.concat(figures.remarks().stream(), figures.notesOfPoints().stream())
-        .forEach(remark -> blocks.add("- " + text(remark)));
+    figures.remarks().forEach(remark -> blocks.add("- " + text(remark)));
     report.otherDiagnostics().lines().forEach(line -> blocks.add("- " + text(line)));
     report.notes().forEach(note -> blocks.add("Note: " + note + "."));
     report

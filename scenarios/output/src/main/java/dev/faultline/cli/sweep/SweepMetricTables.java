@@ -150,23 +150,4 @@ record SweepMetricTables(SweepMetricValues data) {
     }
     return sentences;
   }
-
-  /** Returns the notes that all seeds of a point have, but not all points. */
-  List<String> notesOfPoints() {
-    List<String> common = commonNotes(data.runs());
-    return data.cases().stream()
-        .flatMap(point ->
-            commonNotes(point.seeds()).stream()
-                .filter(note -> !common.contains(note))
-                .map(note -> point.name() + ": " + note))
-        .toList();
-  }
-
-  private static List<String> commonNotes(List<Measurements> runs) {
-    return runs.stream()
-        .limit(1)
-        .flatMap(run -> run.notes().stream())
-        .filter(note -> runs.stream().allMatch(run -> run.notes().contains(note)))
-        .toList();
-  }
 }

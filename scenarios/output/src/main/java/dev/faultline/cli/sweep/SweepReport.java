@@ -4,6 +4,7 @@ import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.ModelScope;
+import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.ClientLoadDiagnostics;
 import dev.faultline.execution.ModelScopes;
 import dev.faultline.metrics.ErrorBudget;
@@ -203,10 +204,12 @@ public record SweepReport(
               + " can miss a violation at the others; raise --seeds");
     }
     ClientLoadDiagnostics.inAll(result.rows().mapToLong(row -> row.run().neverStarted()).sum())
-        .ifPresent(busy ->
-            notes.add(
-                busy
-                    + ". They count as failed; unless the system is saturated, set workload.open to unlimited"));
+        .map(busy ->
+            CommonDiagnostics.CLIENTS_BEHIND
+                .of(busy + ". They count as failed")
+                .withRemedy("unless the system is saturated, set workload.open to unlimited"))
+        .filter(behind -> ofRuns.policy().severity(behind) != Severity.IGNORED)
+        .ifPresent(behind -> notes.add(behind.sentence()));
     if (hasPartialOutages()) {
       notes.add("under outages, " + OutageExtent.LEGEND);
     }

@@ -5,7 +5,6 @@ import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.reports.problems.UncheckedProblem;
 import java.util.List;
 
 /** Prints diagnostics and the scope of a model in summaries. */
@@ -15,7 +14,7 @@ public final class DiagnosticPrinter {
 
   private DiagnosticPrinter() {}
 
-  /** Adds a row for each of these severities, without the diagnostics that have other rows. */
+  /** Adds a row for each of these severities. */
   public static void write(Rows rows, Diagnostics diagnostics, Severity... severities) {
     for (Severity severity : severities) {
       write(rows, severity, sentences(diagnostics, severity));
@@ -29,7 +28,7 @@ public final class DiagnosticPrinter {
 
   /** Adds the diagnostics of runs that are shown side by side, each after its runs' names. */
   static void compared(Rows rows, List<String> names, List<CompletedRun> runs) {
-    List<Diagnostics> all = runs.stream().map(CompletedRun::diagnostics).toList();
+    List<Diagnostics> all = runs.stream().map(CompletedRun::diagnosticsBesideProblems).toList();
     for (Severity severity : List.of(Severity.ERROR, Severity.WARNING, Severity.NOTE)) {
       write(rows, severity, MetricsPrinter.attributed(names, i -> sentences(all.get(i), severity)));
     }
@@ -50,8 +49,6 @@ public final class DiagnosticPrinter {
   }
 
   private static List<String> sentences(Diagnostics diagnostics, Severity severity) {
-    return diagnostics.except(UncheckedProblem::hasOwnRows).with(severity).stream()
-        .map(Diagnostic::toString)
-        .toList();
+    return diagnostics.with(severity).stream().map(Diagnostic::toString).toList();
   }
 }

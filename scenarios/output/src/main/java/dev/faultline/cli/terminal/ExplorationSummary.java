@@ -2,6 +2,8 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.explore.Exploration;
 import dev.faultline.explore.search.SearchBounds;
@@ -29,18 +31,20 @@ public final class ExplorationSummary {
   private static final int MAX_STEPS = 40;
 
   private final Exploration exploration;
+  private final Diagnostics diagnostics;
   private final Ink ink;
   private final Rows rows;
 
-  private ExplorationSummary(Exploration exploration, Ink ink) {
+  private ExplorationSummary(Exploration exploration, Diagnostics diagnostics, Ink ink) {
+    this.diagnostics = diagnostics;
     this.exploration = exploration;
     this.ink = ink;
     this.rows = new Rows(ink);
   }
 
   /** Returns the summary of a search that took {@code nanos}. */
-  public static String of(Exploration exploration, long nanos, Ink ink) {
-    ExplorationSummary summary = new ExplorationSummary(exploration, ink);
+  public static String of(Exploration exploration, Diagnostics diagnostics, long nanos, Ink ink) {
+    ExplorationSummary summary = new ExplorationSummary(exploration, diagnostics, ink);
     summary.headline(nanos);
     exploration.counterexample().ifPresentOrElse(summary::violation, summary::coverage);
     return summary.rows.toString();
@@ -69,10 +73,11 @@ public final class ExplorationSummary {
   private String verdict() {
     Verdict verdict = exploration.verdict();
     String word = verdict.name();
-    if (showsExpectation()) {
-      word += exploration.asExpected() ? ", as expected" : ", not as expected";
+    boolean isExpected = exploration.asExpected() && !diagnostics.hasErrors();
+    if (showsExpectation() || diagnostics.hasErrors()) {
+      word += isExpected ? ", as expected" : ", not as expected";
     }
-    if (exploration.asExpected()) {
+    if (isExpected) {
       return ink.good(word);
     }
     return verdict == Verdict.UNDECIDED ? ink.doubtful(word) : ink.bad(word);
@@ -251,7 +256,8 @@ public final class ExplorationSummary {
               + NumberFormats.count(exploration.prefixSteps(), "step")
               + " of the schedule");
     }
-    DiagnosticPrinter.writeAll(rows, exploration.diagnostics());
+    List<Diagnostic> ofSearch = exploration.diagnostics().all();
+    DiagnosticPrinter.writeAll(rows, diagnostics.except(each -> !ofSearch.contains(each)));
   }
 
   private String slowDisks() {

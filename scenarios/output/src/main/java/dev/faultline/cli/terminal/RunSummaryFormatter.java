@@ -123,7 +123,7 @@ public final class RunSummaryFormatter {
 
   private void writeDetails() {
     rows.gap();
-    Diagnostics diagnostics = run.diagnostics();
+    Diagnostics diagnostics = run.diagnosticsBesideProblems();
     if (result.schedule().isPresent()) {
       DiagnosticPrinter.writeAll(rows, diagnostics);
       writeDetails(result.schedule().get());

@@ -12,6 +12,7 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SearchProgress;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.execution.ModelScopes;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.explore.Exploration;
@@ -134,7 +135,7 @@ public final class ExploreCommand implements Callable<Integer> {
         new ArrayList<>(
             List.of(diagnostics.hasErrors() ? ExitCode.NOT_AS_EXPECTED : code(exploration)));
     if (!json) {
-      environment.print(ExplorationSummary.of(exploration, nanos, environment.ink()));
+      environment.print(ExplorationSummary.of(exploration, diagnostics, nanos, environment.ink()));
     }
     CounterexampleWriter writer =
         new CounterexampleWriter(environment, start.options().classPath(), protocols, out);
@@ -151,6 +152,7 @@ public final class ExploreCommand implements Callable<Integer> {
             ? ExplorationJson.of(
                 exploration,
                 diagnostics,
+                ModelScopes.of(exploration.scenario(), protocols),
                 nanos,
                 environment.version(),
                 written.map(found ->

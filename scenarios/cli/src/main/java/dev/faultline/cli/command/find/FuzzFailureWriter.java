@@ -16,6 +16,7 @@ import dev.faultline.campaign.shrink.MissedGate;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
+import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ShellCommand;
@@ -103,8 +104,7 @@ record FuzzFailureWriter(
     if (!run.scenario().system().hasExternalProcesses()
         || MissedGate.in(run.scenario(), run.result())) {
       files.put(
-          CampaignFolder.GENERATED,
-          yaml(run.scenario().edited(draft -> draft.fuzz = Optional.empty())));
+          RunFolder.GENERATED, yaml(run.scenario().edited(draft -> draft.fuzz = Optional.empty())));
     }
     files.put(CampaignFolder.TEXT, text(finding, minimal, found));
     minimal.ifPresent(small ->

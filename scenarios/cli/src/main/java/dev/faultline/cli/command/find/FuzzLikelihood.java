@@ -9,6 +9,7 @@ import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Budget;
 import dev.faultline.campaign.likelihood.LikelihoodAnalysis.Result;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.execution.Progress;
 import dev.faultline.reports.page.Likelihood;
@@ -67,7 +68,7 @@ record FuzzLikelihood(
     }
     Likelihood likelihood = result.get().likelihood();
     Optional<String> runPassing = writePassing(name, result.get());
-    Path generated = folder.of(name).resolve(CampaignFolder.GENERATED);
+    Path generated = folder.of(name).resolve(RunFolder.GENERATED);
     if (!Files.exists(generated)) {
       return List.of(page.with(likelihood, runPassing, Optional.empty()));
     }

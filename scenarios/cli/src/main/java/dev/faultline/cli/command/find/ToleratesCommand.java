@@ -128,7 +128,7 @@ public final class ToleratesCommand implements Callable<Integer> {
             ? List.of()
             : campaign.examples(
                 rows, protocols, environment.version(), EFFORT.withRuns(shrinkRuns));
-    print(headline(trials.calm(), rows, System.nanoTime() - began) + "\n");
+    print(headline(trials.calm(), rows, diagnostics, System.nanoTime() - began) + "\n");
     print(ToleranceMatrix.of(rows, environment.ink()));
     if (environment.isCancelled()) {
       int all = trials.assumptions().size();
@@ -145,11 +145,11 @@ public final class ToleratesCommand implements Callable<Integer> {
     }
   }
 
-  private String headline(Scenario calm, List<Row> rows, long nanos) {
+  private String headline(Scenario calm, List<Row> rows, Diagnostics diagnostics, long nanos) {
     return String.format(
         Locale.ROOT,
         "%s  %s  %s in %s · %s of %s for each condition\n",
-        verdict(rows),
+        verdict(rows, diagnostics),
         environment.ink().strong(protocol),
         NumberFormats.count(calm.system().nodes().size(), "server"),
         NumberFormats.duration(nanos),
@@ -157,12 +157,15 @@ public final class ToleratesCommand implements Callable<Integer> {
         NumberFormats.duration(calm.duration().toNanos()));
   }
 
-  private String verdict(List<Row> rows) {
+  private String verdict(List<Row> rows, Diagnostics diagnostics) {
     Ink ink = environment.ink();
     return switch (code(rows)) {
       case ExitCode.NOT_AS_EXPECTED -> ink.bad("BROKEN INSIDE ITS BUDGET");
       case ExitCode.UNDECIDED -> ink.doubtful("UNDECIDED");
-      default -> ink.good("AS DECLARED");
+      default ->
+          diagnostics.hasErrors()
+              ? ink.bad("AS DECLARED, but with errors")
+              : ink.good("AS DECLARED");
     };
   }
 

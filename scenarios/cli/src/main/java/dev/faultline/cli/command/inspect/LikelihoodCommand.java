@@ -158,7 +158,7 @@ public final class LikelihoodCommand implements Callable<Integer> {
   /** Prefers the scenario with its rules in a failure's folder, so that faults are redrawn too. */
   private Path file() {
     Path found = environment.findScenario(options.scenario());
-    Path generated = found.resolveSibling(CampaignFolder.GENERATED);
+    Path generated = found.resolveSibling(RunFolder.GENERATED);
     return namesFolder() && !found.endsWith(RunFolder.SCENARIO) && Files.exists(generated)
         ? generated
         : found;
@@ -226,7 +226,7 @@ public final class LikelihoodCommand implements Callable<Integer> {
         ShellCommand.run(
             environment.command(),
             options,
-            selected.file().endsWith(CampaignFolder.GENERATED)
+            selected.file().endsWith(RunFolder.GENERATED)
                 ? selected.file().toString()
                 : options.scenario(),
             scenario.seed(),

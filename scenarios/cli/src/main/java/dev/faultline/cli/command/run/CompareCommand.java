@@ -148,6 +148,14 @@ public final class CompareCommand implements Callable<Integer> {
     String command = ShellCommand.of(environment.command(), classPath, words(sides));
     String result = ComparisonJson.of(sides, Optional.empty(), environment.version(), command);
     environment.print(json ? result : ComparisonSummary.of(sides, notes, environment.ink()));
+    if (json) {
+      for (Side side : sides) {
+        side.run()
+            .diagnosticsBesideJson()
+            .lines()
+            .forEach(line -> environment.remark(side.name() + ": " + line));
+      }
+    }
     environment.listener().onFigures(() -> MainFigures.of(sides));
     return finish(sides, result, command, protocols);
   }

@@ -199,12 +199,12 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
                             .collect(Collectors.joining(" or "))
                         + ", got one of "
                         + scenario.system().protocol()));
-    environment.report(selected.diagnostics());
     int code =
         plugin.run(
             new RealSystemPlugin.Request(
                 scenario,
                 selected.protocols(),
+                selected.diagnostics(),
                 installation,
                 noFiles ? Optional.empty() : Optional.of(out),
                 hangTimeout.duration()),

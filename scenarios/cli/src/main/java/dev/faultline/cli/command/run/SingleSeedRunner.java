@@ -18,8 +18,6 @@ import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
-import dev.faultline.diagnostic.CommonDiagnostics;
-import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
@@ -172,19 +170,10 @@ final class SingleSeedRunner {
     }
   }
 
-  /** JSON is often filtered, which must not hide that the run is not the one that was asked for. */
-  private void reportBesideJson(CompletedRun run) {
-    List<Diagnostic> ofScenario = run.ofScenario().get().all();
-    environment.report(
-        run.diagnostics()
-            .except(each ->
-                !ofScenario.contains(each) && !CommonDiagnostics.CLIENTS_BEHIND.matches(each)));
-  }
-
   private void printResult(CompletedRun run, String replay) {
     if (settings.json()) {
       environment.print(ResultJson.of(run, environment.version(), replay));
-      reportBesideJson(run);
+      environment.report(run.diagnosticsBesideJson());
     } else if (printsVerdictEarly(run)) {
       environment.print(RunSummaryFormatter.details(run, environment.ink()));
     } else {

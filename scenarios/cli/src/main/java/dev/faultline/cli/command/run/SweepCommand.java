@@ -39,9 +39,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -190,10 +192,13 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   /** A sweep can take hours, so what is known before it does not wait for its summary. */
   private void announce(Diagnostics known) {
     beforeRuns = known;
-    List<Diagnostic> mostSevereFirst =
-        known.all().stream().sorted(Comparator.comparing(known.policy()::severity)).toList();
-    AbbreviatedLists.lines(
-            new Diagnostics(mostSevereFirst, known.policy()).lines(), MAX_WARNINGS, line -> line)
+    known.all().stream()
+        .sorted(Comparator.comparing(known.policy()::severity))
+        .collect(Collectors.groupingBy(Diagnostic::id, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(sameId -> new Diagnostics(sameId, known.policy()).lines())
+        .flatMap(lines -> AbbreviatedLists.lines(lines, MAX_WARNINGS, line -> line).stream())
         .forEach(environment::remark);
   }
 
