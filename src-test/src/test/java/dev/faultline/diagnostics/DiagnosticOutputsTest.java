@@ -233,7 +233,7 @@ class DiagnosticOutputsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"run", "compare --with network.latency=2ms"})
+  @ValueSource(strings = {"run", "replay", "compare --with network.latency=2ms"})
   void warningsAboutTheScenarioStandBesideJson(String command) throws IOException {
     assertThat(run(command, "", "--json").output().lines())
         .anyMatch(line -> line.startsWith("faultline: ") && line.endsWith("[" + BEFORE_RUN + "]"));

@@ -58,7 +58,7 @@ public final class NoisyProtocol extends DeclaredProtocol<NoisyProtocol.Config>
     @Override
     public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
       if (password.equals(THROWING_BEFORE_RUN)) {
-        throw new IllegalStateException("for the test");
+        throw new AssertionError("for the test");
       }
       return isDefault.test("retry")
           ? TYPES.stream()

@@ -50,8 +50,6 @@ class FuzzOptionsTest extends Fuzzing {
         .as("the first seed runs it as written")
         .isEqualTo(
             "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe tolerates 0\n");
-    assertThat(fuzz(kept, "--seeds=1", "--no-shrink", "--beyond-budget").complaints())
-        .doesNotContain("in every seed exceed");
   }
 
   @Tag("system")
@@ -89,6 +87,8 @@ class FuzzOptionsTest extends Fuzzing {
 
     assertThat(fuzz(scenario, "--seeds=1", "--no-shrink").complaints())
         .contains("exceed what paxos tolerates; too many servers stay down");
+    assertThat(fuzz(scenario, "--seeds=1", "--no-shrink", "--beyond-budget").complaints())
+        .doesNotContain("exceed");
   }
 
   @Test

@@ -43,6 +43,17 @@ class ToleratesCommandTest {
   }
 
   @Test
+  void anErrorIsOnTheFirstLine() {
+    String command =
+        "kafka --nodes 3 --seeds 1 --no-files --set duration=3s --set network.tcp=false --set diagnostics.error=[input]";
+
+    Answer answer = tolerates(command.split(" "));
+
+    assertThat(answer.code()).isOne();
+    assertThat(answer.out()).startsWith("AS DECLARED, but with errors");
+  }
+
+  @Test
   void raftBearsWhatItDeclaresAndNoMore() {
     Answer answer =
         tolerates(

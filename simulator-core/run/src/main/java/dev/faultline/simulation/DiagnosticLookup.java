@@ -22,7 +22,7 @@ public final class DiagnosticLookup {
       DiagnosticProvider provider, RunSettings run, Predicate<String> isDefault) {
     try {
       return List.copyOf(provider.diagnose(run, isDefault));
-    } catch (RuntimeException thrown) {
+    } catch (RuntimeException | AssertionError | LinkageError thrown) {
       if (BuiltInCode.includes(provider)) {
         throw thrown;
       }

@@ -50,7 +50,7 @@ public final class ServicesDiagnostics {
       new DiagnosticType(
           "services/custom-metric",
           Kind.DIFFERENCE,
-          "An autoscaler added pods without waiting for a scrape of its metric.");
+          "An autoscaler added pods without waiting for a scrape of its metric, and requests were lost.");
   public static final DiagnosticType STARTUP_TIME =
       new DiagnosticType(
           "services/startup-time",

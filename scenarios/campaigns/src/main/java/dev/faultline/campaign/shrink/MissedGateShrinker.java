@@ -4,6 +4,7 @@ import dev.faultline.campaign.Shape;
 import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.scenario.Scenario;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,17 +18,23 @@ record MissedGateShrinker(FailureToPreserve failure, ShrinkCandidateRunner runne
     Shape signature = Shape.of(failing.violation());
     runner.restrictRuns(run -> signature.isLike(Shape.of(run.violations().getFirst())));
     Scenario stated = failing.scenario().edited(draft -> draft.history = Optional.empty());
-    ShrinkPass pass =
-        mayNeedFaultsToPass(stated)
-            ? (sample, same) -> sample
-            : WorkloadShrinkPasses.faultRemoval();
-    return WorkloadShrinkPasses.apply(pass, stated, failure, runner).orElse(failing);
+    return WorkloadShrinkPasses.apply(
+            (sample, same) -> withFewerFaults(sample), stated, failure, runner)
+        .orElse(failing);
   }
 
   /**
-   * Only faults may raise a figure, such as repairs. Without them, no fix would reach its limit.
+   * If a lower limit is missed without any fault too, only faults may raise its figure, as they do
+   * repairs. No fix would then make the file pass without them.
    */
-  private boolean mayNeedFaultsToPass(Scenario scenario) {
+  private ScenarioWithResult withFewerFaults(ScenarioWithResult sample) {
+    Scenario calm = sample.scenario().edited(draft -> draft.faults = List.of());
+    return isLowerLimit(calm) && runner.attempt(calm).isPresent()
+        ? sample
+        : WorkloadShrinkPasses.faultRemoval().shrink(sample, runner);
+  }
+
+  private boolean isLowerLimit(Scenario scenario) {
     return scenario.thresholds().stream()
         .anyMatch(gate ->
             gate instanceof MetricThreshold figure

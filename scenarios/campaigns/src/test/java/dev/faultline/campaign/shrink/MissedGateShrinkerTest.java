@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Verdict;
+import dev.faultline.metrics.MetricThreshold;
+import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.workload.Arrivals;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +110,41 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
     Scenario fixed =
         minimal.edited(draft -> draft.system = Scenarios.load("quorum-store/gc-grace").system());
     assertThat(run(fixed).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void aLowerLimitThatAFaultBreaksLosesTheOtherFaults() {
+    Minimal minimal =
+        shrink(
+            """
+            duration: 4s
+            system: { protocol: mqtt, config: { qos: 1 } }
+            workload: { clients: 2, rate: 20/s, timeout: 5s }
+            faults:
+              - { at: 500ms, for: 1s, clock: { target: c1, jump: 1ms } }
+              - { at: 0s, for: 2s, crash: { target: s1 } }
+            checks: [{ figure: { deliveredShare: '>= 80%' } }]
+            """,
+            1000);
+
+    assertThat(minimal.scenario().faults())
+        .map(fault -> fault.effect().kind())
+        .containsExactly("crash");
+  }
+
+  @Test
+  void aGateIsNoInvariantEvenIfItsNameHasASlash() {
+    Check gate =
+        new Check.Limit(
+            new MetricThreshold(Optional.empty(), List.of("/orders"), "lag", List.of()));
+    Scenario scenario =
+        Failing.text(SLOW_FAILOVER)
+            .edited(draft -> draft.checks = List.of(new Check.Rules("raft"), gate));
+    String name = scenario.thresholds().getFirst().name();
+
+    assertThat(name).contains("/");
+    assertThat(new FailureToPreserve(name, "", Optional.empty(), false).among(scenario))
+        .containsExactly(gate);
   }
 
   @Test

@@ -61,7 +61,9 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
                         request.hangTimeout())
                     .result())
             .toList();
-    Diagnostics known = request.diagnostics().and(differences(scenario, both, model.getFirst()));
+    Diagnostics known =
+        withoutDifferences(request.diagnostics())
+            .and(ofTranslation(scenario, both, model.getFirst()));
     // The run takes minutes, so these do not wait for its summary.
     environment.report(known);
     environment.remark("the first simulated seconds are the slowest, because the servers start");
@@ -104,8 +106,15 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
     return causes;
   }
 
+  /** Where the model differs from Kafka says nothing about a run of Kafka itself. */
+  private static Diagnostics withoutDifferences(Diagnostics ofModel) {
+    return new Diagnostics(
+        ofModel.all().stream().filter(each -> each.kind() != Diagnostic.Kind.DIFFERENCE).toList(),
+        ofModel.policy());
+  }
+
   /** Finds what the real system cannot run as the model does. */
-  private static List<Diagnostic> differences(
+  private static List<Diagnostic> ofTranslation(
       Scenario scenario, RealKafkaScenario both, RunResult model) {
     List<Diagnostic> found = new ArrayList<>();
     String startUp =

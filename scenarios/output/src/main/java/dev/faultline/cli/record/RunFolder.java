@@ -244,8 +244,9 @@ public final class RunFolder {
   private void copyOrigin(Path fresh, String recording) throws IOException {
     for (Path input : files.inputs()) {
       Path origin = input.resolveSibling(GENERATED);
-      if (FolderChecksums.of(FilePaths.parent(input)).isUnedited(origin)
-          && FilePaths.hasText(input, recording)) {
+      if (FilePaths.hasText(input, recording)
+          && Files.exists(origin)
+          && FolderChecksums.of(FilePaths.parent(input)).isUnedited(origin)) {
         Files.copy(origin, fresh.resolve(GENERATED));
         return;
       }

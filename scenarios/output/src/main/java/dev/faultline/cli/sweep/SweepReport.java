@@ -79,7 +79,12 @@ public record SweepReport(
   Diagnostics otherDiagnostics() {
     return diagnostics()
         .except(each ->
-            UncheckedProblem.hasOwnRows(each) || CommonDiagnostics.CLIENTS_BEHIND.matches(each));
+            UncheckedProblem.hasOwnRows(each)
+                || (CommonDiagnostics.CLIENTS_BEHIND.matches(each) && neverStarted() > 0));
+  }
+
+  private long neverStarted() {
+    return result.rows().mapToLong(row -> row.run().neverStarted()).sum();
   }
 
   /** Returns the scope of the first point's system. */
@@ -203,13 +208,13 @@ public record SweepReport(
               + NumberFormats.count(sweep.seeds().count(), "seed")
               + " can miss a violation at the others; raise --seeds");
     }
-    ClientLoadDiagnostics.inAll(result.rows().mapToLong(row -> row.run().neverStarted()).sum())
+    ClientLoadDiagnostics.inAll(neverStarted())
         .map(busy ->
             CommonDiagnostics.CLIENTS_BEHIND
                 .of(busy + ". They count as failed")
                 .withRemedy("unless the system is saturated, set workload.open to unlimited"))
         .filter(behind -> ofRuns.policy().severity(behind) != Severity.IGNORED)
-        .ifPresent(behind -> notes.add(behind.sentence()));
+        .ifPresent(behind -> notes.add(behind.toString()));
     if (hasPartialOutages()) {
       notes.add("under outages, " + OutageExtent.LEGEND);
     }

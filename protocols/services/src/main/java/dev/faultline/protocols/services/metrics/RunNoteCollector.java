@@ -159,6 +159,10 @@ public final class RunNoteCollector implements DiagnosticCollector {
                     + " has a ready pod again; gRPC backs off for up to 2 minutes, so the real outage is longer"));
       }
     }
-    return List.copyOf(found.values());
+    // Scaling up later matters only if capacity was short.
+    return found.values().stream()
+        .filter(
+            each -> availability.hasLosses() || !ServicesDiagnostics.CUSTOM_METRIC.matches(each))
+        .toList();
   }
 }

@@ -154,11 +154,12 @@ public final class ReplayCommand implements Callable<Integer> {
     return ExitCode.of(run);
   }
 
-  /** Prints the result. With {@code --json}, only a mismatch is also reported on stderr. */
+  /** Prints the result. With {@code --json}, warnings and a mismatch go to stderr. */
   private void print(CompletedRun replayed, boolean asRecorded, Rows rows) {
     if (whatIf.json) {
       String command = environment.commandLine(classPath, "replay", this.run);
       environment.out().print(ResultJson.of(replayed, environment.version(), command));
+      environment.report(replayed.diagnosticsBesideJson());
       if (!asRecorded) {
         environment.complain(rows.toString().stripTrailing());
       }

@@ -80,6 +80,9 @@ record WhatIfReplay(
             ? json
             : CounterfactualSummary.of(
                 recorded, modified, whatIf.settings, firstDifference, environment.ink()));
+    if (whatIf.json) {
+      environment.report(modified.diagnosticsBesideJson());
+    }
     List<Side> labelled =
         List.of(
             new Side(CounterfactualSummary.RECORDED, recorded),
