@@ -98,8 +98,13 @@ class FutureLawTest {
           config: { workers: 2, health: { check: true } }
         workload: { clients: 4, rate: %s/s, work: 20ms, timeout: 60s }
         faults: [{ at: 3s, kill: { target: s1 } }]
+        %s
         """
-            .formatted(seed, survivors + 1, survivors * percent);
+            .formatted(
+                seed,
+                survivors + 1,
+                survivors * percent,
+                seed % 2 == 0 ? "" : "slo: { latency: 30s }");
 
     TimeTo recover = Scenarios.run(Scenarios.parse(yaml)).impacts().getFirst().recover();
 

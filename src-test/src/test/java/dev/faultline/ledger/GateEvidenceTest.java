@@ -6,7 +6,12 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.problems.UncheckedProblem;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gate passes if it holds in the worst case, and warns if its sample is weak evidence. */
 @Tag("system")
@@ -225,6 +231,67 @@ class GateEvidenceTest {
   }
 
   /** Expects a text in the gate's warning, or in its result if it has no warning. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "availability: { atLeast: 99% }",
+        "latency: { p99: '< 5s' }",
+        "outcomes: { timedOut: '<= 0' }",
+        "requestsLost: '<= 0'"
+      })
+  void successesThatNeededTheRecoveryPhaseAreWeakEvidence(String gate) {
+    String endsInOutage =
+        """
+        duration: 6s
+        system: { protocol: raft, nodes: 1 }
+        workload: { service: kv, clients: 2, rate: 100/s, open: unlimited, timeout: 20s }
+        faults: [{ at: 5300ms, pause: { target: n1 } }]
+        """;
+
+    assertGate(run(endsInOutage, gate), Verdict.PASS, "succeeded only in the recovery phase");
+  }
+
+  /** The second server gets 500 requests during the fault. The first always fails half of its. */
+  @ParameterizedTest
+  @CsvSource({"10%, 25, VIOLATION, requests lost to", "1%, 0, PASS, too few to tell from chance"})
+  void backgroundErrorsDoNotHideTheLossesOfAFault(
+      String share, int limit, Verdict verdict, String why) {
+    String noisy =
+        """
+        duration: 14s
+        system: { protocol: balancer, nodes: { servers: 4, balancers: 1 }, config: { errors: { s1: 50%% } } }
+        workload: { clients: 2, rate: 200/s, work: 2ms, timeout: 500ms }
+        faults: [{ at: 2s, for: 10s, errors: { target: s2, share: %s } }]
+        """
+            .formatted(share);
+
+    assertGate(run(noisy, "requestsLost: '<= " + limit + "'"), verdict, why);
+  }
+
+  /** With this seed, the delay changes which messages are lost, and one operation times out. */
+  @Test
+  void oneTimeoutOnALossyNetworkIsNoDip() {
+    Run run =
+        run(
+            """
+            seed: 5
+            duration: 15s
+            system: { protocol: raft, nodes: 5, config: { preVote: true } }
+            network: { loss: 3% }
+            workload: { service: kv, clients: 4, rate: 40/s, open: unlimited, timeout: 300ms, keys: { count: 300 } }
+            faults: [{ at: 5s, for: 6s, slow: { target: all, by: 1us } }]
+            """,
+            "timeToRecover: '< 1s'");
+
+    RunResult result = run.completed().result();
+    ServiceLevels levels = result.traffic().serviceLevels();
+    FaultSpan fault = result.faults().getFirst();
+
+    assertThat(levels.lost(fault.from(), result.end())).isOne();
+    assertThat(levels.baseline().lost(fault.from(), result.end())).isZero();
+    assertThat(result.impacts()).singleElement().returns(TimeTo.NO_DIP, FaultImpact::recover);
+  }
+
   private static void assertGate(Run run, Verdict verdict, String why) {
     List<CheckResult> gates =
         run.completed().result().checks().stream()

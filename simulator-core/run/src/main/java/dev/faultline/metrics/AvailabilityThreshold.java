@@ -78,7 +78,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     Traffic traffic = Traffic.of(ending);
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     return warning(traffic.measured(), omitted.measured(), omitted)
-        .or(() -> GateWarnings.onlyRefusals(ending))
+        .or(() -> GateWarnings.untestedLoad(ending))
         .or(() ->
             served(traffic).flatMap(all -> sample().shortfall(all.due(), "operations", ending)));
   }

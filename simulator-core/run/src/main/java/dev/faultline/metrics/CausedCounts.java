@@ -10,13 +10,15 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /** Counts the bad operations of each fault, by its index, net of the run without it. */
 final class CausedCounts {
+  private static final Counter UNPAIRED = (run, from, to) -> 0;
+
   private final List<FaultSpan> faults;
   private final long[] periodEnds;
   private final long[] ends;
@@ -85,11 +87,12 @@ final class CausedCounts {
         (run, from, to) ->
             run.lost(from, to)
                 + run.lostWhileOpenAt(from == start ? since : openSince(from), from)
-                - run.lostWhileOpenAt(openSince(to), to));
+                - run.lostWhileOpenAt(openSince(to), to),
+        levels::lostInBoth);
   }
 
   long slow(int fault) {
-    return caused(fault, ends[fault], levels::slowIn);
+    return caused(fault, ends[fault], levels::slowIn, UNPAIRED);
   }
 
   /** Counts also the successes that became slow because the fault began while they were open. */
@@ -99,7 +102,8 @@ final class CausedCounts {
     return caused(
         fault,
         ends[fault],
-        (run, from, to) -> levels.slowIn(run, from == start ? since : from, to));
+        (run, from, to) -> levels.slowIn(run, from == start ? since : from, to),
+        UNPAIRED);
   }
 
   /** Counts until the next fault, or to the end if a rerun tells the later duplicates apart. */
@@ -111,9 +115,8 @@ final class CausedCounts {
     boolean isSeparated =
         inRun.between(next, Long.MAX_VALUE) > 0 && earlier.ownsLateDuplicates(fault);
     // Tested together, the background of a long run would hide the duplicates of the period.
-    return caused(fault, end, counter)
-        + excess(
-            fault, end, isSeparated ? Long.MAX_VALUE : next, counter, CausedCounts::isSignificant);
+    return caused(fault, end, counter, UNPAIRED)
+        + excess(fault, end, isSeparated ? Long.MAX_VALUE : next, counter, Optional.of(UNPAIRED));
   }
 
   /**
@@ -148,17 +151,22 @@ final class CausedCounts {
   /**
    * Returns how much of a count a fault caused until a time. Outside its dips, only a significant
    * difference counts.
+   *
+   * @param shared counts what another run has in common with this one
    */
-  private long caused(int fault, long until, Counter counter) {
+  private long caused(int fault, long until, Counter counter, Counter shared) {
     long from = faults.get(fault).from();
     long back = Math.clamp(dips.endOf(fault), from, until);
-    return excess(fault, from, back, counter, (count, usual) -> count > usual)
-        + excess(fault, back, until, counter, CausedCounts::isSignificant);
+    return excess(fault, from, back, counter, Optional.empty())
+        + excess(fault, back, until, counter, Optional.of(shared));
   }
 
-  /** Compares the runs with and without a fault, both without later faults. */
-  private long excess(
-      int fault, long from, long to, Counter counter, BiPredicate<Long, Long> exceeds) {
+  /**
+   * Compares the runs with and without a fault, both without later faults.
+   *
+   * @param shared present if the difference must be significant
+   */
+  private long excess(int fault, long from, long to, Counter counter, Optional<Counter> shared) {
     // What the next fault adds in its dips must not make up for what it spares afterwards.
     long split =
         earlier
@@ -177,7 +185,12 @@ final class CausedCounts {
       // Blocked clients send less, so fewer of their operations would have been bad anyway.
       usual = usual * operations(levels, from, to) / operations(without, from, to);
     }
-    return exceeds.test(count, usual) ? count - usual : 0;
+    if (count <= usual) {
+      return 0;
+    }
+    return shared.isEmpty() || isSignificant(count, usual, shared.get().count(without, from, to))
+        ? count - usual
+        : 0;
   }
 
   /** Counts in the run without later faults, but no more than happened. */
@@ -188,9 +201,10 @@ final class CausedCounts {
         : count;
   }
 
-  /** Both counts vary by chance. */
-  private static boolean isSignificant(long count, long usual) {
-    return Significance.exceedsNoise(count - usual, 2 * usual);
+  /** Both counts vary by chance, but not what they share (McNemar's test). */
+  private static boolean isSignificant(long count, long usual, long shared) {
+    long unshared = count + usual - 2 * Math.min(shared, usual);
+    return Significance.exceedsNoise(count - usual, Math.min(2 * usual, unshared));
   }
 
   private static long operations(ServiceLevels run, long from, long to) {

@@ -33,7 +33,7 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate {
   @Override
   public Optional<String> warning(Ending ending) {
     ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
-    return GateWarnings.onlyRefusals(ending)
+    return GateWarnings.untestedLoad(ending)
         .or(() ->
             GateWarnings.limitExceededInTotal(
                 ending,

@@ -207,10 +207,18 @@ public final class FaultImpactAnalysis {
   }
 
   long unattributedLosses() {
-    return unattributed.count(
-        IntStream.range(0, faults.size())
-            .filter(this::isFirstOfGroup)
-            .mapToLong(fault -> perFault.get(fault).lost())
-            .sum());
+    return unattributed.count(chargedLosses());
+  }
+
+  /** Returns the losses beyond the baseline's that no fault is charged with, even if few. */
+  long unchargedExcess() {
+    return unattributed.rawExcess(chargedLosses());
+  }
+
+  private long chargedLosses() {
+    return IntStream.range(0, faults.size())
+        .filter(this::isFirstOfGroup)
+        .mapToLong(fault -> perFault.get(fault).lost())
+        .sum();
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -20,6 +21,22 @@ final class GateWarnings {
         ? Optional.of(
             died + " more operations could not be judged, because their clients were down")
         : Optional.empty();
+  }
+
+  /** Finds a part of the load whose outcomes say nothing about the system under its faults. */
+  static Optional<String> untestedLoad(Ending ending) {
+    return onlyRefusals(ending).or(() -> servedOnlyInRecovery(ending));
+  }
+
+  /** Finds successes that are due only to the end of the faults, and so of the run. */
+  static Optional<String> servedOnlyInRecovery(Ending ending) {
+    long waiting = Traffic.of(ending).serviceLevels().succeededAfterUnendedOutage();
+    return waiting == 0
+        ? Optional.empty()
+        : Optional.of(
+            "the run ended during an outage, and "
+                + NumberFormats.count(waiting, "operation")
+                + " succeeded only in the recovery phase; a longer run may lose them");
   }
 
   /** Finds a long period of only refusals, as when stock runs out. */
@@ -81,7 +98,16 @@ final class GateWarnings {
       worst = Math.max(worst, total);
     }
     long rest = analysis.unattributedLosses();
-    return isWithinLimit.test(worst + rest) ? Optional.empty() : unattributed(rest, analysis);
+    if (!isWithinLimit.test(worst + rest)) {
+      return unattributed(rest, analysis);
+    }
+    long excess = analysis.unchargedExcess();
+    return isWithinLimit.test(worst + excess)
+        ? Optional.empty()
+        : Optional.of(
+            "beyond what its faults are charged with, the run lost "
+                + NumberFormats.count(excess, "operation")
+                + " more than without them, which is too few to tell from chance");
   }
 
   private static String name(List<FaultImpact> incident) {

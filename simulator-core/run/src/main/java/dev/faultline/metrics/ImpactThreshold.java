@@ -116,7 +116,7 @@ public sealed interface ImpactThreshold extends Gate {
       if (!threshold.admits(0)) {
         return Optional.empty();
       }
-      return GateWarnings.onlyRefusals(ending)
+      return GateWarnings.untestedLoad(ending)
           .or(() -> GateWarnings.unattributedLosses(ending))
           .or(() -> new FaultTimeCaveatFinder(threshold, ending).ofRecovery(impact -> true))
           .or(() -> stillActive(ending));
@@ -161,7 +161,7 @@ public sealed interface ImpactThreshold extends Gate {
     @Override
     public Optional<String> warning(Ending ending) {
       CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-      return GateWarnings.onlyRefusals(ending)
+      return GateWarnings.untestedLoad(ending)
           .or(() ->
               GateWarnings.limitExceededInTotal(
                   ending,

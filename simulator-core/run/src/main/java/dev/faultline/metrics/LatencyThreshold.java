@@ -94,7 +94,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
     OperationStats stats = Traffic.of(ending).measured();
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     return warning(stats, omitted.measured(), omitted)
-        .or(() -> GateWarnings.onlyRefusals(ending))
+        .or(() -> GateWarnings.untestedLoad(ending))
         .or(() -> sample().shortfall(withUnanswered(stats).count(), "operations", ending));
   }
 

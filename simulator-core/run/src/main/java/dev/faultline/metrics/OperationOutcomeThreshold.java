@@ -202,7 +202,8 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
             bounds.stream()
                 .flatMap(bound -> warning(bound, stats.counts(), ending).stream())
                 .findFirst())
-        .or(() -> GateWarnings.onlyRefusals(ending).filter(why -> !sees(OperationClass.REFUSED)));
+        .or(() -> GateWarnings.onlyRefusals(ending).filter(why -> !sees(OperationClass.REFUSED)))
+        .or(() -> GateWarnings.servedOnlyInRecovery(ending));
   }
 
   private static Optional<String> warning(Bound bound, ClassCounts counts, Ending ending) {

@@ -49,7 +49,8 @@ public final class OperationStatsAccumulator {
   public OperationStatsAccumulator(Period period) {
     this(
         period,
-        new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, period.from(), false, true),
+        new ServiceLevels.Settings(
+            ServiceLevelObjective.DEFAULT, period.from(), false, true, false),
         OperationDictionary.plain());
   }
 

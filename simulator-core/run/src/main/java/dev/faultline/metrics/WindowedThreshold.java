@@ -83,7 +83,7 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window) impl
     return spans(reader, ending)
         .flatMap(span -> reader.warning(span).stream())
         .findFirst()
-        .or(() -> GateWarnings.onlyRefusals(ending))
+        .or(() -> GateWarnings.untestedLoad(ending))
         .or(() ->
             window.isPresent()
                 ? shortfall(limit, read(spans(reader, ending), reader))

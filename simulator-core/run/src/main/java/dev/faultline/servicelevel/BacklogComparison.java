@@ -15,11 +15,11 @@ final class BacklogComparison {
   private final int usualSize;
   private final long until;
 
-  BacklogComparison(ServiceLevels levels, Supplier<ServiceLevels> baseline) {
-    this.backlog = new Backlog(levels.table(), levels.objective(), levels.faults());
+  BacklogComparison(
+      ServiceLevels levels, Supplier<ServiceLevels> baseline, LatencyObjective objective) {
+    this.backlog = new Backlog(levels.table(), objective, levels.faults());
     this.baseline = baseline;
-    this.usual =
-        new Lazy<>(() -> new Backlog(baseline.get().table(), levels.objective(), levels.faults()));
+    this.usual = new Lazy<>(() -> new Backlog(baseline.get().table(), objective, levels.faults()));
     this.usualSize = backlog.isEmpty() ? 0 : usual.get().usualSize();
     this.until = levels.faults().until();
   }
@@ -39,6 +39,13 @@ final class BacklogComparison {
     // A baseline whose queue ends as timeouts has no smaller one.
     return 2 * left >= peak
         && left > 2 * (usual.get().sizeAt(until) + baseline.get().lostWhileOpenAt(0, until));
+  }
+
+  /** Returns whether the backlog had not begun to shrink when the fault phase ended. */
+  boolean lastsToTheEnd(Backlog.Growth growth) {
+    int peak = backlog.sizeAt(growth.peak());
+    return growth.dip().to() == Dip.NO_END
+        && !Significance.exceedsNoise(peak - backlog.sizeAt(until), peak);
   }
 
   boolean isAboveUsualAt(long time) {

@@ -49,7 +49,7 @@ final class DipFinder {
   DipFinder(ServiceLevels levels, Supplier<ServiceLevels> baseline) {
     this.levels = levels;
     this.baseline = baseline;
-    this.backlog = new BacklogComparison(levels, baseline);
+    this.backlog = new BacklogComparison(levels, baseline, levels.objective());
     List<Dip> own = new ArrayList<>();
     addOutages(own);
     List<Dip> losses = elevated(new Rule(this::isBad, MIN_EXCESS, 1));
@@ -160,6 +160,16 @@ final class DipFinder {
     List<Dip> outages = Dip.merged(Stream.concat(ownOutages.stream(), shared.stream()).toList());
     for (Backlog.Growth growth : backlog.growths(outages, Dip.merged(losses))) {
       (backlog.exceedsBaseline(growth) ? growing : shared).add(growth.dip());
+    }
+    if (levels.objective().isStated()) {
+      // A queue that still grows at the end would miss any objective in a longer run.
+      BacklogComparison early =
+          new BacklogComparison(levels, baseline, levels.objective().unstated());
+      for (Backlog.Growth growth : early.growths(outages, Dip.merged(losses))) {
+        if (early.lastsToTheEnd(growth)) {
+          (early.exceedsBaseline(growth) ? growing : shared).add(growth.dip());
+        }
+      }
     }
   }
 

@@ -57,6 +57,9 @@ final class ElevatedRateFinder {
   /** In a sampled log, how many more operations a bad row stands for than a good one. */
   private final double badWeight;
 
+  /** The least probability of a bad operation without the faults. */
+  private final double leastRate;
+
   private record Period(int first, int last) {}
 
   private ElevatedRateFinder(
@@ -71,6 +74,9 @@ final class ElevatedRateFinder {
     this.badWeight =
         Arrays.stream(bad).mapToDouble(i -> table.weight(judged[i])).average().orElseThrow()
             / table.successWeight();
+    // On a lossy network, a baseline without a bad operation may just have been lucky.
+    double unseen = levels.hasLossyNetwork() ? 1 / (table.size() * table.successWeight()) : 0;
+    this.leastRate = Math.clamp(unseen, Significance.MIN_PROBABILITY, rule.minExcess());
   }
 
   /** Returns the periods in time order. The baseline is needed only if an operation was bad. */
@@ -209,7 +215,7 @@ final class ElevatedRateFinder {
 
   /** Allows for rare errors that the baseline happens to lack at this time. */
   private double normalRate(Period period) {
-    double least = Math.clamp(baseline.overall(), Significance.MIN_PROBABILITY, rule.minExcess());
+    double least = Math.clamp(baseline.overall(), leastRate, rule.minExcess());
     return ofRows(Math.max(least, baseline.around(time(period.first), time(period.last))));
   }
 

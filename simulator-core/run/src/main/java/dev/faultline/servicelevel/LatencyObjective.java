@@ -35,6 +35,11 @@ public final class LatencyObjective {
     this.lowerBound = stated.isPresent() ? nanos : MIN_DEFAULT;
   }
 
+  /** Returns the objective that the run would have if none were stated. */
+  LatencyObjective unstated() {
+    return new LatencyObjective(Optional.empty(), baseline, warmUp);
+  }
+
   public boolean isStated() {
     return stated.isPresent();
   }

@@ -163,6 +163,12 @@ final class OperationTable {
     return Math.round(count);
   }
 
+  /** Counts the losses of a period that another run has at the same scheduled times. */
+  long lostInBoth(OperationTable other, long from, long to) {
+    return count(
+        from, to, row -> isLost(row) && other.lost(scheduled[row], scheduled[row] + 1) > 0);
+  }
+
   /** Counts the selected losses that were scheduled from {@code since} on and open at a time. */
   long lostWhileOpenAt(long since, long time, IntPredicate selected) {
     return count(

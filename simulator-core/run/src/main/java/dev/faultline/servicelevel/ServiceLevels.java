@@ -45,9 +45,14 @@ public final class ServiceLevels implements Supplier<Disruptions> {
    * How a run is judged.
    *
    * @param measuresOutages false for a service whose operations are too long to show outages
+   * @param hasLossyNetwork whether messages are lost at random even without faults
    */
   public record Settings(
-      ServiceLevelObjective slo, long warmUp, boolean isClosedLoop, boolean measuresOutages) {}
+      ServiceLevelObjective slo,
+      long warmUp,
+      boolean isClosedLoop,
+      boolean measuresOutages,
+      boolean hasLossyNetwork) {}
 
   /**
    * Creates the service levels of a finished run.
@@ -152,6 +157,10 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return settings.isClosedLoop();
   }
 
+  boolean hasLossyNetwork() {
+    return settings.hasLossyNetwork();
+  }
+
   /** Returns whether the run had so many operations that these figures come from a sample. */
   public boolean isSample() {
     return table().isSample();
@@ -173,6 +182,11 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   public long lost(long from, long to) {
     return table().lost(from, to);
+  }
+
+  /** Counts the operations of a period that another run of the seed lost too. */
+  public long lostInBoth(ServiceLevels other, long from, long to) {
+    return table().lostInBoth(other.table(), from, to);
   }
 
   /** Counts the successes that missed the latency objective. */
@@ -221,6 +235,20 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     OperationTable all = table();
     return IntStream.range(Math.max(all.rowAt(since), all.firstOpenAt(time)), all.rowAt(time))
         .anyMatch(row -> all.ended(row) > time && objective.isMissedBy(all.latency(row)));
+  }
+
+  /** Counts the successes that waited in an outage until the fault phase had ended. */
+  public long succeededAfterUnendedOutage() {
+    OperationTable all = table();
+    return outages().stream().allMatch(SubjectOutage::isOver)
+        ? 0
+        : all.count(
+            0,
+            Long.MAX_VALUE,
+            row ->
+                !all.isLost(row)
+                    && all.ended(row) >= faults.until()
+                    && outageFinder().isUnserved(row));
   }
 
   /** Returns whether more operations than usual were already slow at a time, and still open. */

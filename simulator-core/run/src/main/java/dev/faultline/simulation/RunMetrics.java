@@ -112,7 +112,8 @@ final class RunMetrics {
                     settings.extensions(), system.capability(ServiceLevelObjective.Provider.class)),
                 period.from(),
                 closedLoops > 0,
-                offered.filter(DefaultTimeout::isLongRunning).isEmpty()),
+                offered.filter(DefaultTimeout::isLongRunning).isEmpty(),
+                settings.network().isLossy()),
             new OperationDictionary(offered.map(Service::kinds).orElse(List.of()), localities));
     this.stats =
         keepsHistory ? Optional.empty() : Optional.of(new StreamingOperationStats(period, totals));

@@ -118,7 +118,7 @@ class OperationLogTest {
         new FaultSpan("f", "crash", "crash n1", List.of(), 20 * SECOND, 80 * SECOND, "");
     return new ServiceLevels(
         log,
-        new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, false, true),
+        new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, false, true, false),
         new FaultTimeline(List.of(fault), END),
         Optional.empty(),
         Optional.empty(),

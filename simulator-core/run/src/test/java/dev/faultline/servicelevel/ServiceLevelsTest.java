@@ -191,7 +191,7 @@ class ServiceLevelsTest {
   private ServiceLevels levels(boolean isClosedLoop, List<FaultSpan> faults) {
     return new ServiceLevels(
         log,
-        new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, isClosedLoop, true),
+        new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, isClosedLoop, true, false),
         new FaultTimeline(faults, 60 * SECOND),
         Optional.empty(),
         Optional.empty(),
