@@ -218,6 +218,19 @@ class DiagnosticOutputsTest {
         .doesNotContain(CommonDiagnostics.BROKEN_ASSUMPTION.id());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"run", "fuzz --seeds 1 --no-canary"})
+  void aFaultThatNeverActsCanBeAnError(String command) throws IOException {
+    String id = CommonDiagnostics.FAULT_NO_EFFECT.id();
+    String idle = "faults=[{random: 1/h, for: 1ms, crash: {target: n1}}]";
+
+    Done done = run(command, "error: [" + id + "]", "--set", idle);
+
+    assertThat(done.exit()).as(done.output()).isOne();
+    assertThat(run(command, "error: [" + id + "]", "--set", idle, "--json").output())
+        .contains("\"asExpected\": false", id);
+  }
+
   @Test
   void aReplayNamesTheFaultThatNeverActed() throws IOException {
     run("run", "", "--set", "faults=[{random: 1/h, for: 1ms, crash: {target: n1}}]");

@@ -69,7 +69,7 @@ public final class UncheckedProblemFinder {
             weakEvidence(),
             longStartUp(),
             failedCommands(),
-            idleFaults())
+            idleFaults(result, names).stream())
         .flatMap(problems -> problems)
         .toList();
   }
@@ -177,16 +177,17 @@ public final class UncheckedProblemFinder {
             Optional.empty()));
   }
 
-  private Stream<UncheckedProblem> idleFaults() {
+  /** Finds the faults of a run that never acted, which needs no second run. */
+  public static Optional<UncheckedProblem> idleFaults(RunResult result, NodeNames names) {
     List<IdleFault> idle = result.idleFaults();
     if (idle.isEmpty()) {
-      return Stream.empty();
+      return Optional.empty();
     }
     String subject =
         idle.size() == 1
             ? "the fault '" + names.in(idle.getFirst().label()) + "'"
             : NumberFormats.count(idle.size(), "fault");
-    return Stream.of(
+    return Optional.of(
         new UncheckedProblem(
             UncheckedProblem.IDLE_FAULTS,
             subject + " had no effect",

@@ -13,6 +13,7 @@ import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.metrics.Gate;
 import dev.faultline.reports.problems.UncheckedProblem;
+import dev.faultline.reports.problems.UncheckedProblemFinder;
 import dev.faultline.simulation.RunResult;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,8 +59,17 @@ public final class RunDiagnosticFinder {
         : Optional.empty();
   }
 
-  /** Returns those of the system and its checkers, which also hold for a seed of a campaign. */
-  public static List<Diagnostic> ofSystem(RunResult result) {
+  /** Returns those that a campaign reports, for a seed that runs its scenario as written. */
+  public static List<Diagnostic> ofWrittenSeed(CompletedRun run) {
+    Stream<Diagnostic> idle =
+        UncheckedProblemFinder.idleFaults(run.result(), run.names()).stream()
+            .map(UncheckedProblem::diagnostic)
+            .map(each -> each.withText(each.text() + " in seed " + run.result().seed()));
+    return Stream.concat(ofSystem(run.result()).stream(), idle).toList();
+  }
+
+  /** Returns those of the system and its checkers. */
+  private static List<Diagnostic> ofSystem(RunResult result) {
     return Stream.concat(weakPasses(result), result.measurements().diagnostics().stream()).toList();
   }
 

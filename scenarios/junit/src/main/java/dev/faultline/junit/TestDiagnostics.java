@@ -45,15 +45,17 @@ final class TestDiagnostics {
 
   /** A second run for each seed would double the time of a test, so only errors are worth it. */
   void add(SeedRun run) {
-    if (!isDrawn) {
-      CompletedRun completed =
-          new Execution(run.scenario(), protocols, false).completed(run.result());
-      ofRuns.add(
-          beforeRuns.policy().error().isEmpty()
-              ? RunDiagnosticFinder.withoutSecondRun(completed)
-              : RunDiagnosticFinder.all(completed));
-    } else if (BaseScenarioSeedSelector.includes(scenario, run.seed())) {
-      ofRuns.add(RunDiagnosticFinder.ofSystem(run.result()));
+    if (isDrawn && !BaseScenarioSeedSelector.includes(scenario, run.seed())) {
+      return;
+    }
+    CompletedRun completed =
+        new Execution(run.scenario(), protocols, false).completed(run.result());
+    if (isDrawn) {
+      ofRuns.add(RunDiagnosticFinder.ofWrittenSeed(completed));
+    } else if (beforeRuns.policy().error().isEmpty()) {
+      ofRuns.add(RunDiagnosticFinder.withoutSecondRun(completed));
+    } else {
+      ofRuns.add(RunDiagnosticFinder.all(completed));
     }
   }
 

@@ -24,6 +24,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.Execution;
 import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
@@ -316,12 +317,14 @@ public final class FuzzCampaign {
         && search.groups().isEmpty()
         && search.counts().total() > 0
         && !listener.isCancelled()
-        && CampaignDiagnostics.dependsOnFacts(scenario, protocols)) {
+        && CampaignDiagnostics.dependsOnRun(scenario, protocols)) {
       CampaignDiagnostics.writtenSeed(
               scenario, plan.settings().seeds().first(search.counts().total()))
-          .ifPresent(seed ->
-              listener.afterSearch(
-                  RunDiagnosticFinder.ofSystem(runner.run(firstDraw(seed)).result())));
+          .stream()
+          .mapToObj(seed -> runner.run(firstDraw(seed)))
+          .map(run -> new Execution(run.scenario(), protocols, false).completed(run.result()))
+          .map(RunDiagnosticFinder::ofWrittenSeed)
+          .forEach(listener::afterSearch);
     }
   }
 

@@ -43,10 +43,11 @@ public final class CampaignDiagnostics {
         : OptionalLong.empty();
   }
 
-  /** Returns whether the facts of a run can give the system diagnostics of its own. */
-  public static boolean dependsOnFacts(Scenario scenario, Protocols protocols) {
+  /** Returns whether a run can show an idle fault, or diagnostics of the system. */
+  public static boolean dependsOnRun(Scenario scenario, Protocols protocols) {
     Deployment<?> system = protocols.deploy(scenario.system());
-    return system.capability(DiagnosticProvider.class).isPresent()
+    return !scenario.faults().isEmpty()
+        || system.capability(DiagnosticProvider.class).isPresent()
         || system.capability(MetricCollector.Provider.class).isPresent();
   }
 }

@@ -68,6 +68,7 @@ public final class ResultJson {
     json.writeStringProperty("version", version);
     json.writeStringProperty("verdict", word(result.verdict()));
     json.writeStringProperty("expected", words(run.scenario().expect()));
+    json.writeBooleanProperty("asExpected", run.asExpected());
     DiagnosticsJson.write(json, run);
     json.writeStringProperty("fingerprint", FingerprintFormat.text(result.fingerprint()));
     json.writeNumberProperty("simulatedMillis", JsonValues.millis(result.end()));

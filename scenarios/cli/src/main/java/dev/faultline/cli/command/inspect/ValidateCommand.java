@@ -22,6 +22,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "validate",
     description = "Checks scenarios without running them.",
+    exitCodeList = {
+      "0:all are valid",
+      "1:a diagnostic is an error",
+      ExitCode.BAD_INPUT_HELP,
+      ExitCode.INTERNAL_ERROR_HELP
+    },
     footer = {"", "Example:", "  faultline validate my-scenarios/*.yaml"})
 public final class ValidateCommand implements Callable<Integer> {
   private final CliEnvironment environment;
