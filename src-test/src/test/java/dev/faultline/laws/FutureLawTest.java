@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The future does not change the past. A fault that loses operations again late in the longer run,
@@ -111,6 +112,23 @@ class FutureLawTest {
     assertThat(recover.kind())
         .as(yaml)
         .isEqualTo(percent > 100 ? TimeTo.Kind.NEVER : TimeTo.Kind.MEASURED);
+  }
+
+  /** The slow operations accumulate with the load, but each waits as long as the one before. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "slo: { latency: 5s }"})
+  void steadyWaitsUnderARisingLoadAreNoGrowingBacklog(String objective) {
+    String yaml =
+        """
+        duration: 20s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 1000 } }
+        workload: { clients: 4, arrivals: { curve: [{ at: 0s, rate: 1/s }, { at: 20s, rate: 1500/s }] }, work: 10ms, timeout: 10s }
+        faults: [{ at: 1s, slow: { target: servers, factor: 80x } }]
+        """;
+
+    RunResult result = Scenarios.run(Scenarios.parse(yaml + objective));
+
+    assertThat(result.impacts().getFirst().recover()).isEqualTo(TimeTo.NO_DIP);
   }
 
   @ParameterizedTest

@@ -59,17 +59,16 @@ public final class RunDiagnosticFinder {
         : Optional.empty();
   }
 
-  /** Returns those that a campaign reports, for a seed that runs its scenario as written. */
-  public static List<Diagnostic> ofWrittenSeed(CompletedRun run) {
+  /** Returns those that a campaign reports about a run of its scenario with its own seed. */
+  public static List<Diagnostic> ofOwnSeed(CompletedRun run) {
     Stream<Diagnostic> idle =
         UncheckedProblemFinder.idleFaults(run.result(), run.names()).stream()
-            .map(UncheckedProblem::diagnostic)
-            .map(each -> each.withText(each.text() + " in seed " + run.result().seed()));
+            .map(UncheckedProblem::diagnostic);
     return Stream.concat(ofSystem(run.result()).stream(), idle).toList();
   }
 
-  /** Returns those of the system and its checkers. */
-  private static List<Diagnostic> ofSystem(RunResult result) {
+  /** Returns those of the system and its checkers, which also hold for a seed of a campaign. */
+  public static List<Diagnostic> ofSystem(RunResult result) {
     return Stream.concat(weakPasses(result), result.measurements().diagnostics().stream()).toList();
   }
 

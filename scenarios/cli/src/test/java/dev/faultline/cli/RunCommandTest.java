@@ -225,6 +225,7 @@ class RunCommandTest {
             "version",
             "verdict",
             "expected",
+            "asExpected",
             "diagnostics",
             "uncheckedProblems",
             "fingerprint",

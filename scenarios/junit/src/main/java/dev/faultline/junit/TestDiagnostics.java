@@ -51,7 +51,10 @@ final class TestDiagnostics {
     CompletedRun completed =
         new Execution(run.scenario(), protocols, false).completed(run.result());
     if (isDrawn) {
-      ofRuns.add(RunDiagnosticFinder.ofWrittenSeed(completed));
+      ofRuns.add(
+          run.seed() == scenario.seed()
+              ? RunDiagnosticFinder.ofOwnSeed(completed)
+              : RunDiagnosticFinder.ofSystem(run.result()));
     } else if (beforeRuns.policy().error().isEmpty()) {
       ofRuns.add(RunDiagnosticFinder.withoutSecondRun(completed));
     } else {

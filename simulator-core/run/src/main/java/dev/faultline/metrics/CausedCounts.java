@@ -88,7 +88,7 @@ final class CausedCounts {
             run.lost(from, to)
                 + run.lostWhileOpenAt(from == start ? since : openSince(from), from)
                 - run.lostWhileOpenAt(openSince(to), to),
-        levels::lostInBoth);
+        (other, from, to) -> earlier.withoutLater(fault).lostInBoth(other, from, to));
   }
 
   long slow(int fault) {
@@ -152,7 +152,7 @@ final class CausedCounts {
    * Returns how much of a count a fault caused until a time. Outside its dips, only a significant
    * difference counts.
    *
-   * @param shared counts what another run has in common with this one
+   * @param shared counts what another run has in common with that without later faults
    */
   private long caused(int fault, long until, Counter counter, Counter shared) {
     long from = faults.get(fault).from();

@@ -6,6 +6,7 @@ import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -17,7 +18,10 @@ final class Backlog {
   private static final int SAMPLES = 100;
 
   /** Fewer operations cannot show growth, so that they need no test. */
-  private static final int MIN_SIZE = 20;
+  static final int MIN_SIZE = 20;
+
+  /** Waits have grown if they are this many times as long as before. */
+  private static final double LONGER = 1.25;
 
   private final long objective;
   private final FaultTimeline faults;
@@ -158,7 +162,7 @@ final class Backlog {
   /**
    * A queue that can keep up varies like a random walk, with the root of its arrivals. A higher but
    * steady latency raises the backlog once, so that it is much the same in the first and last
-   * third.
+   * third. If the load rises, so does that backlog, but not its waits.
    */
   private boolean grows(long from, long to, boolean isDrained) {
     if (from >= to) {
@@ -170,7 +174,22 @@ final class Backlog {
     double late = meanSize(to - (to - from) / 3, to) - sizeAt(from);
     return sizeAt(to) - sizeAt(from) > Z_SCORE * StrictMath.sqrt(variance)
         && late > 2 * early
-        && late - early > Z_SCORE * StrictMath.sqrt(2 * Math.max(late, late + early));
+        && late - early > Z_SCORE * StrictMath.sqrt(2 * Math.max(late, late + early))
+        && waitsLonger(from, to, 0);
+  }
+
+  /** Returns whether waits are longer in the last third of a period than in an earlier one. */
+  boolean waitsLonger(long from, long to, int earlierThird) {
+    long third = (to - from) / 3;
+    long start = from + earlierThird * third;
+    return mean(to - third, to, this::oldestAgeAt)
+        > LONGER * mean(start, start + third, this::oldestAgeAt);
+  }
+
+  /** Returns for how long the head of the backlog has been in it, if it is a queue. */
+  private long oldestAgeAt(long time) {
+    int size = sizeAt(time);
+    return size <= 0 ? 0 : time - entries[entered(time) - size];
   }
 
   /**
@@ -199,8 +218,12 @@ final class Backlog {
   }
 
   private double meanSize(long from, long to) {
+    return mean(from, to, this::sizeAt);
+  }
+
+  private static double mean(long from, long to, LongUnaryOperator atTime) {
     return IntStream.range(0, SAMPLES)
-        .map(i -> sizeAt(from + (to - from) / SAMPLES * i))
+        .mapToLong(i -> atTime.applyAsLong(from + (to - from) / SAMPLES * i))
         .average()
         .orElseThrow();
   }

@@ -41,11 +41,12 @@ final class BacklogComparison {
         && left > 2 * (usual.get().sizeAt(until) + baseline.get().lostWhileOpenAt(0, until));
   }
 
-  /** Returns whether the backlog had not begun to shrink when the fault phase ended. */
-  boolean lastsToTheEnd(Backlog.Growth growth) {
+  /** Returns whether the backlog and its waits were still growing when the fault phase ended. */
+  boolean growsToTheEnd(Backlog.Growth growth) {
     int peak = backlog.sizeAt(growth.peak());
     return growth.dip().to() == Dip.NO_END
-        && !Significance.exceedsNoise(peak - backlog.sizeAt(until), peak);
+        && !Significance.exceedsNoise(peak - backlog.sizeAt(until), peak)
+        && backlog.waitsLonger(growth.dip().from(), until, 1);
   }
 
   boolean isAboveUsualAt(long time) {

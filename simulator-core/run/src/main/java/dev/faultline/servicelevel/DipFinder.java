@@ -161,16 +161,27 @@ final class DipFinder {
     for (Backlog.Growth growth : backlog.growths(outages, Dip.merged(losses))) {
       (backlog.exceedsBaseline(growth) ? growing : shared).add(growth.dip());
     }
-    if (levels.objective().isStated()) {
+    if (levels.objective().isStated() && endsWithQueue()) {
       // A queue that still grows at the end would miss any objective in a longer run.
       BacklogComparison early =
           new BacklogComparison(levels, baseline, levels.objective().unstated());
       for (Backlog.Growth growth : early.growths(outages, Dip.merged(losses))) {
-        if (early.lastsToTheEnd(growth)) {
+        if (early.growsToTheEnd(growth)) {
           (early.exceedsBaseline(growth) ? growing : shared).add(growth.dip());
         }
       }
     }
+  }
+
+  /** Needs no baseline, unlike the default objective. */
+  private boolean endsWithQueue() {
+    OperationTable table = levels.table();
+    long until = levels.faults().until();
+    return table.count(
+            0,
+            until - LatencyObjective.MIN_DEFAULT,
+            row -> table.ended(row) >= until || table.wasCutOff(row))
+        >= Backlog.MIN_SIZE;
   }
 
   private static long overlap(SubjectOutage outage, List<SubjectOutage> consecutive) {

@@ -163,10 +163,15 @@ final class OperationTable {
     return Math.round(count);
   }
 
-  /** Counts the losses of a period that another run has at the same scheduled times. */
+  /** Counts the losses of a period that another run has too. Only a unique time identifies one. */
   long lostInBoth(OperationTable other, long from, long to) {
     return count(
-        from, to, row -> isLost(row) && other.lost(scheduled[row], scheduled[row] + 1) > 0);
+        from,
+        to,
+        row ->
+            isLost(row)
+                && rowAt(scheduled[row] + 1) - rowAt(scheduled[row]) == 1
+                && other.lost(scheduled[row], scheduled[row] + 1) > 0);
   }
 
   /** Counts the selected losses that were scheduled from {@code since} on and open at a time. */

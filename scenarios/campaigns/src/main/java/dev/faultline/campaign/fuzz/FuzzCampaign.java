@@ -311,7 +311,7 @@ public final class FuzzCampaign {
         scenarios);
   }
 
-  /** Runs the seed again, so that a merge of shards reports the same as a single campaign. */
+  /** Runs the scenario's own seed, so that every campaign and merge of shards reports the same. */
   private void diagnoseWrittenSeed(CampaignResult search) {
     if (search.endedNormally()
         && search.groups().isEmpty()
@@ -321,9 +321,9 @@ public final class FuzzCampaign {
       CampaignDiagnostics.writtenSeed(
               scenario, plan.settings().seeds().first(search.counts().total()))
           .stream()
-          .mapToObj(seed -> runner.run(firstDraw(seed)))
+          .mapToObj(seed -> runner.run(firstDraw(seed).withSeed(scenario.seed())))
           .map(run -> new Execution(run.scenario(), protocols, false).completed(run.result()))
-          .map(RunDiagnosticFinder::ofWrittenSeed)
+          .map(RunDiagnosticFinder::ofOwnSeed)
           .forEach(listener::afterSearch);
     }
   }
