@@ -268,6 +268,59 @@ class GateEvidenceTest {
     assertGate(run(noisy, "requestsLost: '<= " + limit + "'"), verdict, why);
   }
 
+  /** Every operation succeeds, and no server is ever busy. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "at: 3s, slow: { target: servers, factor: 10x }",
+        "at: 10s, for: 4900ms, pause: { target: servers }"
+      })
+  void operationsInProgressAtTheEndAreNotLostIfTheSystemServesThem(String fault) {
+    String spacious =
+        """
+        duration: 15s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 200, balancers: { attemptTimeout: 30s } } }
+        workload: { clients: 2, rate: 50/s, work: { exponential: { mean: 100ms } }, timeout: 30s }
+        faults: [{ %s }]
+        """;
+
+    assertThat(Run.of(spacious.formatted(fault)).availability()).isEqualTo(1);
+  }
+
+  /** The three remaining servers have 110 % of their capacity, and the queue varies widely. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 10})
+  void aQueueThatGrowsSlowlyWithinTheObjectiveIsNoCleanPass(int seed) {
+    String overloaded =
+        """
+        seed: %s
+        duration: 20s
+        system: { protocol: balancer, nodes: { servers: 4, balancers: 1 }, config: { workers: 1, health: { check: { interval: 200ms } } } }
+        workload: { clients: 2, rate: 165/s, work: { exponential: { mean: 20ms } }, timeout: 5s }
+        slo: { latency: 2s }
+        faults: [{ at: 5s, crash: { target: s4 } }]
+        """;
+
+    assertGate(
+        run(overloaded.formatted(seed), "timeToRecover: '< 3s'"), Verdict.PASS, "waits had risen");
+  }
+
+  @Test
+  void aSlowdownShortlyBeforeTheEndIsNoGrowingQueue() {
+    String slower =
+        """
+        duration: 10s
+        system: { protocol: balancer, nodes: { servers: 4, balancers: 1 }, config: { workers: 200 } }
+        workload: { clients: 2, rate: 100/s, work: 100ms..200ms, timeout: 10s }
+        slo: { latency: 5s }
+        faults: [{ at: 7s, slow: { target: servers, factor: 10x } }]
+        """;
+
+    assertThat(Run.of(slower).completed().result().impacts())
+        .singleElement()
+        .returns(TimeTo.NO_DIP, FaultImpact::recover);
+  }
+
   /** With this seed, the delay changes which messages are lost, and one operation times out. */
   @Test
   void oneTimeoutOnALossyNetworkIsNoDip() {

@@ -95,16 +95,18 @@ class GatesTest extends GatesFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "'{ atLeast: 100% }', 20s, undecided",
-    "'{ atLeast: 100%, window: 5s }', 20s, undecided",
-    "'{ atLeast: 100% }', 3300ms, violation"
+    "'{ atLeast: 100% }', 20s, true, pass",
+    "'{ atLeast: 100% }', 20s, false, undecided",
+    "'{ atLeast: 100%, window: 5s }', 20s, false, undecided",
+    "'{ atLeast: 100% }', 3300ms, true, violation"
   })
   void withoutASuccessBeforeTheFirstFaultOnlyRealLossesBreakAGate(
-      String gate, String timeout, String verdict) {
+      String gate, String timeout, boolean recovery, String verdict) {
     assertThat(
             verdict(
                 BRIEF_SLOWNESS,
                 "duration=20s",
+                "recovery=" + recovery,
                 "workload={ clients: 2, rate: 2/s, work: 3s, timeout: " + timeout + " }",
                 "faults=[{ at: 1s, slow: { target: s1, factor: 1.2x } }]",
                 "checks=[{ availability: " + gate + " }]"))

@@ -12,15 +12,34 @@ public final class FaultTimes {
   private final NavigableSet<Long> changes = new TreeSet<>();
   private long first = NEVER;
   private long last;
+  private long lastEnd;
+  private int active;
 
   public void began(long time) {
+    skipped(time);
+    active++;
+  }
+
+  /** Notes a fault that was due, but had nothing to act on. */
+  public void skipped(long time) {
     first = Math.min(first, time);
-    ended(time);
+    changed(time);
   }
 
   public void ended(long time) {
+    changed(time);
+    lastEnd = Math.max(lastEnd, time);
+    active--;
+  }
+
+  private void changed(long time) {
     last = Math.max(last, time);
     changes.add(time);
+  }
+
+  /** Returns when the last fault ended, if all ended before a time; otherwise 0. */
+  public long allEndedBefore(long time) {
+    return active == 0 && lastEnd < time ? lastEnd : 0;
   }
 
   /** Returns when the first fault began, or {@link #NEVER}. */

@@ -119,7 +119,15 @@ public sealed interface ImpactThreshold extends Gate {
       return GateWarnings.untestedLoad(ending)
           .or(() -> GateWarnings.unattributedLosses(ending))
           .or(() -> new FaultTimeCaveatFinder(threshold, ending).ofRecovery(impact -> true))
-          .or(() -> stillActive(ending));
+          .or(() -> stillActive(ending))
+          .or(() -> risingWaits(ending));
+    }
+
+    private static Optional<String> risingWaits(Ending ending) {
+      return Traffic.of(ending).serviceLevels().endsWithRisingWaits()
+          ? Optional.of(
+              "waits had risen by the end of the run, although slo.latency allows them so far; a longer run would show whether a queue keeps growing")
+          : Optional.empty();
     }
 
     /** A lease or a buffer can hide a fault for longer than the run lasts. */

@@ -187,7 +187,7 @@ final class Backlog {
   }
 
   /** Returns for how long the head of the backlog has been in it, if it is a queue. */
-  private long oldestAgeAt(long time) {
+  long oldestAgeAt(long time) {
     int size = sizeAt(time);
     return size <= 0 ? 0 : time - entries[entered(time) - size];
   }

@@ -9,6 +9,9 @@ final class BacklogComparison {
   /** One or two slow operations are not yet a queue. */
   private static final int MIN_EXCESS = 3;
 
+  /** A slower system fills up for about as long as its waits; a queue grows for much longer. */
+  private static final double MIN_RISE_PER_WAIT = 2.5;
+
   private final Backlog backlog;
   private final Supplier<ServiceLevels> baseline;
   private final Lazy<Backlog> usual;
@@ -46,7 +49,13 @@ final class BacklogComparison {
     int peak = backlog.sizeAt(growth.peak());
     return growth.dip().to() == Dip.NO_END
         && !Significance.exceedsNoise(peak - backlog.sizeAt(until), peak)
-        && backlog.waitsLonger(growth.dip().from(), until, 1);
+        && backlog.waitsLonger(growth.dip().from(), until, 1)
+        && (double) (until - growth.dip().from()) >= MIN_RISE_PER_WAIT * backlog.oldestAgeAt(until);
+  }
+
+  /** Returns whether waits are longer at the end than soon after a time, even if by chance. */
+  boolean endsLongerThanAt(long time) {
+    return isAboveUsualAt(until) && backlog.waitsLonger(time, until, 0);
   }
 
   boolean isAboveUsualAt(long time) {

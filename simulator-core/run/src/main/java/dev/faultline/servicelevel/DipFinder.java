@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -42,6 +43,10 @@ final class DipFinder {
   private final Supplier<ServiceLevels> baseline;
   private final List<Dip> shared = new ArrayList<>();
   private final BacklogComparison backlog;
+
+  /** The backlog by the default objective, if one is stated and the run ends with a queue. */
+  private final Optional<BacklogComparison> belowObjective;
+
   private final List<Dip> growing = new ArrayList<>();
   private final List<Dip> dips;
   private final Map<Boolean, List<Dip>> withSlowdowns = new HashMap<>();
@@ -50,6 +55,10 @@ final class DipFinder {
     this.levels = levels;
     this.baseline = baseline;
     this.backlog = new BacklogComparison(levels, baseline, levels.objective());
+    this.belowObjective =
+        levels.objective().isStated() && endsWithQueue()
+            ? Optional.of(new BacklogComparison(levels, baseline, levels.objective().unstated()))
+            : Optional.empty();
     List<Dip> own = new ArrayList<>();
     addOutages(own);
     List<Dip> losses = elevated(new Rule(this::isBad, MIN_EXCESS, 1));
@@ -161,16 +170,20 @@ final class DipFinder {
     for (Backlog.Growth growth : backlog.growths(outages, Dip.merged(losses))) {
       (backlog.exceedsBaseline(growth) ? growing : shared).add(growth.dip());
     }
-    if (levels.objective().isStated() && endsWithQueue()) {
-      // A queue that still grows at the end would miss any objective in a longer run.
-      BacklogComparison early =
-          new BacklogComparison(levels, baseline, levels.objective().unstated());
-      for (Backlog.Growth growth : early.growths(outages, Dip.merged(losses))) {
-        if (early.growsToTheEnd(growth)) {
-          (early.exceedsBaseline(growth) ? growing : shared).add(growth.dip());
-        }
-      }
-    }
+    // A queue that still grows at the end would miss any objective in a longer run.
+    belowObjective.ifPresent(queue ->
+        queue.growths(outages, Dip.merged(losses)).stream()
+            .filter(queue::growsToTheEnd)
+            .forEach(
+                growth -> (queue.exceedsBaseline(growth) ? growing : shared).add(growth.dip())));
+  }
+
+  /**
+   * Returns whether the run ends with waits that a stated objective allows, but that have risen.
+   */
+  boolean endsWithRisingWaits() {
+    long lastFault = levels.faults().startUpTo(levels.faults().until());
+    return belowObjective.filter(queue -> queue.endsLongerThanAt(lastFault)).isPresent();
   }
 
   /** Needs no baseline, unlike the default objective. */

@@ -251,6 +251,13 @@ public final class ServiceLevels implements Supplier<Disruptions> {
                     && outageFinder().isUnserved(row));
   }
 
+  /**
+   * Returns whether the run ends with waits that a stated objective allows, but that have risen.
+   */
+  public boolean endsWithRisingWaits() {
+    return measuresOutages() && dips.get().endsWithRisingWaits();
+  }
+
   /** Returns whether more operations than usual were already slow at a time, and still open. */
   public boolean hasBacklogAt(long time) {
     return measuresOutages() && dips.get().backlog().isAboveUsualAt(time);

@@ -36,6 +36,7 @@ public final class Ledger {
   private final boolean keepsHistory;
   private final FaultTimes faults;
   private final OverdueOperationPolicy ages;
+  private final LongWaits longWaits;
   private long scheduled;
   private long begun;
   private @Nullable Cohorts cohorts;
@@ -65,6 +66,7 @@ public final class Ledger {
     this.keepsHistory = keepsHistory;
     this.faults = faults;
     this.ages = new OverdueOperationPolicy(end);
+    this.longWaits = new LongWaits(end);
   }
 
   void scheduled(long time, NodeId client, Record operation) {
@@ -111,15 +113,20 @@ public final class Ledger {
     }
     if (labels.isRefused() && operation.outcome() instanceof Outcome.Failed<?>) {
       // It took as long as a success would have.
-      ages.recordSuccess(operation, faults.first());
+      recordSuccess(operation);
       interrupt(LedgerEntry.of(operation, OperationClass.REFUSED), started, labels);
       return;
     }
     LedgerEntry entry = LedgerEntry.of(operation);
     if (entry.succeeded()) {
-      ages.recordSuccess(operation, faults.first());
+      recordSuccess(operation);
     }
     enter(entry, started, labels);
+  }
+
+  private void recordSuccess(Operation operation) {
+    ages.recordSuccess(operation, faults.first());
+    longWaits.add(operation);
   }
 
   /**
@@ -132,11 +139,17 @@ public final class Ledger {
    */
   void endFaultPhase(long[] scheduledTimes, boolean saturated) {
     long limit = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
-    long overdue = Arrays.stream(scheduledTimes).filter(time -> end - time >= limit).count();
-    long oldest = Arrays.stream(scheduledTimes).min().orElse(end);
-    boolean isOnlySlow =
-        !saturated && ages.stillAnswersAfter(end - oldest, faults.changeUpTo(end - 1));
-    stalled = overdue > 0 && overdue * STALLED_ONE_IN >= scheduledTimes.length && !isOnlySlow;
+    // What waited for a fault that has just ended needs no recovery phase to succeed.
+    long healed = saturated ? 0 : faults.allEndedBefore(end);
+    // The age of the youngest of the oldest quarter.
+    long age =
+        Arrays.stream(scheduledTimes)
+            .sorted()
+            .skip(Math.max(0, scheduledTimes.length - 1) / STALLED_ONE_IN)
+            .map(time -> end - Math.max(time, healed))
+            .findFirst()
+            .orElse(0);
+    stalled = age >= limit && (saturated || !longWaits.areSteady(age, faults.changeUpTo(end - 1)));
   }
 
   /** Records an operation that ended without a result some time after its client crashed. */

@@ -2,7 +2,6 @@ package dev.faultline.workload;
 
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how long an operation must have waited, when the end of the load or run cuts it off, to
@@ -18,7 +17,7 @@ final class OverdueOperationPolicy {
   private static final long LONGEST_GRACE = 100_000_000;
 
   /** The minimum wait that counts as a backlog or a hang, however fast the system was. */
-  private static final long LONG_WAIT = 1_000_000_000;
+  static final long LONG_WAIT = 1_000_000_000;
 
   private static final int MEAN_LATENCY_FACTOR = 3;
   private static final long UNKNOWN = -1;
@@ -32,11 +31,6 @@ final class OverdueOperationPolicy {
   private long firstTenth;
   private double firstTenthNanos;
   private long fastest = Long.MAX_VALUE;
-
-  /** The first and the last of a series of long waits that are about equal and end in a success. */
-  private @Nullable Operation firstLongWait;
-
-  private long lastLongWait;
 
   OverdueOperationPolicy(long end) {
     this.end = end;
@@ -54,50 +48,10 @@ final class OverdueOperationPolicy {
       firstQuarter.add(took < LONG_WAIT / 2 ? 0 : took);
       earlyP99 = UNKNOWN;
     }
-    if (now < end && took >= LONG_WAIT) {
-      recordLongWait(success);
-    }
     if (now < end / 10) {
       firstTenth++;
       firstTenthNanos += (double) took;
     }
-  }
-
-  /** A growing backlog starts a new series again and again. */
-  private void recordLongWait(Operation success) {
-    if (firstLongWait == null
-        || !isRecent(success.completed(), firstLongWait)
-        || !isAboutAsLong(took(firstLongWait), took(success))) {
-      firstLongWait = success;
-    }
-    if (isAboutAsLong(took(success), took(firstLongWait))) {
-      lastLongWait = success.completed();
-    }
-  }
-
-  /**
-   * Returns whether operations that waited this long were steadily succeeding when the fault phase
-   * ended. Open operations of that age are then slow, and not stalled.
-   *
-   * @param lastChange when a fault last started or ended; an earlier success is no evidence
-   */
-  boolean stillAnswersAfter(long age, long lastChange) {
-    return firstLongWait != null
-        && lastLongWait - took(firstLongWait) >= Math.max(firstLongWait.completed(), lastChange)
-        && isRecent(end, firstLongWait)
-        && isAboutAsLong(took(firstLongWait), age);
-  }
-
-  private static long took(Operation success) {
-    return success.completed() - success.invoked();
-  }
-
-  private boolean isRecent(long now, Operation longWait) {
-    return now - lastLongWait < took(longWait) / 2;
-  }
-
-  private static boolean isAboutAsLong(long time, long other) {
-    return time >= other - other / 10;
   }
 
   /** Returns the age below which an operation cut off at the end counts as running, not lost. */
