@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.fault.FaultSpan;
@@ -273,6 +274,7 @@ class GateEvidenceTest {
   @ValueSource(
       strings = {
         "at: 3s, slow: { target: servers, factor: 10x }",
+        "at: 3s, slow: { target: servers, factor: 10x } }, { at: 13s, clock: { target: s1, jump: 1us }",
         "at: 10s, for: 4900ms, pause: { target: servers }"
       })
   void operationsInProgressAtTheEndAreNotLostIfTheSystemServesThem(String fault) {
@@ -285,6 +287,45 @@ class GateEvidenceTest {
         """;
 
     assertThat(Run.of(spacious.formatted(fault)).availability()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "at: 19s, for: 100ms, slow: { target: s2, factor: 1.001x }",
+        "at: 14s, clock: { target: s2, jump: 1us }",
+        "at: 18s, clock: { target: s2, jump: 1us }"
+      })
+  void aHarmlessFaultDoesNotHideAnOverloadAtTheEnd(String harmless) {
+    String overloaded =
+        """
+        duration: 20s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 1, queue: 5000, balancers: { attemptTimeout: 60s } } }
+        workload: { clients: 2, arrivals: { curve: [{ at: 0s, rate: 1/s }, { at: 20s, rate: 200/s }] }, work: 20ms, timeout: 60s }
+        faults: [{ %s }]
+        """;
+
+    Run run = run(overloaded.formatted(harmless), "availability: { atLeast: 99% }");
+
+    assertThat(run.completed().result().violations())
+        .map(Violation::check)
+        .contains("availability");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10s, UNDECIDED, had not yet missed slo.latency", "1s, VIOLATION, expected at least"})
+  void aWaitThatTheEndCutOffIsALossOnlyBeyondTheObjective(
+      String objective, Verdict verdict, String why) {
+    String paused =
+        """
+        duration: 6s
+        system: { protocol: raft, nodes: 1 }
+        workload: { service: kv, clients: 2, rate: 100/s, open: unlimited, timeout: 20s }
+        slo: { latency: %s }
+        faults: [{ at: 3s, pause: { target: n1 } }]
+        """;
+
+    assertGate(run(paused.formatted(objective), "availability: { atLeast: 99% }"), verdict, why);
   }
 
   /** The three remaining servers have 110 % of their capacity, and the queue varies widely. */

@@ -45,20 +45,15 @@ final class TestDiagnostics {
 
   /** A second run for each seed would double the time of a test, so only errors are worth it. */
   void add(SeedRun run) {
-    if (isDrawn && !BaseScenarioSeedSelector.includes(scenario, run.seed())) {
-      return;
-    }
-    CompletedRun completed =
-        new Execution(run.scenario(), protocols, false).completed(run.result());
-    if (isDrawn) {
+    if (!isDrawn) {
+      CompletedRun completed =
+          new Execution(run.scenario(), protocols, false).completed(run.result());
       ofRuns.add(
-          run.seed() == scenario.seed()
-              ? RunDiagnosticFinder.ofOwnSeed(completed)
-              : RunDiagnosticFinder.ofSystem(run.result()));
-    } else if (beforeRuns.policy().error().isEmpty()) {
-      ofRuns.add(RunDiagnosticFinder.withoutSecondRun(completed));
-    } else {
-      ofRuns.add(RunDiagnosticFinder.all(completed));
+          beforeRuns.policy().error().isEmpty()
+              ? RunDiagnosticFinder.withoutSecondRun(completed)
+              : RunDiagnosticFinder.all(completed));
+    } else if (BaseScenarioSeedSelector.includes(scenario, run.seed())) {
+      ofRuns.add(RunDiagnosticFinder.ofSystem(run.result()));
     }
   }
 

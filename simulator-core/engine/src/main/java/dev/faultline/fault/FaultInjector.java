@@ -462,7 +462,6 @@ public final class FaultInjector {
         new FaultSpan(
             action.id(), effect.kind(), effect.kind() + " skipped", List.of(), now, now, why);
     records.add(new FaultRecord(recorded(action, effect, now), span));
-    times.skipped(now);
   }
 
   private void awaitLeader(AwaitingLeader waiting) {

@@ -2,6 +2,7 @@ package dev.faultline.history;
 
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /** The start and end times of the faults so far in a run, in virtual nanoseconds. */
@@ -12,23 +13,16 @@ public final class FaultTimes {
   private final NavigableSet<Long> changes = new TreeSet<>();
   private long first = NEVER;
   private long last;
-  private long lastEnd;
   private int active;
 
   public void began(long time) {
-    skipped(time);
-    active++;
-  }
-
-  /** Notes a fault that was due, but had nothing to act on. */
-  public void skipped(long time) {
     first = Math.min(first, time);
     changed(time);
+    active++;
   }
 
   public void ended(long time) {
     changed(time);
-    lastEnd = Math.max(lastEnd, time);
     active--;
   }
 
@@ -37,9 +31,11 @@ public final class FaultTimes {
     changes.add(time);
   }
 
-  /** Returns when the last fault ended, if all ended before a time; otherwise 0. */
-  public long allEndedBefore(long time) {
-    return active == 0 && lastEnd < time ? lastEnd : 0;
+  /** Returns when the last fault ended, if there were some and all ended before a time. */
+  public OptionalLong allEndedBefore(long time) {
+    return first != NEVER && active == 0 && last < time
+        ? OptionalLong.of(last)
+        : OptionalLong.empty();
   }
 
   /** Returns when the first fault began, or {@link #NEVER}. */

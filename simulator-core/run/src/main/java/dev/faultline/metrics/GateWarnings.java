@@ -30,11 +30,11 @@ final class GateWarnings {
 
   /** Finds successes that are due only to the end of the faults, and so of the run. */
   static Optional<String> servedOnlyInRecovery(Ending ending) {
-    long waiting = Traffic.of(ending).serviceLevels().succeededAfterUnendedOutage();
+    long waiting = Traffic.of(ending).serviceLevels().succeededOnlyInRecovery();
     return waiting == 0
         ? Optional.empty()
         : Optional.of(
-            "the run ended during an outage, and "
+            "the run ended in an outage or a growing backlog, and "
                 + NumberFormats.count(waiting, "operation")
                 + " succeeded only in the recovery phase; a longer run may lose them");
   }

@@ -182,8 +182,17 @@ final class DipFinder {
    * Returns whether the run ends with waits that a stated objective allows, but that have risen.
    */
   boolean endsWithRisingWaits() {
-    long lastFault = levels.faults().startUpTo(levels.faults().until());
-    return belowObjective.filter(queue -> queue.endsLongerThanAt(lastFault)).isPresent();
+    long last = levels.faults().startUpTo(levels.faults().until());
+    long first = Math.min(levels.faults().first(), last);
+    return belowObjective
+        .filter(queue -> queue.endsLongerThanAt(first) || queue.endsLongerThanAt(last))
+        .isPresent();
+  }
+
+  /** Includes a backlog that the baseline has too. */
+  boolean endsInGrowingBacklog() {
+    return Stream.concat(growing.stream(), shared.stream())
+        .anyMatch(dip -> !dip.hasOutage() && dip.to() == Dip.NO_END);
   }
 
   /** Needs no baseline, unlike the default objective. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -237,18 +238,20 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         .anyMatch(row -> all.ended(row) > time && objective.isMissedBy(all.latency(row)));
   }
 
-  /** Counts the successes that waited in an outage until the fault phase had ended. */
-  public long succeededAfterUnendedOutage() {
+  /**
+   * Counts the successes that still waited in an outage or a growing backlog when the load ended.
+   */
+  public long succeededOnlyInRecovery() {
     OperationTable all = table();
-    return outages().stream().allMatch(SubjectOutage::isOver)
-        ? 0
-        : all.count(
-            0,
-            Long.MAX_VALUE,
-            row ->
-                !all.isLost(row)
-                    && all.ended(row) >= faults.until()
-                    && outageFinder().isUnserved(row));
+    long until = faults.until();
+    IntPredicate waited = row -> !all.isLost(row) && all.ended(row) >= until;
+    if (outages().stream().anyMatch(outage -> !outage.isOver())) {
+      return all.count(0, until, waited.and(outageFinder()::isUnserved));
+    }
+    long queued = all.count(0, until - LatencyObjective.MIN_DEFAULT, waited);
+    return queued >= Backlog.MIN_SIZE && measuresOutages() && dips.get().endsInGrowingBacklog()
+        ? queued
+        : 0;
   }
 
   /**
@@ -291,9 +294,17 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Returns whether the only losses were cut off by the end of the run before they were slow. */
   public boolean losesOnlyOperationsInProgress() {
+    return faults.first() <= table().firstSuccess() && losesOnlyTimelyOperations();
+  }
+
+  /** Like {@link #losesOnlyOperationsInProgress}, where the scenario says what is slow. */
+  public boolean losesOnlyWithinStatedObjective() {
+    return objective.isStated() && losesOnlyTimelyOperations();
+  }
+
+  private boolean losesOnlyTimelyOperations() {
     OperationTable all = table();
-    return faults.first() <= all.firstSuccess()
-        && all.firstSuccess() < faults.until()
+    return all.firstSuccess() < faults.until()
         && all.lost(0, Long.MAX_VALUE) > 0
         && IntStream.range(0, all.size()).noneMatch(row -> objective.isLoss(all, row));
   }

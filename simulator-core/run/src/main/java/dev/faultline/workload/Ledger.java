@@ -46,6 +46,9 @@ public final class Ledger {
   /** Whether the fault phase ended in a stall: see {@link #endFaultPhase}. */
   private boolean stalled;
 
+  /** Until when a response counts as a success despite a stall. */
+  private long drainsUntil;
+
   private boolean anySucceeded;
 
   /**
@@ -66,7 +69,7 @@ public final class Ledger {
     this.keepsHistory = keepsHistory;
     this.faults = faults;
     this.ages = new OverdueOperationPolicy(end);
-    this.longWaits = new LongWaits(end);
+    this.longWaits = new LongWaits(end, faults);
   }
 
   void scheduled(long time, NodeId client, Record operation) {
@@ -101,7 +104,9 @@ public final class Ledger {
   /** Records an operation that ended normally: with a result, an error or its timeout. */
   void end(Operation operation, boolean started, OperationLabels labels) {
     anySucceeded |= operation.outcome() instanceof Outcome.Ok<?>;
-    if (stalled && operation.outcome() instanceof Outcome.Ok<?>) {
+    if (stalled
+        && operation.completed() >= drainsUntil
+        && operation.outcome() instanceof Outcome.Ok<?>) {
       long age = end - operation.intended();
       if (age > 0 && age >= ages.grace(true)) {
         interrupt(
@@ -139,17 +144,17 @@ public final class Ledger {
    */
   void endFaultPhase(long[] scheduledTimes, boolean saturated) {
     long limit = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
-    // What waited for a fault that has just ended needs no recovery phase to succeed.
-    long healed = saturated ? 0 : faults.allEndedBefore(end);
     // The age of the youngest of the oldest quarter.
     long age =
         Arrays.stream(scheduledTimes)
             .sorted()
             .skip(Math.max(0, scheduledTimes.length - 1) / STALLED_ONE_IN)
-            .map(time -> end - Math.max(time, healed))
+            .map(time -> end - time)
             .findFirst()
             .orElse(0);
-    stalled = age >= limit && (saturated || !longWaits.areSteady(age, faults.changeUpTo(end - 1)));
+    stalled = age >= limit && (saturated || !longWaits.areSteady(age));
+    // What waited for a fault that has just ended needs no recovery phase to succeed.
+    faults.allEndedBefore(end).ifPresent(healed -> drainsUntil = healed + limit);
   }
 
   /** Records an operation that ended without a result some time after its client crashed. */

@@ -1,50 +1,67 @@
 package dev.faultline.workload;
 
+import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Operation;
-import java.util.stream.IntStream;
+import java.util.LongSummaryStatistics;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
-/** The longest waits that ended in a success, over the time of a fault phase. */
+/** The long waits that ended in a success, over the time of a fault phase. */
 final class LongWaits {
   private static final int SLOTS = 1000;
 
+  /** Waits have grown if their mean is this many times as long as before. */
+  private static final double LONGER = 1.2;
+
   private final long end;
   private final long slotNanos;
+  private final FaultTimes faults;
 
-  /** The longest wait that ended in each slot. Most runs have none, and allocate nothing. */
-  private long[] longest = new long[0];
+  /** The waits by the slot of time in which they ended. Most runs have none. */
+  private final NavigableMap<Long, LongSummaryStatistics> waits = new TreeMap<>();
 
-  LongWaits(long end) {
+  LongWaits(long end, FaultTimes faults) {
     this.end = end;
     this.slotNanos = end / SLOTS + 1;
+    this.faults = faults;
   }
 
   void add(Operation success) {
     long took = success.completed() - success.invoked();
     if (success.completed() < end && took >= OverdueOperationPolicy.LONG_WAIT / 2) {
-      longest = longest.length == 0 ? new long[SLOTS] : longest;
-      int slot = slotOf(success.completed());
-      longest[slot] = Math.max(longest[slot], took);
+      waits
+          .computeIfAbsent(success.completed() / slotNanos, slot -> new LongSummaryStatistics())
+          .accept(took);
     }
   }
 
   /**
-   * Returns whether operations that wait this long succeeded until the end, and already in the
-   * first half of the time since a fault last started or ended. Open ones of that age are then
-   * slow, and not stalled. In a growing backlog, the earlier waits are shorter.
+   * Returns whether operations that wait this long succeeded until the end, and waits did not grow.
+   * Open ones of that age are then slow, and not stalled.
    */
-  boolean areSteady(long age, long lastChange) {
-    return reach(age, lastChange + age, (lastChange + end) / 2) && reach(age, end - age, end - 1);
+  boolean areSteady(long age) {
+    long lastChange = faults.changeUpTo(end - 1);
+    return endedIn(Math.max(end - age, lastChange), end).getMax() >= age - age / 10
+        // The last fault may be harmless, and too recent to show anything.
+        && (areSteadyAfter(lastChange, age)
+            || areSteadyAfter(faults.changeUpTo(lastChange - 1), age));
   }
 
-  /** Returns whether a wait that ended in a period was about as long as an age. */
-  private boolean reach(long age, long from, long to) {
-    return longest.length > 0
-        && from <= to
-        && IntStream.rangeClosed(slotOf(from), slotOf(to))
-            .anyMatch(slot -> longest[slot] >= age - age / 10);
+  /** Right after a change only the shorter waits have ended, and a brief period shows no growth. */
+  private boolean areSteadyAfter(long change, long age) {
+    long from = change + 2 * age;
+    long middle = from + (end - from) / 2;
+    LongSummaryStatistics late = endedIn(middle, end);
+    return end - from >= age
+        && late.getCount() > 0
+        && late.getAverage() <= LONGER * endedIn(from, middle).getAverage();
   }
 
-  private int slotOf(long time) {
-    return (int) (time / slotNanos);
+  private LongSummaryStatistics endedIn(long from, long to) {
+    LongSummaryStatistics all = new LongSummaryStatistics();
+    if (from < to) {
+      waits.subMap(from / slotNanos, false, to / slotNanos, true).values().forEach(all::combine);
+    }
+    return all;
   }
 }
