@@ -312,6 +312,33 @@ class GateEvidenceTest {
         .contains("availability");
   }
 
+  /** The queue grows too slowly for a dip, and by only 8 % after the clock's jump. */
+  @Test
+  void aLateHarmlessFaultDoesNotMakeAGrowingQueueSteady() {
+    String overloaded =
+        """
+        duration: 120s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 1, balancers: { attemptTimeout: 60s } } }
+        workload: { clients: 2, rate: 3/s, arrivals: constant, work: 500ms, timeout: 60s }
+        faults: [{ at: 20s, slow: { target: servers, factor: 1.55x } }, { at: 82s, clock: { target: s2, jump: 1us } }]
+        """;
+
+    assertThat(Run.of(overloaded).availability()).isLessThan(0.95);
+  }
+
+  @Test
+  void aSlowSystemIsNotStalledAtTheEndOfALongRun() {
+    String slower =
+        """
+        duration: 1h
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, config: { workers: 200 } }
+        workload: { clients: 1, rate: 5/s, arrivals: constant, work: 200ms, timeout: 30s }
+        faults: [{ at: 30m, slow: { target: servers, factor: 10x } }]
+        """;
+
+    assertThat(Run.of(slower).availability()).isEqualTo(1);
+  }
+
   @ParameterizedTest
   @CsvSource({"10s, UNDECIDED, had not yet missed slo.latency", "1s, VIOLATION, expected at least"})
   void aWaitThatTheEndCutOffIsALossOnlyBeyondTheObjective(

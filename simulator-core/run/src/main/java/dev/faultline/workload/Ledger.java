@@ -153,8 +153,10 @@ public final class Ledger {
             .findFirst()
             .orElse(0);
     stalled = age >= limit && (saturated || !longWaits.areSteady(age));
-    // What waited for a fault that has just ended needs no recovery phase to succeed.
-    faults.allEndedBefore(end).ifPresent(healed -> drainsUntil = healed + limit);
+    if (!saturated) {
+      // What waited for a fault that has just ended needs no recovery phase to succeed.
+      faults.allEndedBefore(end).ifPresent(healed -> drainsUntil = healed + limit);
+    }
   }
 
   /** Records an operation that ended without a result some time after its client crashed. */

@@ -10,8 +10,10 @@ import java.util.TreeMap;
 final class LongWaits {
   private static final int SLOTS = 1000;
 
-  /** Waits have grown if their mean is this many times as long as before. */
-  private static final double LONGER = 1.2;
+  /**
+   * Waits have grown if their mean has risen by this share, over the time since the first fault.
+   */
+  private static final double GROWTH = 0.2;
 
   private final long end;
   private final long slotNanos;
@@ -41,7 +43,7 @@ final class LongWaits {
    */
   boolean areSteady(long age) {
     long lastChange = faults.changeUpTo(end - 1);
-    return endedIn(Math.max(end - age, lastChange), end).getMax() >= age - age / 10
+    return endedIn(Math.max(end - age - slotNanos, lastChange), end).getMax() >= age - age / 10
         // The last fault may be harmless, and too recent to show anything.
         && (areSteadyAfter(lastChange, age)
             || areSteadyAfter(faults.changeUpTo(lastChange - 1), age));
@@ -51,10 +53,11 @@ final class LongWaits {
   private boolean areSteadyAfter(long change, long age) {
     long from = change + 2 * age;
     long middle = from + (end - from) / 2;
+    double allowed = 1 + GROWTH * (end - from) / (end - Math.min(faults.first(), change));
     LongSummaryStatistics late = endedIn(middle, end);
     return end - from >= age
         && late.getCount() > 0
-        && late.getAverage() <= LONGER * endedIn(from, middle).getAverage();
+        && late.getAverage() <= allowed * endedIn(from, middle).getAverage();
   }
 
   private LongSummaryStatistics endedIn(long from, long to) {
