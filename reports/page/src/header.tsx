@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { ProblemsData, RunData, Verdict } from './data.ts';
-import { expectation } from './expectation.ts';
+import { expectation, hasError } from './expectation.ts';
 import { useKeptOpen } from './kept.ts';
 import { sentence } from './panels/words.ts';
 
@@ -15,10 +15,9 @@ export function Header(props: { runs: RunData[]; chosen: number; choose: (run: n
   const { runs, chosen, choose } = props;
   const run = runs[chosen];
   const expected = expectation(run);
-  const hasError = run.diagnostics?.some(({ severity }) => severity === 'error');
   return (
     <header class="top">
-      {(run.problems || hasError) && run.verdict === 'pass' ? (
+      {(run.problems || hasError(run)) && run.verdict === 'pass' ? (
         <span class="verdict doubtful">! Passed with problems</span>
       ) : (
         <span class={`verdict ${run.verdict}`}>{VERDICTS[run.verdict]}</span>

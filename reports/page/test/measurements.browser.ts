@@ -87,3 +87,19 @@ for (const opening of ['faults', 'exception'] as const) {
     assert.deepEqual(errors, []);
   });
 }
+
+test('the header of a pass says that a diagnostic is an error', async (t) => {
+  const browser = await launch();
+  t.after(() => browser.close());
+  const run = samplePage(20, {
+    verdict: 'pass',
+    expected: 'not as expected',
+    diagnostics: [{ severity: 'error', id: 'store/clock', text: 'clocks differ' }],
+  });
+  const { page, errors } = await open(browser, write(run), DESK);
+  assert.match(
+    await page.locator('header.top').innerText(),
+    /Passed with problems.*a diagnostic is an error/s,
+  );
+  assert.deepEqual(errors, []);
+});
