@@ -67,7 +67,7 @@ class ExploreFromTest {
     Answer strict = explore(search + "error=[input]", bounds.toString());
     Answer lenient = explore(search + "ignore=[input]", bounds.toString());
 
-    assertThat(strict.out()).startsWith("PASS ");
+    assertThat(strict.out()).startsWith("PASS, not as expected");
     assertThat(strict.code()).isEqualTo(ExitCode.NOT_AS_EXPECTED);
     assertThat(lenient.err()).isEmpty();
     assertThat(lenient.code()).isZero();

@@ -78,9 +78,16 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     Traffic traffic = Traffic.of(ending);
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     return warning(traffic.measured(), omitted.measured(), omitted)
-        .or(() -> GateWarnings.untestedLoad(ending))
+        .or(() -> GateWarnings.onlyRefusals(ending))
+        .or(() -> GateWarnings.servedOnlyInRecovery(ending, lost -> isMissedWith(lost, traffic)))
         .or(() ->
             served(traffic).flatMap(all -> sample().shortfall(all.due(), "operations", ending)));
+  }
+
+  private boolean isMissedWith(long furtherLosses, Traffic traffic) {
+    return served(traffic)
+        .filter(all -> (double) (all.succeeded() - furtherLosses) / all.due() < atLeast.value())
+        .isPresent();
   }
 
   /** The time that closed-loop clients spend on errors is not tracked by kind of operation. */

@@ -25,13 +25,17 @@ final class GateWarnings {
 
   /** Finds a part of the load whose outcomes say nothing about the system under its faults. */
   static Optional<String> untestedLoad(Ending ending) {
-    return onlyRefusals(ending).or(() -> servedOnlyInRecovery(ending));
+    return onlyRefusals(ending).or(() -> servedOnlyInRecovery(ending, any -> true));
   }
 
-  /** Finds successes that are due only to the end of the faults, and so of the run. */
-  static Optional<String> servedOnlyInRecovery(Ending ending) {
+  /**
+   * Finds successes that are due only to the end of the faults, and so of the run.
+   *
+   * @param decidesVerdict whether the gate would fail if so many more operations were lost
+   */
+  static Optional<String> servedOnlyInRecovery(Ending ending, LongPredicate decidesVerdict) {
     long waiting = Traffic.of(ending).serviceLevels().succeededOnlyInRecovery();
-    return waiting == 0
+    return waiting == 0 || !decidesVerdict.test(waiting)
         ? Optional.empty()
         : Optional.of(
             "the run ended in an outage or a growing backlog, and "

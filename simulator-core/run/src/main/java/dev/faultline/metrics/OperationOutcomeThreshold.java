@@ -91,6 +91,12 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
       double divisor = threshold.unit() == Threshold.Unit.SHARE ? (double) counts.total() : 1;
       return threshold.admits((double) (count(counts) + more) / divisor);
     }
+
+    private boolean isMissedWith(long furtherLosses, ClassCounts counts) {
+      return demandsSuccess()
+          ? !holds(counts, -furtherLosses)
+          : isAboutLoss() && !holds(counts, furtherLosses);
+    }
   }
 
   public OperationOutcomeThreshold {
@@ -203,7 +209,11 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
                 .flatMap(bound -> warning(bound, stats.counts(), ending).stream())
                 .findFirst())
         .or(() -> GateWarnings.onlyRefusals(ending).filter(why -> !sees(OperationClass.REFUSED)))
-        .or(() -> GateWarnings.servedOnlyInRecovery(ending));
+        .or(() ->
+            GateWarnings.servedOnlyInRecovery(
+                ending,
+                lost ->
+                    bounds.stream().anyMatch(bound -> bound.isMissedWith(lost, stats.counts()))));
   }
 
   private static Optional<String> warning(Bound bound, ClassCounts counts, Ending ending) {
