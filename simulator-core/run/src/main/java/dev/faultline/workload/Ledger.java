@@ -118,20 +118,17 @@ public final class Ledger {
     }
     if (labels.isRefused() && operation.outcome() instanceof Outcome.Failed<?>) {
       // It took as long as a success would have.
-      recordSuccess(operation);
+      ages.recordSuccess(operation, faults.first());
+      longWaits.add(operation, /* isLost= */ false);
       interrupt(LedgerEntry.of(operation, OperationClass.REFUSED), started, labels);
       return;
     }
     LedgerEntry entry = LedgerEntry.of(operation);
+    longWaits.add(operation, entry.isLost());
     if (entry.succeeded()) {
-      recordSuccess(operation);
+      ages.recordSuccess(operation, faults.first());
     }
     enter(entry, started, labels);
-  }
-
-  private void recordSuccess(Operation operation) {
-    ages.recordSuccess(operation, faults.first());
-    longWaits.add(operation);
   }
 
   /**

@@ -6,7 +6,7 @@ import java.util.LongSummaryStatistics;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The long waits that ended in a success, over the time of a fault phase. */
+/** The long waits that have ended, over the time of a fault phase. */
 final class LongWaits {
   private static final int SLOTS = 1000;
 
@@ -15,12 +15,17 @@ final class LongWaits {
    */
   private static final double GROWTH = 0.2;
 
+  /** With fewer successes for each lost wait, many of the open operations would be lost too. */
+  private static final int MIN_SUCCESSES_PER_LOSS = 10;
+
   private final long end;
   private final long slotNanos;
   private final FaultTimes faults;
 
   /** The waits by the slot of time in which they ended. Most runs have none. */
-  private final NavigableMap<Long, LongSummaryStatistics> waits = new TreeMap<>();
+  private final NavigableMap<Long, LongSummaryStatistics> successes = new TreeMap<>();
+
+  private final NavigableMap<Long, LongSummaryStatistics> losses = new TreeMap<>();
 
   LongWaits(long end, FaultTimes faults) {
     this.end = end;
@@ -28,11 +33,11 @@ final class LongWaits {
     this.faults = faults;
   }
 
-  void add(Operation success) {
-    long took = success.completed() - success.invoked();
-    if (success.completed() < end && took >= OverdueOperationPolicy.LONG_WAIT / 2) {
-      waits
-          .computeIfAbsent(success.completed() / slotNanos, slot -> new LongSummaryStatistics())
+  void add(Operation operation, boolean isLost) {
+    long took = operation.completed() - operation.invoked();
+    if (operation.completed() < end && took >= OverdueOperationPolicy.LONG_WAIT / 2) {
+      (isLost ? losses : successes)
+          .computeIfAbsent(operation.completed() / slotNanos, slot -> new LongSummaryStatistics())
           .accept(took);
     }
   }
@@ -43,7 +48,10 @@ final class LongWaits {
    */
   boolean areSteady(long age) {
     long lastChange = faults.changeUpTo(end - 1);
-    return endedIn(Math.max(end - age - slotNanos, lastChange), end).getMax() >= age - age / 10
+    long recently = Math.max(end - age - slotNanos, lastChange);
+    LongSummaryStatistics served = within(successes, recently, end);
+    return served.getMax() >= age - age / 10
+        && within(losses, recently, end).getCount() * MIN_SUCCESSES_PER_LOSS <= served.getCount()
         // The last fault may be harmless, and too recent to show anything.
         && (areSteadyAfter(lastChange, age)
             || areSteadyAfter(faults.changeUpTo(lastChange - 1), age));
@@ -54,13 +62,14 @@ final class LongWaits {
     long from = change + 2 * age;
     long middle = from + (end - from) / 2;
     double allowed = 1 + GROWTH * (end - from) / (end - Math.min(faults.first(), change));
-    LongSummaryStatistics late = endedIn(middle, end);
+    LongSummaryStatistics late = within(successes, middle, end);
     return end - from >= age
         && late.getCount() > 0
-        && late.getAverage() <= allowed * endedIn(from, middle).getAverage();
+        && late.getAverage() <= allowed * within(successes, from, middle).getAverage();
   }
 
-  private LongSummaryStatistics endedIn(long from, long to) {
+  private LongSummaryStatistics within(
+      NavigableMap<Long, LongSummaryStatistics> waits, long from, long to) {
     LongSummaryStatistics all = new LongSummaryStatistics();
     if (from < to) {
       waits.subMap(from / slotNanos, false, to / slotNanos, true).values().forEach(all::combine);
