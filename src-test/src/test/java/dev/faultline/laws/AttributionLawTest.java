@@ -29,8 +29,9 @@ class AttributionLawTest {
 
   /**
    * In the listed seeds, the time of a harmless fault would make a stall an outage, move the end of
-   * a dip, make a backlog grow, take a late collapse, or hide a brief dip. In the last, a second
-   * crash empties the queue of the first.
+   * a dip, make a backlog grow, take a late collapse, or hide a brief dip. In 14 000 399, a second
+   * crash empties the queue of the first. In the last two, it would take a loss of the recovery
+   * phase, or make a slow system stalled.
    */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
@@ -45,7 +46,9 @@ class AttributionLawTest {
                     5_001_450,
                     7_001_494,
                     9_000_074,
-                    14_000_399)
+                    14_000_399,
+                    18_000_080,
+                    18_000_669)
                 .mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }

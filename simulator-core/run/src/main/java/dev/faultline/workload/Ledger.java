@@ -49,6 +49,7 @@ public final class Ledger {
   /** Until when a response counts as a success despite a stall. */
   private long drainsUntil;
 
+  private long lastLossScheduled = Long.MIN_VALUE;
   private boolean anySucceeded;
 
   /**
@@ -69,7 +70,7 @@ public final class Ledger {
     this.keepsHistory = keepsHistory;
     this.faults = faults;
     this.ages = new OverdueOperationPolicy(end);
-    this.longWaits = new LongWaits(end, faults);
+    this.longWaits = new LongWaits(end);
   }
 
   void scheduled(long time, NodeId client, Record operation) {
@@ -124,11 +125,32 @@ public final class Ledger {
       return;
     }
     LedgerEntry entry = LedgerEntry.of(operation);
+    if (entry.isLost() && isLostToRecovery(operation)) {
+      OptionalLong age = OptionalLong.of(end - operation.intended());
+      interrupt(
+          new LedgerEntry(operation, OperationClass.OPEN_AT_END, false, age), started, labels);
+      return;
+    }
+    if (entry.isLost() && operation.intended() < end) {
+      lastLossScheduled = Math.max(lastLossScheduled, operation.intended());
+    }
     longWaits.add(operation, entry.isLost());
     if (entry.succeeded()) {
       ages.recordSuccess(operation, faults.first());
     }
     enter(entry, started, labels);
+  }
+
+  /**
+   * The end of the faults can disturb a healthy system, as when an isolated server starts an
+   * election. The operations that had only just begun then say nothing about the fault phase.
+   */
+  private boolean isLostToRecovery(Operation lost) {
+    long age = end - lost.intended();
+    return lost.completed() > end
+        && age > 0
+        && age < ages.grace(true)
+        && lastLossScheduled < end - ages.overdue();
   }
 
   /**

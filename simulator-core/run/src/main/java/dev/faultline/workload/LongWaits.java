@@ -1,17 +1,20 @@
 package dev.faultline.workload;
 
-import dev.faultline.history.FaultTimes;
 import dev.faultline.history.Operation;
 import java.util.LongSummaryStatistics;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
-/** The long waits that have ended, over the time of a fault phase. */
+/**
+ * The long waits that have ended, over the time of a fault phase. It ignores the times of faults,
+ * because a harmless one must not change which operations are lost.
+ */
 final class LongWaits {
   private static final int SLOTS = 1000;
 
   /**
-   * Waits have grown if their mean has risen by this share, over the time since the first fault.
+   * Waits have grown if their mean rises by this share in a whole series, or pro rata in a part.
    */
   private static final double GROWTH = 0.2;
 
@@ -20,17 +23,15 @@ final class LongWaits {
 
   private final long end;
   private final long slotNanos;
-  private final FaultTimes faults;
 
   /** The waits by the slot of time in which they ended. Most runs have none. */
   private final NavigableMap<Long, LongSummaryStatistics> successes = new TreeMap<>();
 
   private final NavigableMap<Long, LongSummaryStatistics> losses = new TreeMap<>();
 
-  LongWaits(long end, FaultTimes faults) {
+  LongWaits(long end) {
     this.end = end;
     this.slotNanos = end / SLOTS + 1;
-    this.faults = faults;
   }
 
   void add(Operation operation, boolean isLost) {
@@ -47,25 +48,38 @@ final class LongWaits {
    * Open ones of that age are then slow, and not stalled.
    */
   boolean areSteady(long age) {
-    long lastChange = faults.changeUpTo(end - 1);
-    long recently = Math.max(end - age - slotNanos, lastChange);
+    long recently = end - age - slotNanos;
     LongSummaryStatistics served = within(successes, recently, end);
-    return served.getMax() >= age - age / 10
-        && within(losses, recently, end).getCount() * MIN_SUCCESSES_PER_LOSS <= served.getCount()
-        // The last fault may be harmless, and too recent to show anything.
-        && (areSteadyAfter(lastChange, age)
-            || areSteadyAfter(faults.changeUpTo(lastChange - 1), age));
+    if (served.getMax() < age - age / 10
+        || within(losses, recently, end).getCount() * MIN_SUCCESSES_PER_LOSS > served.getCount()) {
+      return false;
+    }
+    // At first only the shorter waits have ended, and the system may have slowed down in steps.
+    long start = startOfSeries(age);
+    long from = start + age;
+    return LongStream.of(from, from + (end - from) / 2)
+        .filter(since -> end - since >= age)
+        .anyMatch(since -> growAtMost(since, GROWTH * (end - since) / (end - start)));
   }
 
-  /** Right after a change only the shorter waits have ended, and a brief period shows no growth. */
-  private boolean areSteadyAfter(long change, long age) {
-    long from = change + 2 * age;
-    long middle = from + (end - from) / 2;
-    double allowed = 1 + GROWTH * (end - from) / (end - Math.min(faults.first(), change));
+  /** Returns since when long waits have ended without a gap longer than an age. */
+  private long startOfSeries(long age) {
+    long first = successes.lastKey();
+    for (long slot : successes.descendingKeySet()) {
+      if ((first - slot - 1) * slotNanos > age) {
+        break;
+      }
+      first = slot;
+    }
+    return first * slotNanos;
+  }
+
+  /** Compares the two halves of the time from {@code since} on. */
+  private boolean growAtMost(long since, double growth) {
+    long middle = since + (end - since) / 2;
     LongSummaryStatistics late = within(successes, middle, end);
-    return end - from >= age
-        && late.getCount() > 0
-        && late.getAverage() <= allowed * within(successes, from, middle).getAverage();
+    return late.getCount() > 0
+        && late.getAverage() <= (1 + growth) * within(successes, since, middle).getAverage();
   }
 
   private LongSummaryStatistics within(
