@@ -238,6 +238,7 @@ class GateEvidenceTest {
         "availability: { atLeast: 99% }",
         "latency: { p99: '< 5s' }",
         "outcomes: { timedOut: '<= 0' }",
+        "outcomes: { openAtEnd: '<= 0' }",
         "requestsLost: '<= 0'"
       })
   void successesThatNeededTheRecoveryPhaseAreWeakEvidence(String gate) {

@@ -95,7 +95,7 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
     private boolean isMissedWith(long furtherLosses, ClassCounts counts) {
       return demandsSuccess()
           ? !holds(counts, -furtherLosses)
-          : isAboutLoss() && !holds(counts, furtherLosses);
+          : (isAboutLoss() || sees(OperationClass.OPEN_AT_END)) && !holds(counts, furtherLosses);
     }
   }
 

@@ -147,9 +147,10 @@ public final class Ledger {
    */
   private boolean isLostToRecovery(Operation lost) {
     long age = end - lost.intended();
-    return lost.completed() > end
+    return lost.outcome() instanceof Outcome.Unknown<?>
+        && lost.completed() > end
         && age > 0
-        && age < ages.grace(true)
+        && age < OverdueOperationPolicy.LONGEST_GRACE
         && lastLossScheduled < end - ages.overdue();
   }
 

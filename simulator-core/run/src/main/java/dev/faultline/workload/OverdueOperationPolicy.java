@@ -14,7 +14,7 @@ final class OverdueOperationPolicy {
    * Caps the fixed part of the grace period for operations that are in progress when the run ends.
    * Every run has such operations, and they should not count as lost.
    */
-  private static final long LONGEST_GRACE = 100_000_000;
+  static final long LONGEST_GRACE = 100_000_000;
 
   /** The minimum wait that counts as a backlog or a hang, however fast the system was. */
   static final long LONG_WAIT = 1_000_000_000;
