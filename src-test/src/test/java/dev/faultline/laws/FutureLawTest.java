@@ -39,12 +39,14 @@ class FutureLawTest {
 
   /**
    * In the further ones, a follower suspects the slow leader after its partition has ended, and the
-   * remaining servers have a load of 108 % or 105 %, and a slow server crashes.
+   * remaining servers have a load of 108 % or 105 %, a slow server crashes, and a saga that is
+   * already slow has a brief outage.
    */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
             CoreScenario.sample(20),
-            LongStream.of(3_000_415, 5_000_029, 6_100_234, 6_200_404).mapToObj(CoreScenario::draw))
+            LongStream.of(3_000_415, 5_000_029, 6_100_234, 6_200_404, 19_001_408)
+                .mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
 

@@ -158,7 +158,15 @@ final class DipFinder {
         || levels.slow(from, to) > levels.slowIn(usual, from, to)
         || waits(levels.table(), from, to, half)
             > waits(usual.table(), from, to, SAME_OUTAGE * half)
+        || longestWait(levels.table(), from, to) > longestWait(usual.table(), from, to) + half
         || levels.succeeded(from, to) < usual.succeeded(from, to);
+  }
+
+  private static double longestWait(OperationTable run, long from, long to) {
+    return IntStream.range(run.rowAt(from), run.rowAt(to))
+        .mapToDouble(run::latency)
+        .max()
+        .orElse(0);
   }
 
   private static long waits(OperationTable run, long from, long to, double atLeast) {
