@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The start-up is reported on its own, and hides nothing that a fault caused. */
 @Tag("system")
-class StartUpTest extends GatesFixture {
+class StartUpFiguresTest extends GatesFixture {
   @Test
   void theStartUpIsReportedOnItsOwn() {
     JsonNode result = result(SLOW_ELECTION);
