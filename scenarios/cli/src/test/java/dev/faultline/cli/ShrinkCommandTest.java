@@ -93,6 +93,16 @@ class ShrinkCommandTest {
   }
 
   @Test
+  void theStatedScenarioSurvivesARunOfACopyOfItsRecording() throws IOException {
+    Path run = missedGate();
+    Path copy = Files.copy(run.resolve("scenario.yaml"), folder.resolve("copy.yaml"));
+
+    assertThat(shell.run("run", copy.toString(), "--out", folder.toString()).code()).isOne();
+
+    assertThat(run.resolve("generated.yaml")).content().contains("from: leader");
+  }
+
+  @Test
   void anEditOfTheStatedScenarioSurvivesLaterRuns() throws IOException {
     Path run = missedGate();
     Path stated = run.resolve("generated.yaml");

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -242,7 +243,9 @@ public final class RunFolder {
    * A recording does not know the scenario that it came from, but the folder that holds it does.
    */
   private void copyOrigin(Path fresh, String recording) throws IOException {
-    for (Path input : files.inputs()) {
+    List<Path> copies = new ArrayList<>(files.inputs());
+    copies.add(folder.resolve(SCENARIO));
+    for (Path input : copies) {
       Path origin = input.resolveSibling(GENERATED);
       if (FilePaths.hasText(input, recording)
           && Files.exists(origin)
