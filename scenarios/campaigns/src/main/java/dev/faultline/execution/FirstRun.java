@@ -1,10 +1,12 @@
 package dev.faultline.execution;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.recording.NodeLog;
 import dev.faultline.recording.Recording;
 import dev.faultline.recording.TailRecorder;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Retention;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,6 +42,13 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
     return writesFiles
         ? (execution, progress) -> recorded(execution, runs, progress)
         : FirstRun::unrecorded;
+  }
+
+  /** Returns a copy whose run has one more diagnostic. */
+  public FirstRun with(Diagnostic diagnostic) {
+    CompletedRun diagnosed =
+        run.withScenarioDiagnostics(run.ofScenario().get().and(List.of(diagnostic)));
+    return new FirstRun(diagnosed, recording.map(recorded -> recorded.withRun(diagnosed)));
   }
 
   /** Runs a scenario without recording it. */

@@ -41,9 +41,7 @@ public record RecordingRerunResult(
     if (divergence.isPresent()) {
       return unrecorded(divergence);
     }
-    RunRecording joined =
-        new RunRecording(first, again.recording(), again.prepared(), again.protocols());
-    return new RecordingRerunResult(Optional.of(joined), false, Optional.empty());
+    return new RecordingRerunResult(Optional.of(again.withRun(first)), false, Optional.empty());
   }
 
   private static Optional<RunRecording> recordIfItFits(

@@ -13,6 +13,10 @@ import dev.faultline.scenario.Scenario;
  */
 public record RunRecording(
     CompletedRun run, Recording recording, PreparedRun prepared, Protocols protocols) {
+  RunRecording withRun(CompletedRun other) {
+    return new RunRecording(other, recording, prepared, protocols);
+  }
+
   /** Returns the data from which the run is explained step by step. */
   public Account account() {
     Scenario scenario = run.scenario();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code faultline replay}: the same run again, or where it differs. */
@@ -296,6 +297,62 @@ class ReplayCommandTest {
         .doesNotContain("first differs");
     assertThat(whatIf("sound", "seed=1").err())
         .isEqualTo("--set seed=1: the recorded run already has this value\n");
+  }
+
+  /** With seven servers, another one wins the election after the first fault. */
+  @ParameterizedTest
+  @ValueSource(strings = {"crash: { target: leader }", "partition: { isolate: leader }"})
+  void aWhatIfWarnsIfAFaultHitsAnotherRole(String effect) throws IOException {
+    Path scenario =
+        Files.writeString(
+            folder.resolve("failover.yaml"),
+            """
+            seed: 2
+            duration: 14s
+            system: { protocol: raft, nodes: 3, config: { heartbeat: 100ms, electionTimeout: 1s..2s } }
+            workload: { service: kv, clients: 2, rate: 5/s }
+            faults: [{ at: 4s, for: 3s, crash: { target: leader } }, { at: 12s, for: 1s, %s }]
+            """
+                .formatted(effect));
+    shell.run("run", scenario.toString(), "--out", folder.toString());
+    String run = folder.resolve("failover/seed-2").toString();
+
+    Answer larger = shell.run("replay", run, "--set", "system.nodes=7", "--no-files");
+    Answer sameLeaders = shell.run("replay", run, "--set", "workload.timeout=9s", "--no-files");
+
+    assertThat(larger.out()).contains("faults/other-leader", "began at 12 s");
+    assertThat(sameLeaders.out()).contains("modified").doesNotContain("faults/other-leader");
+  }
+
+  /** The crash treats the old and the new leader alike, but the cut links need not. */
+  @ParameterizedTest
+  @CsvSource({
+    "'crash: { target: [n1, n2, n3] }', false",
+    "'partition: { links: [[n1, n2], [n2, n3]] }', true"
+  })
+  void aFaultOnBothLeadersWarnsOnlyIfItIsOneOfLinks(String effect, boolean warns)
+      throws IOException {
+    Path scenario =
+        Files.writeString(
+            folder.resolve("failback.yaml"),
+            """
+            seed: 1
+            duration: 9s
+            system: { protocol: primary-backup, nodes: 3 }
+            workload: { service: kv, clients: 2, rate: 5/s }
+            faults: [{ at: 1s, for: 2s, crash: { target: n1 } }, { at: 8s, for: 500ms, %s }]
+            """
+                .formatted(effect));
+    shell.run("run", scenario.toString(), "--out", folder.toString());
+    String run = folder.resolve("failback/seed-1").toString();
+
+    Answer successorStays =
+        shell.run("replay", run, "--set", "system.config.failback.enabled=false", "--no-files");
+
+    assertThat(successorStays.out()).as(successorStays.err()).contains("modified");
+    assertThat(successorStays.out().contains("faults/other-leader"))
+        .as(successorStays.out())
+        .isEqualTo(warns);
   }
 
   @Test

@@ -75,6 +75,11 @@ public final class CommonDiagnostics {
           "faults/no-leader",
           Kind.NO_EFFECT,
           "A fault targets the leader of a system that has none.");
+  public static final DiagnosticType OTHER_LEADER =
+      new DiagnosticType(
+          "faults/other-leader",
+          Kind.WEAK_EVIDENCE,
+          "In a what-if replay, a recorded fault hits another role, because another node leads.");
   public static final DiagnosticType RESTART_TIMING =
       new DiagnosticType(
           "faults/restart-timing",
@@ -175,6 +180,7 @@ public final class CommonDiagnostics {
           BEYOND_BUDGET,
           BROKEN_ASSUMPTION,
           NO_LEADER,
+          OTHER_LEADER,
           RESTART_TIMING,
           FAULT_NO_EFFECT,
           COMMAND_FAILED,

@@ -11,6 +11,7 @@ import dev.faultline.cli.terminal.CounterfactualSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.WorkloadMismatchFormatter;
+import dev.faultline.comparison.LeaderDifferenceFinder;
 import dev.faultline.comparison.Side;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
@@ -64,9 +65,13 @@ record WhatIfReplay(
         classPath
             .execution(changed, protocols, recorded.keepGoing())
             .withDiagnostics(ScenarioDiagnostics.of(changed, protocols, ofInput));
-    FirstRun withChange =
+    FirstRun replayed =
         new ForegroundRunner(environment)
             .run("replaying with the change", execution, hangTimeout, whatIf.runner());
+    FirstRun withChange =
+        LeaderDifferenceFinder.between(recorded.result(), replayed.run().result())
+            .map(replayed::with)
+            .orElse(replayed);
     CompletedRun modified = withChange.run();
     Optional<FirstDifference> firstDifference = firstDifference(recorded, changed);
     List<Side> sides =
