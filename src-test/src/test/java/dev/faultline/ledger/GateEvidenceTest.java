@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
-import dev.faultline.check.Violation;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.problems.UncheckedProblem;
+import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
@@ -231,13 +231,13 @@ class GateEvidenceTest {
         .map(UncheckedProblem::sentence);
   }
 
-  /** Expects a text in the gate's warning, or in its result if it has no warning. */
   @ParameterizedTest
   @ValueSource(
       strings = {
         "availability: { atLeast: 99% }",
         "latency: { p99: '< 5s' }",
         "outcomes: { timedOut: '<= 0' }",
+        "outcomes: { succeeded: '>= 99%' }",
         "outcomes: { openAtEnd: '<= 0' }",
         "requestsLost: '<= 0'"
       })
@@ -270,90 +270,38 @@ class GateEvidenceTest {
     assertGate(run(noisy, "requestsLost: '<= " + limit + "'"), verdict, why);
   }
 
-  /** Every operation succeeds, and no server is ever busy. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "at: 3s, slow: { target: servers, factor: 10x }",
-        "at: 3s, slow: { target: servers, factor: 10x } }, { at: 13s, clock: { target: s1, jump: 1us }",
-        "at: 10s, for: 4900ms, pause: { target: servers }"
-      })
-  void operationsInProgressAtTheEndAreNotLostIfTheSystemServesThem(String fault) {
-    String spacious =
-        """
-        duration: 15s
-        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 200, balancers: { attemptTimeout: 30s } } }
-        workload: { clients: 2, rate: 50/s, work: { exponential: { mean: 100ms } }, timeout: 30s }
-        faults: [{ %s }]
-        """;
-
-    assertThat(Run.of(spacious.formatted(fault)).availability()).isEqualTo(1);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "at: 19s, for: 100ms, slow: { target: s2, factor: 1.001x }",
-        "at: 14s, clock: { target: s2, jump: 1us }",
-        "at: 18s, clock: { target: s2, jump: 1us }"
-      })
-  void aHarmlessFaultDoesNotHideAnOverloadAtTheEnd(String harmless) {
-    String overloaded =
-        """
-        duration: 20s
-        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 1, queue: 5000, balancers: { attemptTimeout: 60s } } }
-        workload: { clients: 2, arrivals: { curve: [{ at: 0s, rate: 1/s }, { at: 20s, rate: 200/s }] }, work: 20ms, timeout: 60s }
-        faults: [{ %s }]
-        """;
-
-    Run run = run(overloaded.formatted(harmless), "availability: { atLeast: 99% }");
-
-    assertThat(run.completed().result().violations())
-        .map(Violation::check)
-        .contains("availability");
-  }
-
-  /** The queue grows too slowly for a dip, and by only 8 % after the clock's jump. */
   @Test
-  void aLateHarmlessFaultDoesNotMakeAGrowingQueueSteady() {
-    String overloaded =
+  void lossesThatTheBaselineHasTooAreNoWeakEvidence() {
+    String noisy =
         """
-        duration: 120s
-        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 1, balancers: { attemptTimeout: 60s } } }
-        workload: { clients: 2, rate: 3/s, arrivals: constant, work: 500ms, timeout: 60s }
-        faults: [{ at: 20s, slow: { target: servers, factor: 1.55x } }, { at: 82s, clock: { target: s2, jump: 1us } }]
+        duration: 5s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { errors: { s1: 50% } } }
+        workload: { clients: 2, rate: 200/s, work: 2ms, timeout: 500ms }
+        faults: [{ at: 1s, for: 2s, slow: { target: s2, factor: 1.1x } }]
         """;
 
-    assertThat(Run.of(overloaded).availability()).isLessThan(0.95);
+    Run run = run(noisy, "requestsLost: '<= 0'");
+
+    assertThat(run.availability()).isBetween(0.7, 0.8);
+    assertThat(run.completed().result().checks())
+        .extracting(CheckResult::verdict)
+        .containsOnly(Verdict.PASS);
+    assertThat(warnings(run)).isEmpty();
   }
 
+  /** Both servers fail equally often, so moving requests between them only changes which fail. */
   @Test
-  void aSlowSystemIsNotStalledAtTheEndOfALongRun() {
-    String slower =
+  void aFaultThatOnlyChangesWhichRequestsFailLosesNone() {
+    String noisy =
         """
-        duration: 1h
-        system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, config: { workers: 200 } }
-        workload: { clients: 1, rate: 5/s, arrivals: constant, work: 200ms, timeout: 30s }
-        faults: [{ at: 30m, slow: { target: servers, factor: 10x } }]
+        seed: 3
+        duration: 10s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 50, policy: least-requests, errors: { s1: 20%, s2: 20% } } }
+        workload: { clients: 2, rate: 200/s, work: 2ms, timeout: 500ms }
+        faults: [{ at: 1s, for: 8s, slow: { target: s1, factor: 5x } }]
         """;
 
-    assertThat(Run.of(slower).availability()).isEqualTo(1);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"10s, UNDECIDED, had not yet missed slo.latency", "1s, VIOLATION, expected at least"})
-  void aWaitThatTheEndCutOffIsALossOnlyBeyondTheObjective(
-      String objective, Verdict verdict, String why) {
-    String paused =
-        """
-        duration: 6s
-        system: { protocol: raft, nodes: 1 }
-        workload: { service: kv, clients: 2, rate: 100/s, open: unlimited, timeout: 20s }
-        slo: { latency: %s }
-        faults: [{ at: 3s, pause: { target: n1 } }]
-        """;
-
-    assertGate(run(paused.formatted(objective), "availability: { atLeast: 99% }"), verdict, why);
+    assertGate(run(noisy, "requestsLost: '<= 0'"), Verdict.PASS, "too few to tell from chance");
   }
 
   /** The three remaining servers have 110 % of their capacity, and the queue varies widely. */
@@ -390,6 +338,24 @@ class GateEvidenceTest {
         .returns(TimeTo.NO_DIP, FaultImpact::recover);
   }
 
+  @Test
+  void overlappingOutagesCountEachLossOnce() {
+    String lossy =
+        """
+        seed: 2
+        duration: 10s
+        system: { protocol: raft, nodes: 1 }
+        network: { loss: 10% }
+        workload: { service: kv, clients: 2, rate: 200/s, open: unlimited, timeout: 50ms }
+        faults: [{ at: 1s, for: 8s, slow: { target: all, by: 5ms } }]
+        """;
+
+    ServiceLevels levels = Run.of(lossy).completed().result().traffic().serviceLevels();
+
+    assertThat(levels.dips().stream().mapToLong(Dip::lost).sum())
+        .isBetween(1000L, levels.lost(0, Long.MAX_VALUE));
+  }
+
   /** With this seed, the delay changes which messages are lost, and one operation times out. */
   @Test
   void oneTimeoutOnALossyNetworkIsNoDip() {
@@ -414,6 +380,7 @@ class GateEvidenceTest {
     assertThat(result.impacts()).singleElement().returns(TimeTo.NO_DIP, FaultImpact::recover);
   }
 
+  /** Expects a text in the gate's warning, or in its result if it has no warning. */
   private static void assertGate(Run run, Verdict verdict, String why) {
     List<CheckResult> gates =
         run.completed().result().checks().stream()

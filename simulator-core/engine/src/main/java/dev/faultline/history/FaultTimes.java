@@ -2,7 +2,6 @@ package dev.faultline.history;
 
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.TreeSet;
 
 /** The start and end times of the faults so far in a run, in virtual nanoseconds. */
@@ -13,29 +12,15 @@ public final class FaultTimes {
   private final NavigableSet<Long> changes = new TreeSet<>();
   private long first = NEVER;
   private long last;
-  private int active;
 
   public void began(long time) {
     first = Math.min(first, time);
-    changed(time);
-    active++;
+    ended(time);
   }
 
   public void ended(long time) {
-    changed(time);
-    active--;
-  }
-
-  private void changed(long time) {
     last = Math.max(last, time);
     changes.add(time);
-  }
-
-  /** Returns when the last fault ended, if there were some and all ended before a time. */
-  public OptionalLong allEndedBefore(long time) {
-    return first != NEVER && active == 0 && last < time
-        ? OptionalLong.of(last)
-        : OptionalLong.empty();
   }
 
   /** Returns when the first fault began, or {@link #NEVER}. */

@@ -125,17 +125,11 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     boolean lostOnlyAtEnd =
         counts.counted()
             == counts.of(OperationClass.SUCCEEDED) + counts.counted(OperationClass.OPEN_AT_END);
-    if (reading.verdict() != Verdict.VIOLATION || !lostOnlyAtEnd) {
-      return reading;
-    }
-    String cutOff = "the others were still in progress when the run ended, and ";
-    if (levels.losesOnlyWithinStatedObjective()) {
-      return reading.undecided(cutOff + "had not yet missed slo.latency; raise duration");
-    }
-    return levels.losesOnlyOperationsInProgress()
+    return reading.verdict() == Verdict.VIOLATION
+            && lostOnlyAtEnd
+            && levels.losesOnlyOperationsInProgress()
         ? reading.undecided(
-            cutOff
-                + "their normal latency is unknown because nothing succeeded before the first fault; start the fault later")
+            "the others were still in progress when the run ended, and their normal latency is unknown because nothing succeeded before the first fault; start the fault later")
         : reading;
   }
 

@@ -93,9 +93,7 @@ final class DipAttribution {
       }
       advanceTo(start(dip));
       List<Integer> owners = assign(dip, candidates(dip, lastEnd, lastOwners));
-      if (owners.isEmpty()) {
-        unowned.add(dip);
-      } else {
+      if (!owners.isEmpty()) {
         resume(dip);
         lastEnd = dip.to();
         lastOwners = owners;
@@ -191,14 +189,20 @@ final class DipAttribution {
       boolean isOwned = !owners.isEmpty();
       Optional<Dip> rest = partIn(without, dip);
       // A fault that began within the dip is its only cause if an exact rerun shows that.
-      if (rest.isEmpty()
-          && (start <= now || (isOwned && without.isPresent() && earlier.isExact(first)))) {
+      if (rest.isEmpty() && (start <= now || (isOwned && earlier.hasOwnRerun(first)))) {
         break;
+      }
+      if (rest.isEmpty() && earlier.hasOwnRerun(first) && !dip.hasOutage() && dip.lost() == 0) {
+        // The steps by which two faults raise a backlog only look like growth.
+        return List.of();
       }
       // A dip that a fault prolongs stays whole, unless it would have been over by then.
       boolean wasOver = earlier.isExact(first) && rest.filter(it -> it.to() < start).isPresent();
       dip = isOwned && (start <= now || wasOver) ? rest.orElseThrow() : dip;
       with = earlier.isExact(first) ? without.orElse(with) : with;
+    }
+    if (owners.isEmpty()) {
+      unowned.add(whole);
     }
     return owners;
   }

@@ -97,7 +97,7 @@ final class FaultTimeCaveatFinder {
     long served = levels.firstSuccessFrom(impact.fault().from()).orElse(Long.MAX_VALUE);
     if (served > deadline && deadline < Math.min(impact.until(), undisturbed)) {
       return Optional.of(
-          "no operation succeeded within the time limit; raise workload.rate to see when service was back");
+          "no new operation succeeded within the time limit; raise workload.rate to see when service was back");
     }
     if (deadline < undisturbed && isThinlyObserved(impact, deadline)) {
       return Optional.of(

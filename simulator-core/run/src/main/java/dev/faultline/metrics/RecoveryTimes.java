@@ -9,7 +9,6 @@ import dev.faultline.servicelevel.FaultTimeline;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** Times the recovery from each fault, given by its index, by the dips that belong to it. */
 final class RecoveryTimes {
@@ -64,15 +63,26 @@ final class RecoveryTimes {
     if (own.isEmpty()) {
       return TimeTo.NO_DIP;
     }
-    long longest =
-        IntStream.range(0, own.size())
-            .mapToLong(i -> Math.min(own.get(i).to(), next) - cause(faults.get(fault), own, i))
-            .max()
-            .orElseThrow();
+    long longest = Long.MIN_VALUE;
+    long cause = 0;
+    for (int i = 0; i < own.size(); i++) {
+      if (i == 0 || !continues(own.get(i - 1), own.get(i))) {
+        cause = cause(faults.get(fault), own, i);
+      }
+      longest = Math.max(longest, Math.min(own.get(i).to(), next) - cause);
+    }
     if (own.getLast().to() < next) {
       return TimeTo.took(longest);
     }
     return new TimeTo(next == planned ? TimeTo.Kind.NEVER : TimeTo.Kind.CUT_SHORT, longest);
+  }
+
+  /** The operations that were in flight can end between two dips before any new one succeeds. */
+  private boolean continues(Dip previous, Dip dip) {
+    long gap = dip.from() - previous.to();
+    return gap < BRIEF
+        && !dips.levels().objective().isMissedBy(gap)
+        && dips.levels().faults().changeUpTo(dip.from()) <= previous.to();
   }
 
   /**

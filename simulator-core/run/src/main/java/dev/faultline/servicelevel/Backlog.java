@@ -108,11 +108,20 @@ final class Backlog {
       return Optional.empty();
     }
     long peak = peak(first, last);
-    if (!grows(entries[first], peak, drained < until, outages)) {
+    if (!grows(filled(entries[first], peak), peak, drained < until, outages)) {
       return Optional.empty();
     }
     Dip dip = new Dip(entries[first] - objective, drained < until ? drained : Dip.NO_END, false, 0);
     return Optional.of(new Growth(dip, peak));
+  }
+
+  /**
+   * Until the first of its operations ends, the backlog of a slower system rises like a queue.
+   * Returns that time if enough end afterwards to tell the two apart, and otherwise the start.
+   */
+  private long filled(long start, long peak) {
+    int first = exited(start);
+    return exited(peak) - first < MIN_SIZE ? start : exits[first];
   }
 
   /** Returns when the backlog first has at most a size, from a time on. */
@@ -137,7 +146,11 @@ final class Backlog {
   }
 
   int sizeAt(long time) {
-    return entered(time) - BinarySearch.countWhile(exits.length, i -> exits[i] <= time);
+    return entered(time) - exited(time);
+  }
+
+  private int exited(long time) {
+    return BinarySearch.countWhile(exits.length, i -> exits[i] <= time);
   }
 
   private int entered(long time) {

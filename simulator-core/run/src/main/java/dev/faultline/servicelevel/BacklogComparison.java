@@ -29,13 +29,37 @@ final class BacklogComparison {
 
   /** See {@link Backlog#growths}. */
   List<Backlog.Growth> growths(List<Dip> outages, List<Dip> losses) {
-    return backlog.growths(usualSize, outages, losses);
+    return backlog.growths(usualSize, outages, losses).stream().map(this::untilLevel).toList();
   }
 
-  /** Returns whether it is twice the baseline's at its peak, or at the end if much is left then. */
+  /** An earlier fault that slows the system keeps the backlog above its usual size. */
+  private Backlog.Growth untilLevel(Backlog.Growth growth) {
+    if (growth.dip().to() != Dip.NO_END || !exceedsSteadyRerun(growth) || isLargerAt(until)) {
+      return growth;
+    }
+    long level = backlog.drainedFrom(growth.peak(), usual.get().sizeAt(growth.peak()));
+    return level < until
+        ? new Backlog.Growth(new Dip(growth.dip().from(), level, false, 0), growth.peak())
+        : growth;
+  }
+
+  private boolean exceedsSteadyRerun(Backlog.Growth growth) {
+    return !baseline.get().faults().isEmpty()
+        && isLargerAt(growth.peak())
+        && Dip.at(growth.peak(), baseline.get().dips()).isEmpty();
+  }
+
+  private boolean isLargerAt(long time) {
+    return Significance.exceeds(backlog.sizeAt(time), usual.get().sizeAt(time));
+  }
+
+  /**
+   * Returns whether it is twice the baseline's at its peak, or at the end if much is left then.
+   * Less suffices if the earlier faults alone have no dip, so that they are not charged with it.
+   */
   boolean exceedsBaseline(Backlog.Growth growth) {
     int peak = backlog.sizeAt(growth.peak());
-    if (peak > 2 * usual.get().sizeAt(growth.peak())) {
+    if (peak > 2 * usual.get().sizeAt(growth.peak()) || exceedsSteadyRerun(growth)) {
       return true;
     }
     int left = growth.dip().to() == Dip.NO_END ? backlog.sizeAt(until) : 0;

@@ -65,7 +65,13 @@ final class DipFinder {
     findGrowingBacklogs(own, losses);
     own.addAll(growing);
     own.addAll(losses);
-    this.dips = Dip.merged(own);
+    this.dips = Dip.merged(own).stream().map(this::countingEachLossOnce).toList();
+  }
+
+  /** The outages of several subjects can share their losses. */
+  private Dip countingEachLossOnce(Dip dip) {
+    long inPeriod = levels.lostWhileOpenAt(0, dip.from()) + levels.lost(dip.from(), dip.to());
+    return new Dip(dip.from(), dip.to(), dip.hasOutage(), Math.min(dip.lost(), inPeriod));
   }
 
   /** Returns the periods in which service was worse than in the baseline. */

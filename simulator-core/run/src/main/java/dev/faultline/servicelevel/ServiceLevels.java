@@ -294,17 +294,9 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Returns whether the only losses were cut off by the end of the run before they were slow. */
   public boolean losesOnlyOperationsInProgress() {
-    return faults.first() <= table().firstSuccess() && losesOnlyTimelyOperations();
-  }
-
-  /** Like {@link #losesOnlyOperationsInProgress}, where the scenario says what is slow. */
-  public boolean losesOnlyWithinStatedObjective() {
-    return objective.isStated() && losesOnlyTimelyOperations();
-  }
-
-  private boolean losesOnlyTimelyOperations() {
     OperationTable all = table();
-    return all.firstSuccess() < faults.until()
+    return faults.first() <= all.firstSuccess()
+        && all.firstSuccess() < faults.until()
         && all.lost(0, Long.MAX_VALUE) > 0
         && IntStream.range(0, all.size()).noneMatch(row -> objective.isLoss(all, row));
   }

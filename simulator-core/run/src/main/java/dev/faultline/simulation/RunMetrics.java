@@ -36,6 +36,7 @@ import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import dev.faultline.workload.Counter;
+import dev.faultline.workload.FaultPhaseEnd;
 import dev.faultline.workload.Ledger;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
@@ -190,9 +191,12 @@ final class RunMetrics {
     return ledger;
   }
 
-  /** Returns whether an open loop has saturated a server; a closed loop does so by design. */
-  boolean isSaturated(Cluster cluster) {
-    return closedLoops == 0 && saturation(cluster).isPresent();
+  /** A closed loop saturates servers and fills their queues by design, which is no overload. */
+  FaultPhaseEnd faultPhaseEnd(Cluster cluster, List<FaultSpan> faults) {
+    long queued = cluster.servers().stream().mapToLong(server -> server.waiting()).sum();
+    return closedLoops == 0
+        ? new FaultPhaseEnd(saturation(cluster).isPresent(), queued, faults)
+        : new FaultPhaseEnd(false, 0, faults);
   }
 
   private static Optional<Saturation> saturation(Cluster cluster) {

@@ -42,7 +42,8 @@ final class RunPhaseDriver {
         && simulation.settings().recovery() != Healing.NONE
         && simulation.schedule().isEmpty()
         && workload != null) {
-      workload.endFaultPhase(simulation.metrics().isSaturated(simulation.cluster()));
+      workload.endFaultPhase(
+          simulation.metrics().faultPhaseEnd(simulation.cluster(), simulation.faults().spans()));
       RecoveryPhase recovery = new RecoveryPhase(simulation);
       checks.addAll(recovery.run(workload));
       convergence = recovery.convergence();

@@ -11,7 +11,6 @@ import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Accounts for each scheduled operation with exactly one {@link LedgerEntry}, kept or counted. */
 public final class Ledger {
-  /**
-   * The system counts as stalled if at least one in this many open operations is overdue; normal
-   * tail latency affects fewer.
-   */
-  private static final int STALLED_ONE_IN = 4;
-
   private final SortedMap<Long, LedgerEntry> interrupted = new TreeMap<>();
   private final History history = new History();
   private final List<PlannedOperation> recording = new ArrayList<>();
@@ -36,20 +29,13 @@ public final class Ledger {
   private final boolean keepsHistory;
   private final FaultTimes faults;
   private final OverdueOperationPolicy ages;
-  private final LongWaits longWaits;
+  private final LateOutcomePolicy late;
   private long scheduled;
   private long begun;
   private @Nullable Cohorts cohorts;
   private long owed;
   private long scheduledInFaultPhase;
 
-  /** Whether the fault phase ended in a stall: see {@link #endFaultPhase}. */
-  private boolean stalled;
-
-  /** Until when a response counts as a success despite a stall. */
-  private long drainsUntil;
-
-  private long lastLossScheduled = Long.MIN_VALUE;
   private boolean anySucceeded;
 
   /**
@@ -70,7 +56,7 @@ public final class Ledger {
     this.keepsHistory = keepsHistory;
     this.faults = faults;
     this.ages = new OverdueOperationPolicy(end);
-    this.longWaits = new LongWaits(end);
+    this.late = new LateOutcomePolicy(end, ages);
   }
 
   void scheduled(long time, NodeId client, Record operation) {
@@ -105,78 +91,31 @@ public final class Ledger {
   /** Records an operation that ended normally: with a result, an error or its timeout. */
   void end(Operation operation, boolean started, OperationLabels labels) {
     anySucceeded |= operation.outcome() instanceof Outcome.Ok<?>;
-    if (stalled
-        && operation.completed() >= drainsUntil
-        && operation.outcome() instanceof Outcome.Ok<?>) {
-      long age = end - operation.intended();
-      if (age > 0 && age >= ages.grace(true)) {
-        interrupt(
-            new LedgerEntry(operation, OperationClass.OPEN_AT_END, true, OptionalLong.of(age)),
-            started,
-            labels);
-        return;
-      }
+    boolean hadStalled = late.isSuccessOfRecovery(operation);
+    if (hadStalled || late.isLossOfRecovery(operation)) {
+      OptionalLong age = OptionalLong.of(end - operation.intended());
+      interrupt(
+          new LedgerEntry(operation, OperationClass.OPEN_AT_END, hadStalled, age), started, labels);
+      return;
     }
     if (labels.isRefused() && operation.outcome() instanceof Outcome.Failed<?>) {
       // It took as long as a success would have.
       ages.recordSuccess(operation, faults.first());
-      longWaits.add(operation, /* isLost= */ false);
+      late.add(operation, /* isLost= */ false);
       interrupt(LedgerEntry.of(operation, OperationClass.REFUSED), started, labels);
       return;
     }
     LedgerEntry entry = LedgerEntry.of(operation);
-    if (entry.isLost() && isLostToRecovery(operation)) {
-      OptionalLong age = OptionalLong.of(end - operation.intended());
-      interrupt(
-          new LedgerEntry(operation, OperationClass.OPEN_AT_END, false, age), started, labels);
-      return;
-    }
-    if (entry.isLost() && operation.intended() < end) {
-      lastLossScheduled = Math.max(lastLossScheduled, operation.intended());
-    }
-    longWaits.add(operation, entry.isLost());
+    late.add(operation, entry.isLost());
     if (entry.succeeded()) {
       ages.recordSuccess(operation, faults.first());
     }
     enter(entry, started, labels);
   }
 
-  /**
-   * The end of the faults can disturb a healthy system, as when an isolated server starts an
-   * election. The operations that had only just begun then say nothing about the fault phase.
-   */
-  private boolean isLostToRecovery(Operation lost) {
-    long age = end - lost.intended();
-    return lost.outcome() instanceof Outcome.Unknown<?>
-        && lost.completed() > end
-        && age > 0
-        && age < OverdueOperationPolicy.LONGEST_GRACE
-        && lastLossScheduled < end - ages.overdue();
-  }
-
-  /**
-   * Determines whether the fault phase ended in a stall. If so, later responses show only that the
-   * faults or the load ended, and do not count as successes.
-   *
-   * @param scheduledTimes when each open operation was scheduled, in virtual nanoseconds
-   * @param saturated whether an open loop left a server no idle time, so that even early successes
-   *     were late
-   */
-  void endFaultPhase(long[] scheduledTimes, boolean saturated) {
-    long limit = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
-    // The age of the youngest of the oldest quarter.
-    long age =
-        Arrays.stream(scheduledTimes)
-            .sorted()
-            .skip(Math.max(0, scheduledTimes.length - 1) / STALLED_ONE_IN)
-            .map(time -> end - time)
-            .findFirst()
-            .orElse(0);
-    stalled = age >= limit && (saturated || !longWaits.areSteady(age));
-    if (!saturated) {
-      // What waited for a fault that has just ended needs no recovery phase to succeed.
-      faults.allEndedBefore(end).ifPresent(healed -> drainsUntil = healed + limit);
-    }
+  /** See {@link LateOutcomePolicy#endFaultPhase}. */
+  void endFaultPhase(long[] scheduledTimes, FaultPhaseEnd state) {
+    late.endFaultPhase(scheduledTimes, state);
   }
 
   /** Records an operation that ended without a result some time after its client crashed. */

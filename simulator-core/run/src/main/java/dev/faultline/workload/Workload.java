@@ -191,10 +191,10 @@ public final class Workload {
     }
   }
 
-  /** Marks the start of recovery; {@code saturated} if an open loop left a server no idle time. */
-  public void endFaultPhase(boolean saturated) {
+  /** Marks the start of recovery. */
+  public void endFaultPhase(FaultPhaseEnd state) {
     ledger.endFaultPhase(
-        drivers.stream().flatMapToLong(ClientDriver::openScheduledTimes).toArray(), saturated);
+        drivers.stream().flatMapToLong(ClientDriver::openScheduledTimes).toArray(), state);
   }
 
   /**

@@ -68,6 +68,14 @@ class FaultImpactTest extends ScriptedFatesFixture {
   }
 
   @Test
+  void aMomentOfServiceIsARecoveryOnlyIfTheFaultEndsInIt() {
+    fails = during(2000, 6000).or(during(6080, 7000));
+    assertThat(crashFrom2To6().recover()).isEqualTo(took(5002));
+    fails = during(2000, 5950).or(during(6030, 7000));
+    assertThat(impacts().getFirst().recover()).isEqualTo(took(3952));
+  }
+
+  @Test
   void whatServesNothingNeverRecovers() {
     fails = time -> time >= 500;
     assertThat(crashFrom2To6().recover().kind()).isEqualTo(TimeTo.Kind.NEVER);

@@ -1,0 +1,111 @@
+package dev.faultline.workload;
+
+import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Decides which outcomes in the recovery phase are due to that phase, which ends the faults and
+ * perhaps the load. They say nothing about the fault phase.
+ */
+final class LateOutcomePolicy {
+  /**
+   * The system has stalled if one in so many open operations is overdue; a normal tail has fewer.
+   */
+  private static final int STALLED_ONE_IN = 4;
+
+  private final long end;
+  private final OverdueOperationPolicy ages;
+  private final LongWaits longWaits;
+
+  /** From when on a response ends a stall, and is no success. */
+  private long stalledFrom = Long.MAX_VALUE;
+
+  private boolean healsOnlyOldFaults;
+  private long lastLossScheduled = Long.MIN_VALUE;
+
+  LateOutcomePolicy(long end, OverdueOperationPolicy ages) {
+    this.end = end;
+    this.ages = ages;
+    this.longWaits = new LongWaits(end);
+  }
+
+  /** Records an operation whose outcome counts. */
+  void add(Operation operation, boolean isLost) {
+    longWaits.add(operation, isLost);
+    if (isLost && operation.intended() < end) {
+      lastLossScheduled = Math.max(lastLossScheduled, operation.intended());
+    }
+  }
+
+  /**
+   * Determines whether the fault phase ended in a stall.
+   *
+   * @param scheduledTimes those of the operations that are open now
+   */
+  void endFaultPhase(long[] scheduledTimes, FaultPhaseEnd state) {
+    boolean saturated = state.saturated();
+    // A wrong clock holds up no message or node, so that healing it releases no operation.
+    List<FaultSpan> faults =
+        state.faults().stream()
+            .filter(fault -> fault.skipped().isEmpty() && fault.effectKind() != EffectKind.CLOCK)
+            .sorted(Comparator.comparingLong(FaultSpan::from))
+            .toList();
+    long healed = faults.stream().mapToLong(FaultSpan::spent).max().orElse(0);
+    long limit = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
+    healsOnlyOldFaults =
+        healed >= end && faults.stream().allMatch(fault -> lastChange(fault) < end - limit);
+
+    long lastOfOldestQuarter =
+        Arrays.stream(scheduledTimes)
+            .sorted()
+            .skip(Math.max(0, scheduledTimes.length - 1) / STALLED_ONE_IN)
+            .findFirst()
+            .orElse(end);
+    long age = end - lastOfOldestQuarter;
+    if (age >= limit && (saturated || !longWaits.areSteady(age, scheduledTimes, state.queued()))) {
+      // What waited for a fault that has just ended needs no recovery phase to succeed.
+      stalledFrom =
+          saturated || healed >= end ? 0 : endOfFaultsAt(lastOfOldestQuarter, faults) + limit;
+    }
+  }
+
+  /** Returns the first time, from a given one on, at which no fault is active. */
+  private static long endOfFaultsAt(long time, List<FaultSpan> byStart) {
+    long until = time;
+    for (FaultSpan fault : byStart) {
+      until = fault.from() <= until ? Math.max(until, fault.spent()) : until;
+    }
+    return until;
+  }
+
+  private long lastChange(FaultSpan fault) {
+    return fault.spent() < end ? fault.spent() : fault.from();
+  }
+
+  /** Returns whether an operation succeeded only because the recovery phase ended a stall. */
+  boolean isSuccessOfRecovery(Operation operation) {
+    long age = end - operation.intended();
+    return operation.completed() >= stalledFrom
+        && operation.outcome() instanceof Outcome.Ok<?>
+        && age > 0
+        && age >= ages.grace(true);
+  }
+
+  /**
+   * Returns whether healing disturbed a healthy system just after an operation began, as when an
+   * isolated server starts an election.
+   */
+  boolean isLossOfRecovery(Operation operation) {
+    long age = end - operation.intended();
+    return healsOnlyOldFaults
+        && operation.outcome() instanceof Outcome.Unknown<?>
+        && age > 0
+        && age < OverdueOperationPolicy.LONGEST_GRACE
+        && lastLossScheduled < end - ages.overdue();
+  }
+}

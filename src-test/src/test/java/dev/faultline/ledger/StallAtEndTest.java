@@ -1,0 +1,191 @@
+package dev.faultline.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Operations in progress at the end are lost if the system has stalled, but not if it is slow. */
+@Tag("system")
+class StallAtEndTest {
+  /** No request ever waits for a worker. */
+  private static final String SPACIOUS =
+      """
+      duration: 30s
+      system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, config: { workers: 500 } }
+      workload: { clients: 2, rate: 50/s, work: { exponential: { mean: 150ms } }, timeout: 60s }
+      """;
+
+  private static final String SLOW = "{ at: 5s, slow: { target: servers, factor: 10x } }";
+  private static final String PAUSE = "{ at: 25s, for: 4900ms, pause: { target: servers } }";
+  private static final String HARMLESS = "{ at: 28s, clock: { target: s1, jump: 1us } }";
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        SLOW,
+        SLOW + ", " + HARMLESS,
+        PAUSE,
+        PAUSE + ", " + HARMLESS,
+        "{ at: 24s, for: 5500ms, pause: { target: s1 } }",
+        "{ at: 20s, for: 8s, pause: { target: servers } }, " + PAUSE
+      })
+  void nothingIsLostIfTheSystemStillServes(String faults) {
+    assertThat(Run.of(SPACIOUS, "faults=[" + faults + "]").availability()).isEqualTo(1);
+  }
+
+  static IntStream seeds() {
+    return IntStream.rangeClosed(1, 20);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void theVariationOfFewWaitsIsNoStall(int seed) {
+    Run run = Run.of(SPACIOUS, "seed=" + seed, "workload.rate=5/s", "faults=[" + SLOW + "]");
+
+    assertThat(run.availability()).isEqualTo(1);
+  }
+
+  /** The requests of the last 5.5 s are still open. */
+  @Test
+  void aSlowSystemThatStopsHasStalled() {
+    String stop = "{ at: 28500ms, pause: { target: servers } }";
+
+    Run run = Run.of(SPACIOUS, "workload.work=400ms", "faults=[" + SLOW + ", " + stop + "]");
+
+    assertThat(run.availability()).isBetween(0.8, 0.86);
+  }
+
+  /** The second server holds half of the requests of the last 6 s. */
+  @Test
+  void aServerThatResumesDoesNotHideOneThatHangs() {
+    String faults =
+        "faults=[{ at: 24s, for: 5800ms, pause: { target: s1 } }, { at: 24s, pause: { target: s2 } }]";
+
+    assertThat(Run.of(SPACIOUS, faults).availability()).isLessThan(0.91);
+  }
+
+  /** For the last 10 s, the servers get 10 requests a second and can serve 4. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aBriefOverloadWithFewOperationsIsAStall(int seed) {
+    Run run =
+        Run.of(
+            SPACIOUS,
+            "seed=" + seed,
+            "system.config.workers=3",
+            "workload.rate=10/s",
+            "workload.arrivals=constant",
+            "faults=[" + SLOW.replace("5s", "20s") + "]");
+
+    assertThat(run.availability()).isLessThan(0.95);
+  }
+
+  @Test
+  void theElectionThatTheRecoveryPhaseStartsLosesNothing() {
+    String isolated =
+        """
+        seed: 3
+        duration: 10s
+        system: { protocol: raft, nodes: 3, config: { electionTimeout: 1s..2s } }
+        network: { latency: 20ms }
+        workload: { service: kv, clients: 4, rate: 200/s, open: unlimited, timeout: 500ms, keys: { count: 500 } }
+        faults: [{ at: 5s, partition: { isolate: follower } }]
+        """;
+
+    assertThat(lost(Run.of(isolated))).isZero();
+  }
+
+  /** In five sixths of the run, 15 % of the requests outlast their timeout. */
+  @Test
+  void someTimeoutsDoNotMakeTheOtherOpenOperationsLost() {
+    Run run =
+        Run.of(
+            SPACIOUS,
+            "workload.work=200ms..400ms",
+            "workload.timeout=3700ms",
+            "faults=[" + SLOW + "]");
+
+    assertThat(run.availability()).isBetween(0.85, 0.9);
+  }
+
+  /** A third of the run is lost, although its last 2 s are answered in the recovery phase. */
+  @Test
+  void steadyTimeoutsAreAStall() {
+    String stop = "faults=[{ at: 20s, pause: { target: servers } }]";
+
+    Run run =
+        Run.of(
+            SPACIOUS,
+            "workload.arrivals=constant",
+            "workload.work=5ms",
+            "workload.timeout=2s",
+            stop);
+
+    assertThat(run.availability()).isBetween(0.66, 0.68);
+  }
+
+  @Test
+  void aCrashJustBeforeTheEndLosesAsManyAsInALongerRun() {
+    String crash =
+        """
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 200 } }
+        workload: { clients: 2, rate: 1000/s, work: 5ms, timeout: 500ms }
+        faults: [{ at: 1910ms, for: 50ms, crash: { target: servers } }]
+        """;
+
+    assertThat(lost(Run.of(crash, "duration=2s")))
+        .isPositive()
+        .isEqualTo(lost(Run.of(crash, "duration=3s")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"at: 14s", "at: 18s", "at: 19s, for: 900ms"})
+  void aHarmlessFaultDoesNotHideAnOverloadAtTheEnd(String when) {
+    String overloaded =
+        """
+        duration: 20s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 1, queue: 5000, balancers: { attemptTimeout: 60s } } }
+        workload: { clients: 2, arrivals: { curve: [{ at: 0s, rate: 1/s }, { at: 20s, rate: 170/s }] }, work: 20ms, timeout: 60s }
+        """;
+
+    Run run = Run.of(overloaded, "faults=[{ " + when + ", clock: { target: s2, jump: 1us } }]");
+
+    assertThat(run.availability()).isLessThan(0.9).isEqualTo(Run.of(overloaded).availability());
+  }
+
+  /** The queue grows too slowly for a dip, and by only 8 % after the clock's jump. */
+  @Test
+  void aLateHarmlessFaultDoesNotMakeAGrowingQueueSteady() {
+    String overloaded =
+        """
+        duration: 120s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 1, balancers: { attemptTimeout: 60s } } }
+        workload: { clients: 2, rate: 3/s, arrivals: constant, work: 500ms, timeout: 60s }
+        faults: [{ at: 20s, slow: { target: servers, factor: 1.55x } }, { at: 82s, clock: { target: s2, jump: 1us } }]
+        """;
+
+    assertThat(Run.of(overloaded).availability()).isLessThan(0.95);
+  }
+
+  @Test
+  void aSlowSystemIsNotStalledAtTheEndOfALongRun() {
+    String slower =
+        """
+        duration: 1h
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, config: { workers: 200 } }
+        workload: { clients: 1, rate: 5/s, arrivals: constant, work: 200ms, timeout: 30s }
+        faults: [{ at: 30m, slow: { target: servers, factor: 10x } }]
+        """;
+
+    assertThat(Run.of(slower).availability()).isEqualTo(1);
+  }
+
+  private static long lost(Run run) {
+    return run.completed().result().impacts().getFirst().lost();
+  }
+}
