@@ -30,8 +30,8 @@ class AttributionLawTest {
   /**
    * In the listed seeds, the time of a harmless fault would make a stall an outage, move the end of
    * a dip, make a backlog grow, take a late collapse, or hide a brief dip. In 14 000 399, a second
-   * crash empties the queue of the first. In the last two, it would take a loss of the recovery
-   * phase, or make a slow system stalled.
+   * crash empties the queue of the first. In the last three, it would take a loss of the recovery
+   * phase, make a slow system stalled, or decide whether a long outage is a stall.
    */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
@@ -48,7 +48,8 @@ class AttributionLawTest {
                     9_000_074,
                     14_000_399,
                     18_000_080,
-                    18_000_669)
+                    18_000_669,
+                    31_000_773)
                 .mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }

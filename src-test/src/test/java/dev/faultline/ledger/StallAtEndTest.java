@@ -38,6 +38,19 @@ class StallAtEndTest {
     assertThat(Run.of(SPACIOUS, "faults=[" + faults + "]").availability()).isEqualTo(1);
   }
 
+  @Test
+  void aPauseThatHasEndedDoesNotLoseWhatWasInFlightAtItsStart() {
+    String closedLoop =
+        """
+        duration: 10s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, config: { workers: 50 } }
+        workload: { clients: 8, think: 0s, work: 90ms, timeout: 60s }
+        faults: [{ at: 5s, for: 4999ms, pause: { target: servers } }]
+        """;
+
+    assertThat(Run.of(closedLoop).availability()).isEqualTo(1);
+  }
+
   static IntStream seeds() {
     return IntStream.rangeClosed(1, 20);
   }

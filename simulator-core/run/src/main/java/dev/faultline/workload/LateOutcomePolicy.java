@@ -7,6 +7,7 @@ import dev.faultline.history.Outcome;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Decides which outcomes in the recovery phase are due to that phase, which ends the faults and
@@ -28,6 +29,11 @@ final class LateOutcomePolicy {
   private boolean healsOnlyOldFaults;
   private long lastLossScheduled = Long.MIN_VALUE;
 
+  /** When the first of the losses since the last success ended, and for how long they went on. */
+  private OptionalLong failingSince = OptionalLong.empty();
+
+  private long failingNanos;
+
   LateOutcomePolicy(long end, OverdueOperationPolicy ages) {
     this.end = end;
     this.ages = ages;
@@ -37,7 +43,12 @@ final class LateOutcomePolicy {
   /** Records an operation whose outcome counts. */
   void add(Operation operation, boolean isLost) {
     longWaits.add(operation, isLost);
-    if (isLost && operation.intended() < end) {
+    if (!isLost) {
+      failingSince = OptionalLong.empty();
+      failingNanos = 0;
+    } else if (operation.intended() < end) {
+      failingSince = OptionalLong.of(failingSince.orElse(operation.completed()));
+      failingNanos = operation.completed() - failingSince.getAsLong();
       lastLossScheduled = Math.max(lastLossScheduled, operation.intended());
     }
   }
@@ -56,7 +67,7 @@ final class LateOutcomePolicy {
             .sorted(Comparator.comparingLong(FaultSpan::from))
             .toList();
     long healed = faults.stream().mapToLong(FaultSpan::spent).max().orElse(0);
-    long limit = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
+    long limit = overdueAge(saturated);
     healsOnlyOldFaults =
         healed >= end && faults.stream().allMatch(fault -> lastChange(fault) < end - limit);
 
@@ -74,11 +85,19 @@ final class LateOutcomePolicy {
     }
   }
 
-  /** Returns the first time, from a given one on, at which no fault is active. */
-  private static long endOfFaultsAt(long time, List<FaultSpan> byStart) {
-    long until = time;
+  private long overdueAge(boolean saturated) {
+    long age = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
+    // In a long outage, timeouts can keep the open operations younger than that.
+    return failingNanos >= age ? OverdueOperationPolicy.LONG_WAIT : age;
+  }
+
+  /** Returns when the overlapping faults end that an operation met; without any, its own time. */
+  private long endOfFaultsAt(long scheduled, List<FaultSpan> byStart) {
+    long inFlightUntil = scheduled + ages.grace(true);
+    long until = scheduled;
     for (FaultSpan fault : byStart) {
-      until = fault.from() <= until ? Math.max(until, fault.spent()) : until;
+      until =
+          fault.from() <= Math.max(until, inFlightUntil) ? Math.max(until, fault.spent()) : until;
     }
     return until;
   }

@@ -106,7 +106,9 @@ public final class Ledger {
       return;
     }
     LedgerEntry entry = LedgerEntry.of(operation);
-    late.add(operation, entry.isLost());
+    if (entry.counted()) {
+      late.add(operation, entry.isLost());
+    }
     if (entry.succeeded()) {
       ages.recordSuccess(operation, faults.first());
     }
