@@ -2,6 +2,7 @@ package dev.faultline.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.metrics.FaultImpact;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,54 @@ class StallAtEndTest {
         """;
 
     assertThat(Run.of(closedLoop).availability()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", { at: 1s, clock: { target: s1, jump: 1us } }"})
+  void aSlowSystemHasItsResponseTimeAfterALongOutage(String harmless) {
+    String faults =
+        "faults=[{ at: 15s, for: 14900ms, pause: { target: servers } }" + harmless + "]";
+
+    Run run = Run.of(SPACIOUS, "workload.work=2s", "workload.timeout=10s", faults);
+    Run longer =
+        Run.of(SPACIOUS, "workload.work=2s", "workload.timeout=10s", faults, "duration=40s");
+
+    assertThat(totalLost(run)).isPositive().isEqualTo(totalLost(longer));
+  }
+
+  @Test
+  void aLaterHarmlessFaultDoesNotHideWhatAnEarlierOneHolds() {
+    String delayed =
+        """
+        duration: 60s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, config: { workers: 500 } }
+        workload: { clients: 2, rate: 20/s, arrivals: constant, work: 1s, timeout: 60s }
+        network: { tcp: false }
+        faults:
+          - { at: 30s, for: 1s, network: { to: [s1, s2], latency: 29500ms } }
+        """;
+    String harmless = "  - { at: 32s, for: 27900ms, slow: { target: s1, factor: 1.001x } }";
+
+    assertThat(lost(Run.of(delayed + harmless))).isPositive().isEqualTo(lost(Run.of(delayed)));
+  }
+
+  @Test
+  void refusalsShowThatASlowSystemStillServes() {
+    String refusing =
+        """
+        duration: 60s
+        system:
+          protocol: saga
+          nodes: 2
+          config:
+            timeout: 30s
+            services: [bank]
+            steps: [{ do: charge, at: bank, take: 1 money, of: customer, refuses: 50%, duration: 200ms, pivot: true }]
+        workload: { service: orders, clients: 4, rate: 50/s, arrivals: constant, open: unlimited, timeout: 60s, keys: { count: 10000 } }
+        faults: [{ at: 20s, slow: { target: bank, factor: 15x } }]
+        """;
+
+    assertThat(Run.of(refusing).availability()).isEqualTo(1);
   }
 
   static IntStream seeds() {
@@ -200,5 +249,9 @@ class StallAtEndTest {
 
   private static long lost(Run run) {
     return run.completed().result().impacts().getFirst().lost();
+  }
+
+  private static long totalLost(Run run) {
+    return run.completed().result().impacts().stream().mapToLong(FaultImpact::lost).sum();
   }
 }

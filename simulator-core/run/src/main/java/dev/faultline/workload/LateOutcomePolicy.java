@@ -40,7 +40,7 @@ final class LateOutcomePolicy {
     this.longWaits = new LongWaits(end);
   }
 
-  /** Records an operation whose outcome counts. */
+  /** Records an operation that the system answered or lost. */
   void add(Operation operation, boolean isLost) {
     longWaits.add(operation, isLost);
     if (!isLost) {
@@ -80,8 +80,11 @@ final class LateOutcomePolicy {
     long age = end - lastOfOldestQuarter;
     if (age >= limit && (saturated || !longWaits.areSteady(age, scheduledTimes, state.queued()))) {
       // What waited for a fault that has just ended needs no recovery phase to succeed.
+      long responseTime = Math.max(ages.overdue(), ages.backlog());
       stalledFrom =
-          saturated || healed >= end ? 0 : endOfFaultsAt(lastOfOldestQuarter, faults) + limit;
+          saturated || healed >= end
+              ? 0
+              : endOfFaultsAt(lastOfOldestQuarter, faults) + responseTime;
     }
   }
 
@@ -96,8 +99,10 @@ final class LateOutcomePolicy {
     long inFlightUntil = scheduled + ages.grace(true);
     long until = scheduled;
     for (FaultSpan fault : byStart) {
-      until =
-          fault.from() <= Math.max(until, inFlightUntil) ? Math.max(until, fault.spent()) : until;
+      boolean hasMetFault = until > scheduled;
+      if (fault.from() <= (hasMetFault ? until : inFlightUntil)) {
+        until = Math.max(until, fault.spent());
+      }
     }
     return until;
   }

@@ -106,7 +106,7 @@ public final class Ledger {
       return;
     }
     LedgerEntry entry = LedgerEntry.of(operation);
-    if (entry.counted()) {
+    if (entry.type() != OperationClass.CLIENT_DIED) {
       late.add(operation, entry.isLost());
     }
     if (entry.succeeded()) {
