@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.Shape;
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.mapreduce.job.KeyValue;
 import dev.faultline.protocols.mapreduce.job.MapReduceJob;
@@ -107,6 +108,9 @@ public class OwnJobTest {
     RunResult result = run("Count", 8);
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
     assertThat(result.measurements().notes()).contains("output: [k=16]");
+    assertThat(result.measurements().diagnostics())
+        .map(Diagnostic::id)
+        .contains("mapreduce/output");
   }
 
   @ParameterizedTest
@@ -122,6 +126,9 @@ public class OwnJobTest {
     RunResult result = run(job, 8);
     assertThat(result.violations().getFirst().message()).contains(message);
     assertThat(result.measurements().value("jobTime")).get().matches(MetricValue::isLowerBound);
+    assertThat(result.measurements().diagnostics())
+        .map(Diagnostic::id)
+        .doesNotContain("mapreduce/output");
   }
 
   @Test

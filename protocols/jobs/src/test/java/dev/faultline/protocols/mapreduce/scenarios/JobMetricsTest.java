@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.metrics.FaultImpact;
@@ -98,8 +99,23 @@ class JobMetricsTest {
     assertThat(run.value("jobTime")).matches(value -> !value.isMeasured());
     assertThat(run.result().measurements().notes())
         .anyMatch(note -> note.startsWith("job 1 failed"));
+    assertThat(run.result().measurements().diagnostics())
+        .map(Diagnostic::id)
+        .contains("mapreduce/job-failed");
     assertThat(run.figure("jobsFailed")).isOne();
     assertThat(run.result().impacts().getFirst().lost()).isOne();
+  }
+
+  @Test
+  void aJobWhoseMasterHasAnotherAttemptDoesNotFail() {
+    JobRun run =
+        run(
+            "system.config.hadoop.mapreduce.am.max-attempts=2",
+            "faults=[{ at: 5s, for: 1s, crash: { target: a1 } }]");
+    assertThat(run.value("jobTime")).matches(MetricValue::isExact);
+    assertThat(run.result().measurements().diagnostics())
+        .map(Diagnostic::id)
+        .doesNotContain("mapreduce/job-failed");
   }
 
   @Test

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.kafka.KafkaFact.EndTxnRefused;
@@ -76,6 +77,9 @@ class StreamOutcomesTest {
         .isCloseTo(5, within(1.0));
     assertThat(committed.figure("downtime")).isZero();
     assertThat(committed.seconds("endToEndMax")).isBetween(9.5, 11.0);
+    assertThat(committed.result().measurements().diagnostics())
+        .map(Diagnostic::id)
+        .doesNotContain("stream/input-figures");
   }
 
   @ParameterizedTest
@@ -206,6 +210,13 @@ class StreamOutcomesTest {
     assertThat(run.value("lostResults")).matches(value -> !value.isMeasured());
     assertThat(run.whyUndecided("stream/no-loss").orElseThrow())
         .contains("Kafka lost committed records");
+    assertThat(run.result().measurements().diagnostics())
+        .map(Diagnostic::id)
+        .contains("stream/input-lost");
+    JobRun oneBroker = run(CRASH, "faults=[{ at: 27s, for: 2s, crash: { target: b1 } }]");
+    assertThat(oneBroker.result().measurements().diagnostics())
+        .map(Diagnostic::id)
+        .doesNotContain("stream/input-lost");
   }
 
   @Test
@@ -230,7 +241,9 @@ class StreamOutcomesTest {
 
   @Test
   void theSummarySaysThatTheImpactIsThatOfTheInput() {
-    assertThat(run(CRASH).result().measurements().notes())
+    Measurements measurements = run(CRASH).result().measurements();
+    assertThat(measurements.diagnostics()).map(Diagnostic::id).contains("stream/input-figures");
+    assertThat(measurements.notes())
         .anyMatch(note -> note.contains("impact are those of the writes to the input topic"));
   }
 

@@ -4,6 +4,7 @@ import static dev.faultline.testkit.scenario.ServiceLevelAssertions.errors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.history.OperationClass;
 import dev.faultline.protocols.leaderless.QuorumDiagnostics;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -63,6 +64,7 @@ class JavaDriverTest {
     assertThat(plain.notes()).anyMatch(note -> note.contains("default-idempotence"));
     assertThat(idempotent.lost()).isZero();
     assertThat(idempotent.figure("clientFailovers")).isEqualTo((double) plain.lost());
+    assertThat(idempotent.reports(QuorumDiagnostics.SIMPLE_CLIENT)).isFalse();
   }
 
   @Test
@@ -214,6 +216,11 @@ class JavaDriverTest {
 
     assertThat(run.lost()).isZero();
     assertThat(run.notes()).anyMatch(note -> note.contains("Java driver would"));
+    assertThat(run.result().measurements().diagnostics())
+        .map(Diagnostic::id)
+        .contains("quorum-store/simple-client");
+    StoreRun calm = StoreRun.of(BUSY, "workload.mix={ put: 100% }", choice);
+    assertThat(calm.reports(QuorumDiagnostics.SIMPLE_CLIENT)).isFalse();
   }
 
   @ParameterizedTest
