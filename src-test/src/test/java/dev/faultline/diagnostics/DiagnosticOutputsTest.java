@@ -45,6 +45,8 @@ class DiagnosticOutputsTest {
   private static final String BEFORE_RUN = "noisy/difference";
   private static final String FROM_FACTS = "noisy/weak-evidence";
 
+  private static final String BRIEF_CRASH = "faults=[{at: 500ms, for: 1ms, crash: {target: n1}}]";
+
   @TempDir private Path folder;
 
   private Path scenario(String policy) throws IOException {
@@ -193,13 +195,70 @@ class DiagnosticOutputsTest {
     assertThat(run("run", "", throwing).exit()).isZero();
   }
 
-  @Test
-  void theFaultBudgetOfAnUnharmedRunIsReportedOnlyAsAnError() throws IOException {
-    String[] brief = {"--set", "faults=[{at: 500ms, for: 1ms, crash: {target: n1}}]"};
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"run", "sweep --vary network.latency=1ms,2ms", "fuzz --seeds 1 --no-canary"})
+  void theFaultBudgetOfAnUnharmedRunIsReportedOnlyAsAnError(String command) throws IOException {
+    String[] brief = {"--set", BRIEF_CRASH};
     String id = CommonDiagnostics.BEYOND_BUDGET.id();
 
-    assertThat(run("run", "", brief).output()).startsWith("PASS").doesNotContain(id);
-    assertThat(run("run", "error: [" + id + "]", brief).exit()).isOne();
+    Done done = run(command, "", brief);
+
+    assertThat(done.exit()).isZero();
+    assertThat(done.output()).doesNotContain(id);
+    assertThat(run(command, "error: [" + id + "]", brief).exit()).isOne();
+  }
+
+  @Test
+  void aSweepNamesThePointThatExceededTheBudgetAndLostOperations() throws IOException {
+    Done done =
+        run(
+            "sweep --vary faults[0].for=1ms,450ms --set workload.timeout=250ms",
+            "",
+            "--set",
+            BRIEF_CRASH);
+
+    assertThat(inOneLine(done))
+        .containsOnlyOnce(CommonDiagnostics.BEYOND_BUDGET.id())
+        .contains("=450ms: the faults can stop 1 of 1");
+  }
+
+  @Test
+  void aSweepOfTheLoadWithoutAGateCanBeAnError() throws IOException {
+    String sweep = "sweep --vary workload.rate=10/s,20/s";
+    String policy = "error: [sweep/no-gate]";
+
+    Done done = run(sweep, policy, "--json");
+
+    assertThat(done.exit()).isOne();
+    assertThat(inOneLine(done)).containsPattern("\"notes\": \\[ ?\"no check limits");
+    assertThat(run(sweep, policy, "--set", "checks=[{availability: {atLeast: 1%}}]").exit())
+        .isZero();
+  }
+
+  /** No seed of these campaigns runs the scenario unchanged. */
+  @Test
+  void aCampaignJudgesErrorsWhateverItsSeedsKeep() throws IOException {
+    String[] keep = {"--set", "fuzz={keep: [system, workload, faults]}"};
+
+    assertThat(inOneLine(run("fuzz --seeds 1 --no-canary", "", keep))).contains(FROM_FACTS);
+    assertThat(run("fuzz --seeds 1 --no-canary", "error: [" + FROM_FACTS + "]", keep).exit())
+        .isOne();
+    String[] later = {"--set", "fuzz={keep: [workload]}", "--set", BRIEF_CRASH};
+    assertThat(inOneLine(run("fuzz --seeds 2..2 --no-canary", "", later)))
+        .doesNotContain(FROM_FACTS);
+    assertThat(
+            inOneLine(run("fuzz --seeds 2..2 --no-canary", "error: [" + FROM_FACTS + "]", later)))
+        .contains(FROM_FACTS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {FROM_FACTS, "fuzz/never-drawn"})
+  void aJUnitTestThatKeepsTheWorkloadFailsOnAnError(String id) {
+    assertThatThrownBy(
+            () -> junit("error: [" + id + "]", true, "fuzz={keep: [workload], faults: [upgrade]}"))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining(id);
   }
 
   @Test
@@ -292,20 +351,23 @@ class DiagnosticOutputsTest {
         };
     logger.addHandler(handler);
     try {
-      junit("", isDrawn);
+      junit("", isDrawn, BRIEF_CRASH);
     } finally {
       logger.removeHandler(handler);
     }
 
-    assertThat(String.join("\n", logged)).contains(IDS);
+    assertThat(String.join("\n", logged)).contains(IDS).doesNotContain("noisy tolerates");
     assertThatThrownBy(() -> junit("error: [" + FROM_FACTS + "]", isDrawn))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(FROM_FACTS);
   }
 
-  private void junit(String policy, boolean isDrawn) throws Throwable {
+  private void junit(String policy, boolean isDrawn, String... overrides) throws Throwable {
     Simulations simulations =
-        Simulations.of(new NoisyProtocol(), scenario(policy)).swarm(isDrawn).seeds(1);
+        Simulations.of(new NoisyProtocol(), scenario(policy))
+            .with(overrides)
+            .swarm(isDrawn)
+            .seeds(1);
     for (DynamicTest test : simulations.tests().toList()) {
       test.getExecutable().execute();
     }

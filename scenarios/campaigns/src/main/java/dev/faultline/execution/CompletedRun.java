@@ -119,10 +119,15 @@ public record CompletedRun(
         .except(each -> !known.contains(each) && !CommonDiagnostics.CLIENTS_BEHIND.matches(each));
   }
 
-  /** The fault budget assumes the worst case, which then explains nothing. */
-  private boolean wasUnharmed() {
+  /** The fault budget assumes the worst case, which explains nothing about such a run. */
+  public boolean wasUnharmed() {
     return result.verdict() == Verdict.PASS
-        && (result.availability().due() == 0 || result.availability().share() >= UNHARMED_SHARE);
+        && hasFewLosses(result.availability().succeeded(), result.availability().due());
+  }
+
+  /** Returns whether a run that passed with these numbers of operations {@link #wasUnharmed}. */
+  public static boolean hasFewLosses(long succeeded, long due) {
+    return due == 0 || (double) succeeded / (double) due >= UNHARMED_SHARE;
   }
 
   /** Returns the diagnostics that the scenario lists as errors. */

@@ -5,7 +5,10 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCounter;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.Severity;
+import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Retention;
@@ -26,30 +29,99 @@ public final class SweepDiagnostics {
 
   private SweepDiagnostics() {}
 
-  /** Returns each diagnostic of the scenarios once, with its first point unless all have it. */
+  /** Leaves out the fault budget, of which only the runs show whether it explains anything. */
   public static Diagnostics beforeRuns(Sweep sweep, Protocols protocols, List<Diagnostic> ofInput) {
+    List<Diagnostic> all = new ArrayList<>(ofInput);
+    all.addAll(ofScenarios(sweep.points(), sweep, protocols));
+    differentServices(sweep).ifPresent(all::add);
+    return redacted(all, sweep, protocols).except(CommonDiagnostics.BEYOND_BUDGET::matches);
+  }
+
+  /** Returns all that the result shows. */
+  public static Diagnostics afterRuns(SweepResult result, Protocols protocols) {
+    return redacted(exceededBudgets(result, protocols), result.sweep(), protocols)
+        .and(ofRuns(result).all());
+  }
+
+  /** Returns the diagnostics of the runs with their numbers, and those of their verdicts. */
+  public static Diagnostics ofRuns(SweepResult result) {
+    Sweep sweep = result.sweep();
+    DiagnosticCounter counter = new DiagnosticCounter();
+    result.rows().forEach(row -> counter.add(row.run().restoredDiagnostics()));
+    List<Diagnostic> all = new ArrayList<>(counter.merged());
+    noGate(sweep).ifPresent(all::add);
+    fewSeeds(result).ifPresent(all::add);
+    return new Diagnostics(all, policy(sweep));
+  }
+
+  private static DiagnosticPolicy policy(Sweep sweep) {
+    return DiagnosticPolicy.in(sweep.points().getFirst().scenario().extensions());
+  }
+
+  private static Diagnostics redacted(List<Diagnostic> all, Sweep sweep, Protocols protocols) {
+    return ScenarioDiagnostics.redacted(sweep.points().getFirst().scenario(), protocols, all);
+  }
+
+  /** Returns each diagnostic once, with its first point unless all of the sweep have it. */
+  private static List<Diagnostic> ofScenarios(
+      List<Point> points, Sweep sweep, Protocols protocols) {
     Map<Diagnostic, List<Point>> affected = new LinkedHashMap<>();
-    for (Point point : sweep.points()) {
+    for (Point point : points) {
       // The sweep has set 'history: summary' itself, so that deserves no warning.
       Scenario scenario = point.scenario().keeping(Retention.FULL);
       for (Diagnostic found : new LinkedHashSet<>(ScenarioDiagnostics.of(scenario, protocols))) {
         affected.computeIfAbsent(found, unused -> new ArrayList<>()).add(point);
       }
     }
-    List<Diagnostic> all = new ArrayList<>(ofInput);
-    affected.forEach(
-        (found, points) -> all.add(found.withText(where(points, sweep) + found.text())));
-    differentServices(sweep).ifPresent(all::add);
-    return ScenarioDiagnostics.redacted(sweep.points().getFirst().scenario(), protocols, all);
+    List<Diagnostic> all = new ArrayList<>();
+    affected.forEach((found, at) -> all.add(found.withText(where(at, sweep) + found.text())));
+    return all;
   }
 
-  /** Returns the diagnostics that the runs showed, each with its number of runs. */
-  public static Diagnostics ofRuns(SweepResult result) {
-    DiagnosticCounter counter = new DiagnosticCounter();
-    result.rows().forEach(row -> counter.add(row.run().restoredDiagnostics()));
-    return new Diagnostics(
-        counter.merged(),
-        DiagnosticPolicy.in(result.sweep().points().getFirst().scenario().extensions()));
+  /** Leaves out errors, which are reported before the runs and for all points. */
+  private static List<Diagnostic> exceededBudgets(SweepResult result, Protocols protocols) {
+    List<Point> harmed =
+        result
+            .points()
+            .filter(point -> !point.point().scenario().faults().isEmpty())
+            .filter(point -> !point.runs().stream().allMatch(SweepDiagnostics::wasUnharmed))
+            .map(PointResult::point)
+            .toList();
+    return ofScenarios(harmed, result.sweep(), protocols).stream()
+        .filter(CommonDiagnostics.BEYOND_BUDGET::matches)
+        .filter(each -> policy(result.sweep()).severity(each) != Severity.ERROR)
+        .toList();
+  }
+
+  private static boolean wasUnharmed(RunSummary run) {
+    return run.standing() == Standing.HOLD && CompletedRun.hasFewLosses(run.succeeded(), run.due());
+  }
+
+  private static Optional<Diagnostic> noGate(Sweep sweep) {
+    boolean hasGate =
+        sweep.points().stream()
+            .flatMap(point -> point.scenario().checks().stream())
+            .anyMatch(Check.Limit.class::isInstance);
+    return sweep
+        .grid()
+        .along()
+        .filter(axis -> axis.isLoad() && !hasGate)
+        .map(axis ->
+            CommonDiagnostics.SWEEP_NO_GATE.of(
+                "no check limits latency or availability, so checks may hold under any overload"));
+  }
+
+  private static Optional<Diagnostic> fewSeeds(SweepResult result) {
+    return result.points().anyMatch(point -> point.standing() == Standing.BROKEN)
+            && result.points().anyMatch(PointResult::holds)
+        ? Optional.of(
+            CommonDiagnostics.SWEEP_FEW_SEEDS
+                .of(
+                    "some points violate an invariant, and "
+                        + NumberFormats.count(result.sweep().seeds().count(), "seed")
+                        + " can miss a violation at the others")
+                .withRemedy("raise --seeds"))
+        : Optional.empty();
   }
 
   private static String where(List<Point> affected, Sweep sweep) {

@@ -32,8 +32,10 @@ class FuzzOptionsTest extends Fuzzing {
     Path scenario =
         shell.scenario(SOUND, "fuzz: { keep: [system, network], faults: [drop, wipe] }");
 
-    assertThat(fuzz(scenario, "--seeds", "2").out())
-        .containsPattern("note +no wipe is drawn: probe tolerates none\n");
+    assertThat(fuzz(scenario, "--seeds", "2").err())
+        .contains("warning: no wipe is drawn: probe tolerates none [fuzz/never-drawn]");
+    assertThat(fuzz(scenario, "--seeds", "2", "--json").out())
+        .containsPattern("\"notes\": \\[\\s*\"no wipe is drawn");
   }
 
   @Tag("system")
@@ -47,9 +49,8 @@ class FuzzOptionsTest extends Fuzzing {
 
     Path drawn = shell.scenario(SOUND, forGood, "fuzz: { faults: [] }");
     assertThat(fuzz(drawn, "--seeds", "1", "--no-shrink").complaints())
-        .as("the first seed runs it as written")
-        .isEqualTo(
-            "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe tolerates 0\n");
+        .as("the generated seeds are within the budget")
+        .isEmpty();
   }
 
   @Tag("system")

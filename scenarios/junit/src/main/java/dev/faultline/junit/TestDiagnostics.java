@@ -1,8 +1,10 @@
 package dev.faultline.junit;
 
+import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.run.SeedRun;
-import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.CampaignDiagnostics;
+import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCounter;
 import dev.faultline.diagnostic.Diagnostics;
@@ -18,26 +20,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Collects the diagnostics of a test's scenario, and of the seeds that run it as it is written. */
+/** Collects the diagnostics of a test's scenario, and of its runs as it is written. */
 final class TestDiagnostics {
   private final Scenario scenario;
   private final Protocols protocols;
-  private final boolean isDrawn;
+  private final Optional<Swarm> generator;
   private final Diagnostics beforeRuns;
   private final DiagnosticCounter ofRuns = new DiagnosticCounter();
+  private boolean anyHarmed;
 
   /**
-   * @param isDrawn whether most seeds get a generated scenario
+   * @param generator present if most seeds get a generated scenario
    * @param ofInput the diagnostics of the loader
    */
   TestDiagnostics(
-      Scenario scenario, Protocols protocols, boolean isDrawn, List<Diagnostic> ofInput) {
+      Scenario scenario, Protocols protocols, Optional<Swarm> generator, List<Diagnostic> ofInput) {
     this.scenario = scenario;
     this.protocols = protocols;
-    this.isDrawn = isDrawn;
+    this.generator = generator;
     List<Diagnostic> known = new ArrayList<>(ofInput);
     known.addAll(
-        isDrawn
+        generator.isPresent()
             ? CampaignDiagnostics.beforeSearch(scenario, protocols)
             : ScenarioDiagnostics.of(scenario, protocols));
     this.beforeRuns = ScenarioDiagnostics.redacted(scenario, protocols, known);
@@ -45,22 +48,31 @@ final class TestDiagnostics {
 
   /** A second run for each seed would double the time of a test, so only errors are worth it. */
   void add(SeedRun run) {
-    if (!isDrawn) {
+    if (generator.isEmpty()) {
       CompletedRun completed =
           new Execution(run.scenario(), protocols, false).completed(run.result());
       ofRuns.add(
           beforeRuns.policy().error().isEmpty()
               ? RunDiagnosticFinder.withoutSecondRun(completed)
               : RunDiagnosticFinder.all(completed));
-    } else if (BaseScenarioSeedSelector.includes(scenario, run.seed())) {
-      ofRuns.add(RunDiagnosticFinder.ofSystem(run.result()));
+      anyHarmed |= !completed.wasUnharmed();
+    } else {
+      anyHarmed |= run.failed();
     }
+  }
+
+  /** Adds what {@code fuzz} reports after these seeds, if they were generated. */
+  void addAfter(Seeds passed) {
+    generator.ifPresent(
+        swarm -> ofRuns.add(CampaignDiagnostics.afterSearch(scenario, passed, swarm, protocols)));
   }
 
   /** Logs all that are not ignored, and returns the errors as the message of a failure. */
   Optional<String> report() {
     Diagnostics all =
-        beforeRuns.and(Diagnostics.redacted(ofRuns.merged(), protocols.secrets()::redacted));
+        beforeRuns
+            .except(each -> !anyHarmed && CommonDiagnostics.BEYOND_BUDGET.matches(each))
+            .and(Diagnostics.redacted(ofRuns.merged(), protocols.secrets()::redacted));
     all.lines().forEach(ScenarioUnderTest::remark);
     return all.hasErrors()
         ? Optional.of(

@@ -160,6 +160,9 @@ final class TestResults extends AbstractSpliterator<TestResult> {
 
   private TestResult allSeeds() {
     finished = true;
+    if (failed.isEmpty() && tally.counts().total() > 0) {
+      diagnostics.addAfter(seeds.first(tally.counts().total()));
+    }
     SimulationReport report = new SimulationReport(tally.counts(), failed, tally.coverage());
     return new TestResult(
         title(), diagnostics.report().or(() -> doubts(report)), Optional.of(report));

@@ -148,6 +148,21 @@ public final class CommonDiagnostics {
           "checks/uncovered-problem",
           Kind.UNCHECKED_PROBLEM,
           "Operations or data were lost, or something else went wrong that no gate covers.");
+  public static final DiagnosticType NEVER_DRAWN =
+      new DiagnosticType(
+          "fuzz/never-drawn",
+          Kind.NO_EFFECT,
+          "The generated scenarios lack a fault or a value that the scenario states.");
+  public static final DiagnosticType SWEEP_NO_GATE =
+      new DiagnosticType(
+          "sweep/no-gate",
+          Kind.WEAK_EVIDENCE,
+          "A sweep varies the load, and no check can tell an overload.");
+  public static final DiagnosticType SWEEP_FEW_SEEDS =
+      new DiagnosticType(
+          "sweep/few-seeds",
+          Kind.WEAK_EVIDENCE,
+          "Some points violate an invariant, so others may have passed by chance.");
   public static final DiagnosticType OTHER_RUN =
       new DiagnosticType(
           "explore/other-run",
@@ -196,6 +211,9 @@ public final class CommonDiagnostics {
           WEAK_EVIDENCE,
           WORST_CASE,
           UNCHECKED,
+          NEVER_DRAWN,
+          SWEEP_NO_GATE,
+          SWEEP_FEW_SEEDS,
           OTHER_RUN,
           COLLECTOR_FAILED,
           NOTE);

@@ -52,6 +52,14 @@ public record Diagnostics(List<Diagnostic> all, DiagnosticPolicy policy) {
         policy);
   }
 
+  /** Returns the sentences of these types, for a JSON field that is older than their ids. */
+  public List<String> sentences(DiagnosticType... types) {
+    return all.stream()
+        .filter(each -> Stream.of(types).anyMatch(type -> type.matches(each)))
+        .map(Diagnostic::sentence)
+        .toList();
+  }
+
   /** Returns a line for each one that is not ignored: {@code warning: TEXT [ID]}. */
   public List<String> lines() {
     return all.stream()

@@ -24,9 +24,8 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.execution.Execution;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.InterruptibleProgress;
-import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.execution.Verification;
 import dev.faultline.reports.ParallelTasks;
@@ -150,7 +149,7 @@ public final class FuzzCampaign {
     Optional<NondeterministicSeed> nondeterminism;
     try {
       failures = shrink(search);
-      diagnoseWrittenSeed(search);
+      diagnoseOwnSeed(search);
       nondeterminism =
           merged.unreproduced().stream()
               .findFirst()
@@ -289,18 +288,9 @@ public final class FuzzCampaign {
   }
 
   private Strategy strategy() {
-    new Swarm(protocols).neverDrawn(scenario).forEach(listener::note);
     Swarm swarm = swarm();
     BudgetSample sample = BudgetSample.of(scenario, plan.settings().seeds(), swarm, protocols);
-    List<Diagnostic> known = new ArrayList<>(CampaignDiagnostics.beforeSearch(scenario, protocols));
-    // That of the scenario as it is written says the same, with numbers.
-    boolean namesStoppedServers = known.stream().anyMatch(CommonDiagnostics.BEYOND_BUDGET::matches);
-    sample
-        .warning(scenario)
-        .filter(any -> !plan.beyondBudget())
-        .filter(each -> !(namesStoppedServers && CommonDiagnostics.BEYOND_BUDGET.matches(each)))
-        .ifPresent(known::addFirst);
-    listener.beforeSearch(ScenarioDiagnostics.redacted(scenario, protocols, known));
+    listener.beforeSearch(knownDiagnostics(sample));
     LongFunction<Scenario> scenarios = swarm.scenarios(scenario);
     Predicate<Scenario> valid = new ScenarioValidator(protocols).forVariantsOf(scenario);
     Predicate<Scenario> tolerated =
@@ -311,20 +301,26 @@ public final class FuzzCampaign {
         scenarios);
   }
 
-  /** Runs the scenario's own seed, so that every campaign and merge of shards reports the same. */
-  private void diagnoseWrittenSeed(CampaignResult search) {
+  /** A campaign shows no losses, so stopped servers matter only if they stay down in its seeds. */
+  private Diagnostics knownDiagnostics(BudgetSample sample) {
+    Predicate<Diagnostic> isBeyondBudget = CommonDiagnostics.BEYOND_BUDGET::matches;
+    Optional<Diagnostic> ofSeeds = sample.warning(scenario).filter(any -> !plan.beyondBudget());
+    List<Diagnostic> known = new ArrayList<>(CampaignDiagnostics.beforeSearch(scenario, protocols));
+    // That of the scenario as it is written says the same, with numbers.
+    ofSeeds
+        .filter(each -> !isBeyondBudget.test(each) || known.stream().noneMatch(isBeyondBudget))
+        .ifPresent(known::addFirst);
+    return ScenarioDiagnostics.redacted(scenario, protocols, known)
+        .except(each -> ofSeeds.isEmpty() && isBeyondBudget.test(each));
+  }
+
+  private void diagnoseOwnSeed(CampaignResult search) {
     if (search.endedNormally()
         && search.groups().isEmpty()
         && search.counts().total() > 0
-        && !listener.isCancelled()
-        && CampaignDiagnostics.dependsOnRun(scenario, protocols)) {
-      CampaignDiagnostics.writtenSeed(
-              scenario, plan.settings().seeds().first(search.counts().total()))
-          .stream()
-          .mapToObj(seed -> runner.run(firstDraw(seed).withSeed(scenario.seed())))
-          .map(run -> new Execution(run.scenario(), protocols, false).completed(run.result()))
-          .map(RunDiagnosticFinder::ofOwnSeed)
-          .forEach(listener::afterSearch);
+        && !listener.isCancelled()) {
+      Seeds passed = plan.settings().seeds().first(search.counts().total());
+      listener.afterSearch(CampaignDiagnostics.afterSearch(scenario, passed, swarm(), protocols));
     }
   }
 

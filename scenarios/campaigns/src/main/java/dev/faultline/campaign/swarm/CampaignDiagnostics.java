@@ -1,8 +1,12 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.campaign.Seeds;
+import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticPolicy;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.scenario.FuzzSection.Kept;
@@ -11,7 +15,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.DiagnosticProvider;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Finds the diagnostics of a campaign. They are about the scenario as it is written, because the
@@ -20,8 +24,17 @@ import java.util.OptionalLong;
 public final class CampaignDiagnostics {
   private CampaignDiagnostics() {}
 
-  /** Returns the diagnostics of {@code run} that are known in advance, if any seed keeps a part. */
+  /** Returns those that are known in advance. */
   public static List<Diagnostic> beforeSearch(Scenario scenario, Protocols protocols) {
+    return Stream.concat(
+            ofKeptParts(scenario, protocols).stream(),
+            new Swarm(protocols)
+                .neverDrawn(scenario).stream().map(CommonDiagnostics.NEVER_DRAWN::of))
+        .toList();
+  }
+
+  /** Returns the diagnostics of {@code run}, if any seed keeps a part of the scenario. */
+  private static List<Diagnostic> ofKeptParts(Scenario scenario, Protocols protocols) {
     boolean keepsSections = scenario.fuzz().filter(fuzz -> !fuzz.keep().isEmpty()).isPresent();
     if (!keepsSections && !BaseScenarioSeedSelector.applies(scenario)) {
       return List.of();
@@ -35,16 +48,32 @@ public final class CampaignDiagnostics {
         .toList();
   }
 
-  /** Returns the first of these seeds that runs the scenario as it is written, if there is one. */
-  public static OptionalLong writtenSeed(Scenario scenario, Seeds seeds) {
-    long first = BaseScenarioSeedSelector.next(seeds.first());
-    return BaseScenarioSeedSelector.applies(scenario) && first - seeds.first() < seeds.count()
-        ? OptionalLong.of(first)
-        : OptionalLong.empty();
+  /**
+   * Returns those of a run of the scenario's own seed, so that every campaign and merge of shards
+   * reports the same. That run can be longer than all generated ones together, so it is left out if
+   * no seed had the stated faults and load, and no diagnostic is an error.
+   *
+   * @param passed the seeds of a campaign without failures
+   */
+  public static List<Diagnostic> afterSearch(
+      Scenario scenario, Seeds passed, Swarm swarm, Protocols protocols) {
+    boolean listsErrors = !DiagnosticPolicy.in(scenario.extensions()).error().isEmpty();
+    if (!(listsErrors || ranStatedParts(scenario, passed)) || !dependsOnRun(scenario, protocols)) {
+      return List.of();
+    }
+    SeedRun run = swarm.runAsWritten(scenario);
+    return RunDiagnosticFinder.ofOwnSeed(
+        new Execution(run.scenario(), protocols, false).completed(run.result()));
+  }
+
+  private static boolean ranStatedParts(Scenario scenario, Seeds seeds) {
+    return BaseScenarioSeedSelector.applies(scenario)
+        ? BaseScenarioSeedSelector.next(seeds.first()) - seeds.first() < seeds.count()
+        : scenario.workload().isPresent() || !scenario.faults().isEmpty();
   }
 
   /** Returns whether a run can show an idle fault, or diagnostics of the system. */
-  public static boolean dependsOnRun(Scenario scenario, Protocols protocols) {
+  private static boolean dependsOnRun(Scenario scenario, Protocols protocols) {
     Deployment<?> system = protocols.deploy(scenario.system());
     return !scenario.faults().isEmpty()
         || system.capability(DiagnosticProvider.class).isPresent()

@@ -2,11 +2,14 @@ package dev.faultline.family.kafka;
 
 import dev.faultline.execution.Execution;
 import dev.faultline.fault.Anchor;
+import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.fault.GatedRollingRestart;
+import dev.faultline.fault.RollingRestarts;
 import dev.faultline.fault.Target;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
@@ -117,8 +120,10 @@ public final class RealKafkaScenario {
               + id
               + " waits for an event of the model; expected the trigger at, every or random");
     }
-    Effect each = effect instanceof Effect.RollingRestart restart ? restart.each() : effect;
-    return SUPPORTED_EFFECTS.contains(EffectKind.of(each.kind()))
+    if (CustomFaultEffect.unwrap(effect) instanceof GatedRollingRestart) {
+      return Optional.of("only the model supports the waitFor of the fault " + id);
+    }
+    return SUPPORTED_EFFECTS.contains(EffectKind.of(RollingRestarts.stepOf(effect).kind()))
         ? Optional.empty()
         : Optional.of("only the model supports the " + effect.kind() + " of the fault " + id);
   }

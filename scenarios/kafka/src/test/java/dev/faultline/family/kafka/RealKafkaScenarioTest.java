@@ -91,6 +91,10 @@ class RealKafkaScenarioTest {
             () -> TestKafka.scenario(SMALL + "faults: [{ id: f, at: 9s, drop: { to: b1 } }]"))
         .isInstanceOf(ScenarioException.class)
         .hasMessageContaining("only the model supports the drop of the fault f");
+    String gated = "rollingRestart: { target: brokers, down: 1s, every: 2s, waitFor: isr }";
+    assertThatThrownBy(
+            () -> TestKafka.scenario(SMALL + "faults: [{ id: f, at: 9s, " + gated + " }]"))
+        .hasMessageContaining("only the model supports the waitFor of the fault f");
   }
 
   @ParameterizedTest

@@ -8,10 +8,12 @@ import dev.faultline.campaign.swarm.CodeCoverage;
 import dev.faultline.cli.record.DiagnosticsJson;
 import dev.faultline.cli.record.JsonHelpers;
 import dev.faultline.cli.record.ResultJson;
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.reports.page.JsonValues;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
 /** The output of {@code fuzz --json}. Seeds are strings, as JavaScript numbers lack 64 bits. */
@@ -48,7 +50,9 @@ public final class CampaignJson {
     JsonHelpers.objects(json, "findings", report.findings(), this::finding);
     JsonHelpers.strings(json, "doubts", report.verdict().doubts());
     DiagnosticsJson.write(json, report.diagnostics(), report.scope());
-    JsonHelpers.strings(json, "notes", report.notes());
+    List<String> neverDrawn = report.diagnostics().sentences(CommonDiagnostics.NEVER_DRAWN);
+    JsonHelpers.strings(
+        json, "notes", Stream.concat(neverDrawn.stream(), report.notes().stream()).toList());
     coverage(report.result().coverage());
     report.code().ifPresent(this::code);
     json.writeStringProperty("again", report.rerun());

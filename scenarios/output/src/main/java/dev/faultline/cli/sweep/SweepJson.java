@@ -3,11 +3,14 @@ package dev.faultline.cli.sweep;
 import dev.faultline.cli.record.DiagnosticsJson;
 import dev.faultline.cli.record.JsonHelpers;
 import dev.faultline.cli.record.MeasurementsJson;
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Series;
 import dev.faultline.sweep.SweepResult;
+import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
 /** A sweep as one JSON object: what {@code --json} prints and {@code sweep.json} holds. */
@@ -50,7 +53,12 @@ public final class SweepJson {
         });
     JsonHelpers.objects(json, "examples", result.examples(), this::example);
     DiagnosticsJson.write(json, report.diagnostics(), report.scope());
-    JsonHelpers.strings(json, "notes", report.notes());
+    List<String> ofVerdicts =
+        report
+            .diagnostics()
+            .sentences(CommonDiagnostics.SWEEP_NO_GATE, CommonDiagnostics.SWEEP_FEW_SEEDS);
+    JsonHelpers.strings(
+        json, "notes", Stream.concat(ofVerdicts.stream(), report.notes().stream()).toList());
     JsonHelpers.strings(json, "neverActed", report.idleFaults());
     JsonHelpers.strings(json, "uncheckedProblems", report.problemSentences());
     JsonHelpers.objects(

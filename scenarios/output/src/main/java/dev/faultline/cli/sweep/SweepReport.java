@@ -10,14 +10,12 @@ import dev.faultline.execution.ModelScopes;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.reports.problems.UncheckedProblem;
-import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Point;
-import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepDiagnostics;
@@ -190,24 +188,10 @@ public record SweepReport(
             .isPresent();
   }
 
-  /** Returns the caveats that readers need to interpret the results. */
+  /** Returns the footnotes of the table. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
     Sweep sweep = result.sweep();
-    boolean hasThreshold =
-        sweep.points().stream()
-            .flatMap(point -> point.scenario().checks().stream())
-            .anyMatch(Check.Limit.class::isInstance);
-    if (!hasThreshold && sweep.grid().along().filter(Axis::isLoad).isPresent()) {
-      notes.add("no check limits latency or availability, so checks may hold under any overload");
-    }
-    if (result.points().anyMatch(point -> point.standing() == Standing.BROKEN)
-        && result.points().anyMatch(PointResult::holds)) {
-      notes.add(
-          "some points violate an invariant, and "
-              + NumberFormats.count(sweep.seeds().count(), "seed")
-              + " can miss a violation at the others; raise --seeds");
-    }
     ClientLoadDiagnostics.inAll(neverStarted())
         .map(busy ->
             CommonDiagnostics.CLIENTS_BEHIND

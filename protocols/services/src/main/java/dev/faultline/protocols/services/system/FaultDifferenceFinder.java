@@ -11,6 +11,7 @@ import dev.faultline.protocols.services.config.Probe;
 import dev.faultline.protocols.services.config.StatefulSetSpec;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.plan.ResolvedService;
+import dev.faultline.simulation.FaultTargetMatcher;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
@@ -132,6 +133,9 @@ record FaultDifferenceFinder(ResolvedCallGraph plan, RunSettings run) {
   }
 
   private boolean hitsHost(Effect effect) {
-    return effect.named().stream().anyMatch(run.nodes()::contains);
+    return effect
+        .aim()
+        .filter(FaultTargetMatcher.of(run, ServicesProtocol.HOSTS)::mayBeHitBy)
+        .isPresent();
   }
 }

@@ -85,6 +85,8 @@ class ServiceSettingWarningsTest {
           .services.db={ statefulSet: true, progressDeadlineSeconds: 9 } | services.db.progressDeadlineSeconds has no effect: it needs a Deployment
           .cluster.autoscaler.minNodes=3 | cluster.autoscaler.minNodes has no effect: it needs system.nodes
           faults=[{ at: 1s, stop: { target: h1 } }] | stop terminates a host's pods gracefully
+          faults=[{ at: 1s, stop: { target: { random: 1 } } }] | stop terminates a host's pods gracefully
+          faults=[{ at: 1s, rollingRestart: { target: hosts, down: 1s, every: 1s } }] | stop terminates a host's pods gracefully
           faults=[{ at: 1s, rollingRestart: { target: h1, down: 1s, every: 1s } }] | stop terminates a host's pods gracefully
           .cluster.autoscaler=true; network.zones=[a, b]; faults=[{ at: 1s, rollingRestart: { target: a, batch: 99, by: crash, down: 1s, every: 1s } }] | the autoscaler never requests a host
           .cluster.autoscaler=true; faults=[{ at: 1s, crash: { target: h3 } }] | cluster: a fault hits h3, which has no pods until the autoscaler adds it

@@ -9,6 +9,7 @@ import static dev.faultline.simulation.Misfit.warningIf;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.SlowSyncs;
+import dev.faultline.fault.Target;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.invariants.ConfiguredQuorumGuarantees;
 import dev.faultline.protocols.leaderless.service.QuorumKvService;
@@ -143,7 +144,9 @@ final class CassandraDifferenceFinder {
   }
 
   private static boolean slowsSomeServers(PlannedFaults faults) {
-    return faults.has(Effect.Slow.class)
+    return faults
+            .targetsOf(fault -> fault.effect() instanceof Effect.Slow)
+            .anyMatch(target -> !(target instanceof Target.All))
         || faults
             .network()
             .anyMatch(noise ->

@@ -153,6 +153,7 @@ class CassandraRulesTest {
           faults=[{ at: 1s, partitionNemesis: { interval: 1s } }]    | network.tcp=true                         | network.tcp
           faults=[{ at: 1s, disk: { target: n1, full: true } }]      | system.config.mode=dynamo                | commit_failure_policy
           faults=[{ at: 1s, slow: { target: n1, factor: 9x } }]      | workload.mix={ put: 100% }               | dynamic_snitch
+          faults=[{ at: 1s, slow: { target: n1, factor: 9x } }]      | faults[0].slow.target=all                | dynamic_snitch
           faults=[{ at: 1s, disk: { target: n1, sync: 9x } }]        | system.config.mode=dynamo                | a slow disk
           faults=[{ at: 1s, disk: { target: n1, corrupt: 1% } }]     | system.config.mode=dynamo                | SSTable
           faults=[{ at: 1s, clock: { target: n1, jump: -5s } }]      | system.config.write_request_timeout=6s   | internode_timeout

@@ -7,11 +7,13 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.cli.terminal.DiagnosticPrinter;
 import dev.faultline.cli.terminal.ExplorationSummary;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SearchProgress;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.execution.ModelScopes;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.explore.Counterexample;
@@ -139,10 +141,12 @@ public final class ExploreCommand implements Callable<Integer> {
     }
     CounterexampleWriter writer =
         new CounterexampleWriter(environment, start.options().classPath(), protocols, out);
-    Rows files = new Rows(environment.ink());
+    Rows rows = new Rows(environment.ink());
+    Optional<ModelScope> scope = ModelScopes.of(exploration.scenario(), protocols);
+    scope.ifPresent(model -> DiagnosticPrinter.write(rows, model));
     Optional<Counterexample> written = exploration.counterexample().filter(any -> !noFiles);
     if (written.isPresent() && writer.writeScenario(written.get())) {
-      codes.add(writer.writeRun(written.get(), files));
+      codes.add(writer.writeRun(written.get(), rows));
     } else if (written.isPresent()) {
       codes.add(ExitCode.INTERNAL_ERROR);
       written = Optional.empty();
@@ -152,12 +156,12 @@ public final class ExploreCommand implements Callable<Integer> {
             ? ExplorationJson.of(
                 exploration,
                 diagnostics,
-                ModelScopes.of(exploration.scenario(), protocols),
+                scope,
                 nanos,
                 environment.version(),
                 written.map(found ->
                     new ExplorationJson.Stored(writer.file(found), writer.command("run", found))))
-            : files.toString());
+            : rows.toString());
     return ExitCode.mostSevere(codes);
   }
 

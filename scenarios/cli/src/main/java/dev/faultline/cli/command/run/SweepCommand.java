@@ -251,7 +251,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
               this::replay,
               protocols,
               beforeRuns,
-              SweepDiagnostics.ofRuns(result));
+              SweepDiagnostics.afterRuns(result, protocols));
       report(report, runner, folder);
       runner.rethrow();
       codes.add(
