@@ -13,11 +13,13 @@ import dev.faultline.testkit.scenario.Scenarios;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Common diagnostics appear under their ids, and one more override removes each. */
+@Tag("system")
 class CommonDiagnosticIdsTest {
   enum Base {
     RAFT("protocol: raft, nodes: 1"),
@@ -67,6 +69,51 @@ class CommonDiagnosticIdsTest {
 
     assertThat(ofSwitchToPaxos("system.flaw=R01")).map(Diagnostic::id).contains(id);
     assertThat(ofSwitchToPaxos("system.flaw=null")).map(Diagnostic::id).doesNotContain(id);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "two-phase-commit/flaw-t05-voted-early, faults/beyond-budget",
+    "raft/flaw-r14-stuck-commit, load/clients-behind",
+    "sharded-store/flaw-h03-empty-new-owner, sharded-store/move-cost"
+  })
+  void besideASafetyViolationItIsReportedOnlyAsAnError(String name, String id) {
+    assertThat(ofLibrary(name, /* keepGoing= */ false)).doesNotContain(id);
+    assertThat(ofLibrary(name, /* keepGoing= */ false, "diagnostics.error=[" + id + "]"))
+        .contains(id);
+  }
+
+  @Test
+  void aRunThatKeepsGoingHasTheWarningsAboutItsFigures() {
+    assertThat(ofLibrary("raft/flaw-r14-stuck-commit", /* keepGoing= */ true))
+        .contains("load/clients-behind");
+  }
+
+  /** In the first, most losses are expired sessions. In the second, half never started. */
+  @Test
+  void blockedClientsAreNamedOnlyForANotableShareOfTheLosses() {
+    assertThat(ofLibrary("raft/session-expiry", /* keepGoing= */ false))
+        .doesNotContain("load/clients-behind");
+    assertThat(ofLibrary("raft/lost-unsynced-writes", /* keepGoing= */ false, "duration=10s"))
+        .contains("load/clients-behind");
+  }
+
+  @Test
+  void theBudgetExplainsAMissedGateWithoutClaimingWhenARandomFaultBegins() {
+    String faults = "faults=[{ random: 10/s, from: 1s, for: 1s, crash: { target: n1 } }]";
+
+    assertThat(ofRun(Base.RAFT, faults + " checks=[{ availability: { atLeast: 100% } }]"))
+        .map(Diagnostic::text)
+        .contains("the faults can stop 1 of 1 nodes from 1 s on; raft tolerates 0");
+  }
+
+  private static List<String> ofLibrary(String name, boolean keepGoing, String... overrides) {
+    Scenario scenario =
+        new ScenarioLoader(PROTOCOLS).load(Scenarios.file(name), List.of(overrides));
+    return new Execution(scenario, PROTOCOLS, keepGoing)
+        .completed(Scenarios.run(scenario)).diagnostics().all().stream()
+            .map(Diagnostic::id)
+            .toList();
   }
 
   private static List<Diagnostic> ofRun(Base base, String overrides) {

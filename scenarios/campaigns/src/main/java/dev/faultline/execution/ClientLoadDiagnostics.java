@@ -2,6 +2,8 @@ package dev.faultline.execution;
 
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.figures.ProblemThresholds;
+import dev.faultline.history.ClassCounts;
 import dev.faultline.history.LevelCurve.Change;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally.Span;
@@ -112,9 +114,14 @@ public final class ClientLoadDiagnostics {
     if (result.readings().saturated().isPresent() || !result.traffic().anySucceeded()) {
       return Optional.empty();
     }
+    // Otherwise they waited behind operations that failed, which matters only as a cause of losses.
+    ClassCounts counts = result.traffic().classes();
+    long neverStarted = counts.of(OperationClass.NEVER_STARTED);
+    long lost = counts.counted() - counts.counted(OperationClass.SUCCEEDED);
     return warning(result.clientLoad())
         .or(() ->
-            inAll(result.traffic().classes().of(OperationClass.NEVER_STARTED))
+            inAll(neverStarted)
+                .filter(any -> ProblemThresholds.isNotableShare(neverStarted, lost))
                 .map(busy -> busy + ". " + ADVICE));
   }
 

@@ -49,7 +49,6 @@ public record CompletedRun(
     boolean retransmits,
     Optional<ModelScope> scope,
     Supplier<Diagnostics> ofScenario) {
-  private static final double UNHARMED_SHARE = 0.99;
 
   public CompletedRun {
     checkpoints = List.copyOf(checkpoints);
@@ -99,8 +98,8 @@ public record CompletedRun(
   public Diagnostics diagnostics() {
     return ofScenario
         .get()
-        .except(each -> CommonDiagnostics.BEYOND_BUDGET.matches(each) && wasUnharmed())
-        .and(RunDiagnosticFinder.all(this));
+        .and(RunDiagnosticFinder.all(this))
+        .except(each -> !DiagnosticRelevance.isRelevant(each, this));
   }
 
   /**
@@ -117,17 +116,6 @@ public record CompletedRun(
     List<Diagnostic> known = ofScenario.get().all();
     return diagnostics()
         .except(each -> !known.contains(each) && !CommonDiagnostics.CLIENTS_BEHIND.matches(each));
-  }
-
-  /** The fault budget assumes the worst case, which explains nothing about such a run. */
-  public boolean wasUnharmed() {
-    return result.verdict() == Verdict.PASS
-        && hasFewLosses(result.availability().succeeded(), result.availability().due());
-  }
-
-  /** Returns whether a run that passed with these numbers of operations {@link #wasUnharmed}. */
-  public static boolean hasFewLosses(long succeeded, long due) {
-    return due == 0 || (double) succeeded / (double) due >= UNHARMED_SHARE;
   }
 
   /** Returns the diagnostics that the scenario lists as errors. */

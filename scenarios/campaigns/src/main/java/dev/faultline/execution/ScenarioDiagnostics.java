@@ -1,7 +1,5 @@
 package dev.faultline.execution;
 
-import dev.faultline.check.ConsistencyModel;
-import dev.faultline.check.Validation;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.Diagnostics;
@@ -101,9 +99,7 @@ public final class ScenarioDiagnostics {
     return scenario
         .found()
         .map(Found::check)
-        .filter(check -> check.contains("/") || ConsistencyModel.named(check).isPresent())
-        .filter(
-            check -> scenario.thresholds().stream().map(Validation::name).noneMatch(check::equals))
+        .filter(check -> DiagnosticRelevance.isSafetyCheck(check, scenario))
         .isPresent();
   }
 

@@ -6,7 +6,7 @@ import dev.faultline.diagnostic.DiagnosticCounter;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
-import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.DiagnosticRelevance;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
@@ -84,7 +84,8 @@ public final class SweepDiagnostics {
         result
             .points()
             .filter(point -> !point.point().scenario().faults().isEmpty())
-            .filter(point -> !point.runs().stream().allMatch(SweepDiagnostics::wasUnharmed))
+            .filter(point ->
+                point.runs().stream().anyMatch(run -> lostAvailability(run, point.point())))
             .map(PointResult::point)
             .toList();
     return ofScenarios(harmed, result.sweep(), protocols).stream()
@@ -93,8 +94,14 @@ public final class SweepDiagnostics {
         .toList();
   }
 
-  private static boolean wasUnharmed(RunSummary run) {
-    return run.standing() == Standing.HOLD && CompletedRun.hasFewLosses(run.succeeded(), run.due());
+  private static boolean lostAvailability(RunSummary run, Point point) {
+    return switch (run.standing()) {
+      case HOLD -> DiagnosticRelevance.hasNotableLosses(run.succeeded(), run.due());
+      case UNDECIDED, MISSED -> true;
+      case BROKEN ->
+          !run.failed().stream()
+              .allMatch(check -> DiagnosticRelevance.isSafetyCheck(check, point.scenario()));
+    };
   }
 
   private static Optional<Diagnostic> noGate(Sweep sweep) {

@@ -10,6 +10,7 @@ import dev.faultline.diagnostic.DiagnosticCounter;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.DiagnosticRelevance;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
@@ -27,7 +28,7 @@ final class TestDiagnostics {
   private final Optional<Swarm> generator;
   private final Diagnostics beforeRuns;
   private final DiagnosticCounter ofRuns = new DiagnosticCounter();
-  private boolean anyHarmed;
+  private boolean lostAvailability;
 
   /**
    * @param generator present if most seeds get a generated scenario
@@ -48,17 +49,23 @@ final class TestDiagnostics {
 
   /** A second run for each seed would double the time of a test, so only errors are worth it. */
   void add(SeedRun run) {
+    if (generator.isPresent() && !run.failed()) {
+      return;
+    }
+    CompletedRun completed =
+        new Execution(run.scenario(), protocols, false).completed(run.result());
+    lostAvailability =
+        lostAvailability || (isBeyondBudget() && DiagnosticRelevance.lostAvailability(completed));
     if (generator.isEmpty()) {
-      CompletedRun completed =
-          new Execution(run.scenario(), protocols, false).completed(run.result());
       ofRuns.add(
           beforeRuns.policy().error().isEmpty()
               ? RunDiagnosticFinder.withoutSecondRun(completed)
               : RunDiagnosticFinder.all(completed));
-      anyHarmed |= !completed.wasUnharmed();
-    } else {
-      anyHarmed |= run.failed();
     }
+  }
+
+  private boolean isBeyondBudget() {
+    return beforeRuns.all().stream().anyMatch(CommonDiagnostics.BEYOND_BUDGET::matches);
   }
 
   /** Adds what {@code fuzz} reports after these seeds, if they were generated. */
@@ -71,7 +78,7 @@ final class TestDiagnostics {
   Optional<String> report() {
     Diagnostics all =
         beforeRuns
-            .except(each -> !anyHarmed && CommonDiagnostics.BEYOND_BUDGET.matches(each))
+            .except(each -> !lostAvailability && CommonDiagnostics.BEYOND_BUDGET.matches(each))
             .and(Diagnostics.redacted(ofRuns.merged(), protocols.secrets()::redacted));
     all.lines().forEach(ScenarioUnderTest::remark);
     return all.hasErrors()

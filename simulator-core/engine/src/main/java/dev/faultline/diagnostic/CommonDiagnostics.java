@@ -64,7 +64,7 @@ public final class CommonDiagnostics {
       new DiagnosticType(
           "faults/beyond-budget",
           Kind.ASSUMPTION_EXCEEDED,
-          "The faults can stop more servers than the system tolerates. A run that passes reports it only if it lost over 1 % of its operations, or as an error.");
+          "The faults can stop more servers than the system tolerates. See [when it is left out](diagnostics.md#what-is-left-out).");
   public static final DiagnosticType BROKEN_ASSUMPTION =
       new DiagnosticType(
           "faults/broken-assumption",

@@ -33,20 +33,23 @@ final class FaultStartFormatter {
       case PlannedFault.Once(Anchor.OnDisk disk) ->
           around(disk.point()) + nth(disk.nth()) + "sync" + on(disk.node());
       case PlannedFault.Repeated(FaultRule.Each each) -> of(each);
+      case PlannedFault.Repeated(FaultRule.AtRandom random) -> from(random);
       default -> time;
     };
   }
 
   private static String of(FaultRule.Each each) {
-    String rest =
-        on(each.trigger().node())
-            + (each.from().isZero() ? "" : " from " + Durations.words(each.from()) + " on");
+    String rest = on(each.trigger().node()) + from(each);
     return switch (each.trigger()) {
       case FaultRule.FactReported call when CallTrigger.of(call).isPresent() ->
           at(CallTrigger.of(call), call.node());
       case FaultRule.FactReported fact -> after(fact.after().min()) + "any " + fact.fact() + rest;
       case FaultRule.DiskReached disk -> around(disk.point()) + "any sync" + rest;
     };
+  }
+
+  private static String from(FaultRule.Schedule schedule) {
+    return schedule.from().isZero() ? "" : " from " + Durations.words(schedule.from()) + " on";
   }
 
   private static String at(Optional<CallTrigger> call, Optional<NodeId> node) {

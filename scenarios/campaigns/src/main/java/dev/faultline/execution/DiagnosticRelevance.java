@@ -1,0 +1,68 @@
+package dev.faultline.execution;
+
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
+import java.util.List;
+
+/** Decides which diagnostics, although true, say nothing about how a run ended. */
+public final class DiagnosticRelevance {
+  /** With this availability, a run that passed has no losses to explain. */
+  private static final double UNHARMED_SHARE = 0.99;
+
+  private DiagnosticRelevance() {}
+
+  /** Returns whether a diagnostic helps to understand the result of its run. */
+  static boolean isRelevant(Diagnostic diagnostic, CompletedRun run) {
+    if (CommonDiagnostics.BEYOND_BUDGET.matches(diagnostic)) {
+      return lostAvailability(run);
+    }
+    // The result of such a run is its violation, and not its figures.
+    if (run.keepGoing() || !violatesSafety(run)) {
+      return true;
+    }
+    boolean isAboutClients =
+        CommonDiagnostics.CLIENTS_BEHIND.matches(diagnostic)
+            || CommonDiagnostics.LOAD_TIMEOUT.matches(diagnostic);
+    // A system with a planted flaw makes no claim about the real one.
+    boolean comparesFlawWithReality =
+        run.scenario().system().flaw().isPresent()
+            && diagnostic.kind() == Diagnostic.Kind.DIFFERENCE;
+    return !isAboutClients && !comparesFlawWithReality;
+  }
+
+  /**
+   * Returns whether too many stopped servers can explain a result. They do not explain a safety
+   * violation, and would seem to excuse it.
+   */
+  public static boolean lostAvailability(CompletedRun run) {
+    RunResult result = run.result();
+    return result.verdict() == Verdict.PASS
+        ? hasNotableLosses(result.availability().succeeded(), result.availability().due())
+        : !violatesSafety(run);
+  }
+
+  /**
+   * Returns whether a run that passed with these numbers of operations {@link #lostAvailability}.
+   */
+  public static boolean hasNotableLosses(long succeeded, long due) {
+    return due > 0 && (double) succeeded / (double) due < UNHARMED_SHARE;
+  }
+
+  private static boolean violatesSafety(CompletedRun run) {
+    List<Violation> violations = run.result().violations();
+    return !violations.isEmpty()
+        && violations.stream().allMatch(each -> isSafetyCheck(each.check(), run.scenario()));
+  }
+
+  /** Returns whether a check is an invariant or a consistency model, and not liveness or a gate. */
+  public static boolean isSafetyCheck(String check, Scenario scenario) {
+    return (check.contains("/") || ConsistencyModel.named(check).isPresent())
+        && scenario.thresholds().stream().map(Validation::name).noneMatch(check::equals);
+  }
+}
