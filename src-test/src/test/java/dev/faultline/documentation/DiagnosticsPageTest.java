@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.StoredDiagnostic;
 import dev.faultline.scenario.Protocols;
 import java.io.File;
@@ -39,6 +40,9 @@ class DiagnosticsPageTest {
   /** The modules whose diagnostics are about other inputs than a scenario. */
   private static final List<String> WITHOUT_SCENARIO = List.of("check", "import");
 
+  private static final List<DiagnosticType> COMMON =
+      DiagnosticTypes.declaredIn(CommonDiagnostics.class);
+
   private static List<DiagnosticType> all;
 
   @BeforeAll
@@ -63,7 +67,7 @@ class DiagnosticsPageTest {
       }
     }
     all.sort(
-        Comparator.comparing((DiagnosticType type) -> !CommonDiagnostics.ALL.contains(type))
+        Comparator.comparing((DiagnosticType type) -> !COMMON.contains(type))
             .thenComparing(DiagnosticType::id));
   }
 
@@ -73,9 +77,7 @@ class DiagnosticsPageTest {
     String heading = "";
     for (DiagnosticType type : all) {
       String group =
-          CommonDiagnostics.ALL.contains(type)
-              ? "All systems"
-              : "`" + DiagnosticPolicy.group(type.id()) + "`";
+          COMMON.contains(type) ? "All systems" : "`" + DiagnosticPolicy.group(type.id()) + "`";
       if (!group.equals(heading)) {
         heading = group;
         page.append("\n## ")
@@ -100,7 +102,7 @@ class DiagnosticsPageTest {
   void eachTypeIsCommonOrDeclaredByAProtocol() {
     Stream<DiagnosticType> declared =
         Stream.concat(
-            CommonDiagnostics.ALL.stream(),
+            COMMON.stream(),
             Protocols.installed().all().stream()
                 .flatMap(protocol -> protocol.diagnosticTypes().stream()));
 

@@ -3,6 +3,7 @@ package dev.faultline.scenario;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.values.Lazy;
@@ -19,7 +20,10 @@ final class DiagnosticPolicyValidator {
    */
   static void refuse(DiagnosticPolicy policy, Protocols protocols, String protocol, Value section) {
     List<String> own =
-        names(Stream.concat(CommonDiagnostics.ALL.stream(), typesOf(protocol, protocols)));
+        names(
+            Stream.concat(
+                DiagnosticTypes.declaredIn(CommonDiagnostics.class).stream(),
+                typesOf(protocol, protocols)));
     Supplier<List<String>> others =
         new Lazy<>(
             () -> names(protocols.names().stream().flatMap(name -> typesOf(name, protocols))));

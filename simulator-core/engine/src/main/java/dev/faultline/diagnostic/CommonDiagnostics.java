@@ -1,7 +1,6 @@
 package dev.faultline.diagnostic;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
-import java.util.List;
 
 /** The types of diagnostic that any system can get. */
 public final class CommonDiagnostics {
@@ -178,45 +177,6 @@ public final class CommonDiagnostics {
           "figures/note",
           Kind.EXPLANATION,
           "A note on the system's own figures that has no id of its own.");
-
-  public static final List<DiagnosticType> ALL =
-      List.of(
-          SETTING_NO_EFFECT,
-          SETTING_NOT_SIMULATED,
-          SETTING_UNSUITABLE,
-          DEFAULT_UNSUITABLE,
-          OVERRIDE,
-          REPLACED,
-          INPUT_READ,
-          INPUT_IGNORED,
-          NETWORK_NO_EFFECT,
-          NETWORK_TOO_SLOW,
-          NETWORK_IMPLAUSIBLE,
-          BEYOND_BUDGET,
-          BROKEN_ASSUMPTION,
-          NO_LEADER,
-          OTHER_LEADER,
-          RESTART_TIMING,
-          FAULT_NO_EFFECT,
-          COMMAND_FAILED,
-          LOAD_NO_EFFECT,
-          LOAD_RESOLUTION,
-          LOAD_TIMEOUT,
-          CLIENTS_BEHIND,
-          CLOSED_LOOP,
-          SATURATED,
-          LONG_START_UP,
-          CHECK_NO_EFFECT,
-          GUARANTEES,
-          WEAK_EVIDENCE,
-          WORST_CASE,
-          UNCHECKED,
-          NEVER_DRAWN,
-          SWEEP_NO_GATE,
-          SWEEP_FEW_SEEDS,
-          OTHER_RUN,
-          COLLECTOR_FAILED,
-          NOTE);
 
   private CommonDiagnostics() {}
 }

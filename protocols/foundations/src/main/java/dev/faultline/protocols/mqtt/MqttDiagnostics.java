@@ -2,7 +2,6 @@ package dev.faultline.protocols.mqtt;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
 import dev.faultline.diagnostic.DiagnosticType;
-import java.util.List;
 
 /** The types of diagnostic of {@code mqtt}. */
 public final class MqttDiagnostics {
@@ -66,21 +65,6 @@ public final class MqttDiagnostics {
           "mqtt/open-files",
           Kind.DIFFERENCE,
           "There are more clients than Mosquitto accepts by default on Linux.");
-
-  public static final List<DiagnosticType> ALL =
-      List.of(
-          FIRST_HOP,
-          BEFORE_SUBSCRIPTION,
-          SUBSCRIPTION_RACE,
-          QUEUE_LIMIT,
-          LOST_SESSIONS,
-          RESUBSCRIPTION,
-          CLIENT_SESSION,
-          PUBLISH_QUEUE,
-          SLOW_SUBSCRIBER,
-          SAVE_TIME,
-          QOS2_LATENCY,
-          OPEN_FILES);
 
   private MqttDiagnostics() {}
 }

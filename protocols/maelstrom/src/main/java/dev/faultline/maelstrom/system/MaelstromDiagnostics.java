@@ -2,7 +2,6 @@ package dev.faultline.maelstrom.system;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
 import dev.faultline.diagnostic.DiagnosticType;
-import java.util.List;
 
 /** The types of diagnostic of the protocol {@code maelstrom} and of its command-line options. */
 public final class MaelstromDiagnostics {
@@ -21,8 +20,6 @@ public final class MaelstromDiagnostics {
           "maelstrom/unfinished-set-up",
           Kind.NO_EFFECT,
           "The set-up of the nodes outlasted the duration, so the load and the faults never began.");
-
-  static final List<DiagnosticType> ALL = List.of(OPTION_MEANING, SLOW_SET_UP, UNFINISHED_SET_UP);
 
   private MaelstromDiagnostics() {}
 }

@@ -1,6 +1,7 @@
 package dev.faultline.maelstrom.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.maelstrom.process.ProcessLauncher;
 import dev.faultline.maelstrom.supervisor.PtraceLauncher;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
@@ -70,7 +71,7 @@ public final class MaelstromProtocol implements Protocol<MaelstromConfig> {
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return MaelstromDiagnostics.ALL;
+    return DiagnosticTypes.declaredIn(MaelstromDiagnostics.class);
   }
 
   @Override

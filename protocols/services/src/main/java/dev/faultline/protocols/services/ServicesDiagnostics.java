@@ -2,7 +2,6 @@ package dev.faultline.protocols.services;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
 import dev.faultline.diagnostic.DiagnosticType;
-import java.util.List;
 
 /** The types of diagnostic of the protocol {@code services}. */
 public final class ServicesDiagnostics {
@@ -111,30 +110,6 @@ public final class ServicesDiagnostics {
           "services/stale-endpoints",
           Kind.EXPLANATION,
           "A client kept calling pods that were no longer ready, often enough to account for many of the losses.");
-
-  public static final List<DiagnosticType> ALL =
-      List.of(
-          NOT_IMPORTED,
-          SIDECAR_TERMINATION,
-          GRPC_RECONNECTION,
-          GRPC_PINGS,
-          PROBE_THREADS,
-          VOLUME_ATTACHMENT,
-          ROLLOUT_REPLICAS,
-          STATEFUL_SET_ROLLBACK,
-          CUSTOM_METRIC,
-          STARTUP_TIME,
-          NODE_DELETION,
-          NODE_SHUTDOWN,
-          AUTOSCALER_ZONE,
-          CACHED_IMAGES,
-          INGRESS_RETRIES,
-          INGRESS_ZONE,
-          TARGET_REGISTRATION,
-          DEFAULT_TIMEOUT,
-          CONNECTION_POOL,
-          HISTOGRAM_BUCKETS,
-          STALE_ENDPOINTS);
 
   private ServicesDiagnostics() {}
 }

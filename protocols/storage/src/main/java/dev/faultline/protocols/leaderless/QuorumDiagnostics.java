@@ -2,7 +2,6 @@ package dev.faultline.protocols.leaderless;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
 import dev.faultline.diagnostic.DiagnosticType;
-import java.util.List;
 
 /** The types of diagnostic of {@code quorum-store}. */
 public final class QuorumDiagnostics {
@@ -94,27 +93,6 @@ public final class QuorumDiagnostics {
           "quorum-store/failed-probes",
           Kind.WEAK_EVIDENCE,
           "The freshness figures leave out more than 0.1 % of the probes, because they failed.");
-
-  public static final List<DiagnosticType> ALL =
-      List.of(
-          DYNAMIC_SNITCH,
-          WRITE_SIZE,
-          CLOCK_SKEW,
-          DISK_FAULT,
-          SIMPLE_CLIENT,
-          COORDINATOR_THREADS,
-          RESTART_TIME,
-          PEERS_AFTER_RESTART,
-          HINT_DELIVERY,
-          REPAIR,
-          STREAMING,
-          EARLY_PURGE,
-          BLOCKED_MEMBERSHIP_CHANGE,
-          WIPED_SERVER,
-          DRIVER_ERROR,
-          OVERLOAD,
-          LOST_WRITES,
-          FAILED_PROBES);
 
   private QuorumDiagnostics() {}
 }

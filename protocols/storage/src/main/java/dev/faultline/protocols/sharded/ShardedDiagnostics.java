@@ -2,7 +2,6 @@ package dev.faultline.protocols.sharded;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
 import dev.faultline.diagnostic.DiagnosticType;
-import java.util.List;
 
 /** The types of diagnostic of {@code sharded-store}. */
 public final class ShardedDiagnostics {
@@ -61,20 +60,6 @@ public final class ShardedDiagnostics {
           "sharded-store/skipped-change",
           Kind.NO_EFFECT,
           "An entry of `schedule` would change nothing, or names a removed server.");
-
-  public static final List<DiagnosticType> ALL =
-      List.of(
-          FAILOVER_TIME,
-          HAND_OVER,
-          DIRECTORY,
-          DEAD_SERVER,
-          MOVE_COST,
-          WRITE_COST,
-          CLOCK_SKEW,
-          PARTIAL_PARTITION,
-          CORRUPTION,
-          UNFINISHED_MOVES,
-          SKIPPED_CHANGE);
 
   private ShardedDiagnostics() {}
 }

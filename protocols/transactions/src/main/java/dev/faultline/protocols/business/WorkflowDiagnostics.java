@@ -2,7 +2,6 @@ package dev.faultline.protocols.business;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
 import dev.faultline.diagnostic.DiagnosticType;
-import java.util.List;
 
 /**
  * The types of diagnostic of a workflow. All protocols that run one declare them all, so that a
@@ -27,9 +26,6 @@ public final class WorkflowDiagnostics {
           "workflow/probe-orders",
           Kind.EXPLANATION,
           "Only orders of the recovery phase, which the figures leave out, were not compensated.");
-
-  public static final List<DiagnosticType> ALL =
-      List.of(TIMED_OUT_STEP, HALF_DONE, DUPLICATE_STEPS, PROBE_ORDERS);
 
   private WorkflowDiagnostics() {}
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.business;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
@@ -28,7 +29,7 @@ public abstract class WorkflowProtocol<C extends Record & WorkflowConfig>
 
   @Override
   public final List<DiagnosticType> diagnosticTypes() {
-    return WorkflowDiagnostics.ALL;
+    return DiagnosticTypes.declaredIn(WorkflowDiagnostics.class);
   }
 
   @Override

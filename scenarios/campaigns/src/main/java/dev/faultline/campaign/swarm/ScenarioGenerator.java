@@ -93,12 +93,10 @@ public final class ScenarioGenerator {
   private void fill(ScenarioDraft draft) {
     Optional<Service> service = service();
     draft.system = system();
-    if (!pinned.duration()) {
-      draft.duration =
-          ValueRangeSampler.draw(
-              fuzz.duration().orElseGet(loadRanges(draft)::duration), random.at("duration"));
-      draft.measure = Optional.empty();
-    }
+    new UnpinnedSectionGenerator(pinned, random, draft)
+        .duration(() ->
+            ValueRangeSampler.draw(
+                fuzz.duration().orElseGet(loadRanges(draft)::duration), random.at("duration")));
     // The environment is scaled to the timeouts of the drawn configuration.
     DefaultFuzzRanges pace = ranges(draft.system.config());
     SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, pace);

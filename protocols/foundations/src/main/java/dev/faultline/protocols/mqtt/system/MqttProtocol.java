@@ -1,6 +1,7 @@
 package dev.faultline.protocols.mqtt.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -65,7 +66,7 @@ public final class MqttProtocol extends DeclaredProtocol<MqttConfig>
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return MqttDiagnostics.ALL;
+    return DiagnosticTypes.declaredIn(MqttDiagnostics.class);
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.faultline.protocols.blocks.metrics;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
 import dev.faultline.diagnostic.DiagnosticType;
-import java.util.List;
 
 /** The types of diagnostic of a block store, alone or under another system. */
 public final class BlockStoreDiagnostics {
@@ -74,23 +73,6 @@ public final class BlockStoreDiagnostics {
           "block-store/loss-assumption",
           Kind.EXPLANATION,
           "`failTogether` or `placement` asks for the risk of a loss, which assumes a random failure.");
-
-  public static final List<DiagnosticType> ALL =
-      List.of(
-          TRANSFER_RATE,
-          NAME_NODE_DISK,
-          FAILOVER_TIME,
-          NAME_NODE_RESTART,
-          WAITING_CLIENTS,
-          JOURNAL_TIMEOUT,
-          UNSYNCED_REPLICAS,
-          LEASE_RECOVERY,
-          SCANNER_RATE,
-          SAFE_MODE_EXIT,
-          SAFE_MODE,
-          DEGRADED_WRITES,
-          UNREPAIRED_BLOCKS,
-          LOSS_ASSUMPTION);
 
   private BlockStoreDiagnostics() {}
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.blocks.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.blocks.BlockStoreClusterSetup;
 import dev.faultline.protocols.blocks.BlockStoreSafetyRules;
@@ -67,7 +68,7 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return BlockStoreDiagnostics.ALL;
+    return DiagnosticTypes.declaredIn(BlockStoreDiagnostics.class);
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.faultline.protocols.mapreduce.metrics;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
 import dev.faultline.diagnostic.DiagnosticType;
-import java.util.List;
 
 /** The types of diagnostic of the protocol {@code mapreduce}, without those of its block store. */
 public final class MapReduceDiagnostics {
@@ -46,17 +45,6 @@ public final class MapReduceDiagnostics {
           "mapreduce/output",
           Kind.EXPLANATION,
           "A job with a `job.function` other than the default finished; it gives the first records.");
-
-  public static final List<DiagnosticType> ALL =
-      List.of(
-          CLOCK,
-          RESOURCE_MANAGER,
-          FAILURE_DETECTION,
-          FETCH_FAILURES,
-          MASTER_HOST,
-          TASK_OVERHEAD,
-          JOB_FAILED,
-          OUTPUT);
 
   private MapReduceDiagnostics() {}
 }

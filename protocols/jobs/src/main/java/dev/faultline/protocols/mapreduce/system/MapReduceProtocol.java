@@ -1,6 +1,7 @@
 package dev.faultline.protocols.mapreduce.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.blocks.config.BlockStoreServerRoles;
 import dev.faultline.protocols.blocks.metrics.BlockStoreDiagnostics;
@@ -95,8 +96,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return Stream.concat(MapReduceDiagnostics.ALL.stream(), BlockStoreDiagnostics.ALL.stream())
-        .toList();
+    return DiagnosticTypes.declaredIn(MapReduceDiagnostics.class, BlockStoreDiagnostics.class);
   }
 
   @Override

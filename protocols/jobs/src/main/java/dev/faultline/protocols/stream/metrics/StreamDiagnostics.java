@@ -2,7 +2,6 @@ package dev.faultline.protocols.stream.metrics;
 
 import dev.faultline.diagnostic.Diagnostic.Kind;
 import dev.faultline.diagnostic.DiagnosticType;
-import java.util.List;
 
 /** The types of diagnostic of the protocol {@code stream}, without those of its Kafka cluster. */
 public final class StreamDiagnostics {
@@ -90,27 +89,6 @@ public final class StreamDiagnostics {
           "stream/input-figures",
           Kind.EXPLANATION,
           "The job failed or had a problem, which the latency and availability of its input do not show.");
-
-  public static final List<DiagnosticType> ALL =
-      List.of(
-          HIGH_AVAILABILITY,
-          LEADER_LEASE,
-          TASK_MANAGER_ID,
-          SLOT_TIMEOUT,
-          REGISTRATION_TIMEOUT,
-          MAX_BLOCK,
-          PARTITION_DISCOVERY,
-          STARTING_OFFSETS,
-          FLOATING_BUFFERS,
-          SLIDING_WINDOWS,
-          STATE_SIZE,
-          ZERO_COST,
-          UNMEASURED_EXPIRIES,
-          JOB_FAILED,
-          PERMANENT_FAILURE,
-          INPUT_LOST,
-          GUARANTEE,
-          INPUT_FIGURES);
 
   private StreamDiagnostics() {}
 }

@@ -3,6 +3,7 @@ package dev.faultline.protocols.stream.system;
 import static dev.faultline.protocols.jobs.JobsCorrection.SOURCE_POSITION_TIMES_OUT;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.metrics.KafkaDiagnostics;
@@ -73,7 +74,9 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig>
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return Stream.concat(StreamDiagnostics.ALL.stream(), KafkaDiagnostics.BEFORE_RUN.stream())
+    return Stream.concat(
+            DiagnosticTypes.declaredIn(StreamDiagnostics.class).stream(),
+            KafkaDiagnostics.BEFORE_RUN.stream())
         .toList();
   }
 

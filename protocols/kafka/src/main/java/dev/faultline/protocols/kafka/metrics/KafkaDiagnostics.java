@@ -156,37 +156,5 @@ public final class KafkaDiagnostics {
   public static final List<DiagnosticType> BEFORE_RUN =
       List.of(PRODUCER_CLOCK, CONSUMER_CLOCK, CONTROLLER_CLOCK, DAMAGED_RECORDS);
 
-  public static final List<DiagnosticType> ALL =
-      List.of(
-          PRODUCER_CLOCK,
-          CONSUMER_CLOCK,
-          CONTROLLER_CLOCK,
-          DAMAGED_RECORDS,
-          SLOW_DISK,
-          BROKER_THROUGHPUT,
-          SOCKET_BUFFERS,
-          COPY_TIME,
-          LOG_RECOVERY,
-          LEADER_CHANGE,
-          SHARED_FLUSH,
-          REGISTRATION_TIMEOUT,
-          KEY_ORDER,
-          BATCH_SPLIT,
-          PRODUCER_TIMEOUT,
-          MAX_BLOCK,
-          TRANSACTION_MARKER,
-          TRANSACTION_LOG,
-          FENCED_PRODUCER,
-          INITIAL_OFFSET,
-          OFFSET_EXPIRY,
-          BLOCKED_POLL,
-          FAILED_COMMIT,
-          STATIC_MEMBER,
-          APPLICATION_START,
-          SYNC_GROUP,
-          SPRING_LISTENER,
-          FAULT_TARGET,
-          UNEVEN_KEYS);
-
   private KafkaDiagnostics() {}
 }

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.kafka.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaSafetyRules;
@@ -74,7 +75,7 @@ public final class KafkaProtocol extends DeclaredProtocol<KafkaConfig>
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return KafkaDiagnostics.ALL;
+    return DiagnosticTypes.declaredIn(KafkaDiagnostics.class);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.services.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -61,7 +62,7 @@ public final class ServicesProtocol extends DeclaredProtocol<ServicesConfig>
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return ServicesDiagnostics.ALL;
+    return DiagnosticTypes.declaredIn(ServicesDiagnostics.class);
   }
 
   @Override

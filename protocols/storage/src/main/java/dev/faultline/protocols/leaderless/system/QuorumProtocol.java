@@ -1,6 +1,7 @@
 package dev.faultline.protocols.leaderless.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.cache.CacheSafetyRules;
 import dev.faultline.protocols.cache.flawed.CacheFlaws;
@@ -71,7 +72,8 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig>
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return CacheLayerFactory.withDiagnosticTypes(QuorumDiagnostics.ALL);
+    return CacheLayerFactory.withDiagnosticTypes(
+        DiagnosticTypes.declaredIn(QuorumDiagnostics.class));
   }
 
   @Override

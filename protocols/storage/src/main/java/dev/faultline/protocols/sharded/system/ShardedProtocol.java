@@ -1,6 +1,7 @@
 package dev.faultline.protocols.sharded.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.cache.CacheSafetyRules;
 import dev.faultline.protocols.cache.flawed.CacheFlaws;
@@ -70,7 +71,8 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return CacheLayerFactory.withDiagnosticTypes(ShardedDiagnostics.ALL);
+    return CacheLayerFactory.withDiagnosticTypes(
+        DiagnosticTypes.declaredIn(ShardedDiagnostics.class));
   }
 
   @Override

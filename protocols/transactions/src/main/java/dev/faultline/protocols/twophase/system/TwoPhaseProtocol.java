@@ -1,6 +1,7 @@
 package dev.faultline.protocols.twophase.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.business.WorkflowDiagnostics;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -90,7 +91,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
 
   @Override
   public List<DiagnosticType> diagnosticTypes() {
-    return WorkflowDiagnostics.ALL;
+    return DiagnosticTypes.declaredIn(WorkflowDiagnostics.class);
   }
 
   @Override
