@@ -12,6 +12,7 @@ import dev.faultline.protocols.kafka.rpc.Request.RegisterBroker;
 import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.BrokerHeartbeatResponse;
 import dev.faultline.protocols.kafka.rpc.Response.StatusResponse;
+import dev.faultline.trace.SilentDetection;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeIdMap;
 import java.time.Duration;
@@ -44,9 +45,13 @@ final class BrokerSessions {
   }
 
   /** A new incarnation is refused until the session of the old one has expired. */
-  Response register(NodeId broker, RegisterBroker request) {
+  Response register(NodeId broker, RegisterBroker request, MetadataImage image) {
     if (isValid(broker)) {
       return new StatusResponse(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
+    }
+    if (image.brokers().stream().anyMatch(old -> old.broker().equals(broker) && !old.isFenced())) {
+      // The periodic check has not seen this expiry yet.
+      context.report(new SilentDetection(broker));
     }
     sessions.remove(broker);
     propose.accept(new Register(broker, request));

@@ -157,7 +157,8 @@ public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
       return;
     }
     switch ((ControllerRequest) request) {
-      case RegisterBroker register -> respond.accept(sessions.register(broker, register));
+      case RegisterBroker register ->
+          respond.accept(sessions.register(broker, register, metadata.image()));
       case BrokerHeartbeat heartbeat ->
           respond.accept(sessions.heartbeat(broker, heartbeat, metadata.image()));
       case AssignReplicasToDirs(long brokerEpoch) -> {

@@ -14,6 +14,7 @@ import dev.faultline.protocols.kafka.rpc.Request.RegisterBroker;
 import dev.faultline.protocols.kafka.rpc.Response;
 import dev.faultline.protocols.kafka.rpc.Response.BrokerHeartbeatResponse;
 import dev.faultline.testkit.FakeContext;
+import dev.faultline.trace.SilentDetection;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -43,11 +44,12 @@ class BrokerSessionsTest extends ControllerFixture {
   @Test
   void newIncarnationWaitsForTheOldSessionToExpire() {
     RegisterBroker request = new RegisterBroker(1, 0, -1);
-    assertThat(sessions.register(B1, request).error())
+    assertThat(sessions.register(B1, request, machine().image()).error())
         .isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
 
     context.pass(TIMEOUT.plusMillis(1));
-    assertThat(sessions.register(B1, request).error()).isEqualTo(ErrorCode.NONE);
+    assertThat(sessions.register(B1, request, machine().image()).error()).isEqualTo(ErrorCode.NONE);
+    assertThat(context.facts()).containsExactly(new SilentDetection(B1));
     assertThat(heartbeat(B1, false).error()).isEqualTo(ErrorCode.STALE_BROKER_EPOCH);
   }
 
