@@ -154,6 +154,31 @@ class DiagnosticOutputsTest {
   }
 
   @Test
+  void theListHasTheScopeAndTheIds() {
+    assertThat(inOneLine(InProcess.run("list", "protocols", "mqtt")))
+        .contains("modelled: MQTT 3.1.1", "not modelled: MQTT 5", "diagnostic mqtt/first-hop");
+  }
+
+  @Test
+  void aFailedSweepOpensWithItsError() throws IOException {
+    Done done = run("sweep", "error: [" + FROM_FACTS + "]");
+
+    assertThat(done.output()).containsPattern("FAILED .* with the error " + FROM_FACTS);
+    assertThat(folder.resolve("case/sweep/sweep.md"))
+        .content()
+        .contains("**Failed** with the error");
+  }
+
+  @Test
+  void aPauseOfACrashedNodeSaysWhyItNeverActed() throws IOException {
+    String faults =
+        "faults=[{at: 100ms, for: 300ms, crash: {target: n1}}, {at: 200ms, for: 100ms, pause: {target: n1}}]";
+
+    assertThat(inOneLine(run("run", "", "--set", faults)))
+        .contains("pause n1: the target was down");
+  }
+
+  @Test
   void validateFailsOnAnErrorThatIsKnownBeforeTheRun() throws IOException {
     assertThat(run("validate", "error: [" + FROM_FACTS + "]").exit()).isZero();
     assertThat(run("validate", "error: [" + BEFORE_RUN + "]").exit()).isOne();

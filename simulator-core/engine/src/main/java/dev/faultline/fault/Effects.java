@@ -185,6 +185,10 @@ final class Effects {
   /** Pauses machines. In a container it is the process that hangs, so a restart ends the pause. */
   Undo pause(List<NodeId> nodes) {
     List<LongConsumer> resumptions = new ArrayList<>();
+    String whyIdle =
+        cluster.machines(nodes).stream().anyMatch(Machine::isUp)
+            ? "no message, timer or work was due at the target"
+            : "the target was down";
     FaultedNodeActivityCounter delayed =
         new FaultedNodeActivityCounter(
             NodeActivityKind.QUEUED_HANDLER, NodeActivityKind.WORK, NodeActivityKind.TRANSFER);
@@ -204,7 +208,7 @@ final class Effects {
               resumptions.forEach(resume -> resume.accept(cause));
             },
             () -> resumptions.isEmpty() ? "no process was running" : "")
-        .idleIf(delayed::isZero, () -> "no message, timer or work was due at the target");
+        .idleIf(delayed::isZero, () -> whyIdle);
   }
 
   /** Holds the thread at whose call site each node's process is halted. */

@@ -152,7 +152,7 @@ public final class JUnitXml {
             List<String> doubts = report.objections();
             problem(
                 "error",
-                report.verdict().verdict().name(),
+                report.diagnostics().hasErrors() ? "diagnostic" : report.verdict().verdict().name(),
                 doubts.isEmpty() ? "no seed produced the expected violation" : doubts.getFirst(),
                 lines(doubts) + "run again  " + report.rerun() + "\n");
           }

@@ -26,6 +26,7 @@ final class SweepMarkdown {
     blocks.add("# " + text(result.sweep().name()));
     blocks.add(report.extent() + " · faultline " + text(report.version()));
     blocks.add(code(report.command()));
+    report.withErrors().ifPresent(errors -> blocks.add("**Failed** " + text(errors) + "."));
     report
         .problemSentences()
         .forEach(problem -> blocks.add("**Unchecked** " + text(problem) + "."));

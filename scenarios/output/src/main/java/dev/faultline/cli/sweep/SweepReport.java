@@ -1,6 +1,7 @@
 package dev.faultline.cli.sweep;
 
 import dev.faultline.cli.terminal.AbbreviatedLists;
+import dev.faultline.cli.terminal.DiagnosticPrinter;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.ModelScope;
@@ -79,6 +80,11 @@ public record SweepReport(
         .except(each ->
             UncheckedProblem.hasOwnRows(each)
                 || (CommonDiagnostics.CLIENTS_BEHIND.matches(each) && neverStarted() > 0));
+  }
+
+  /** Names the diagnostics that fail the sweep, if any do. */
+  Optional<String> withErrors() {
+    return DiagnosticPrinter.withErrors(diagnostics().with(Severity.ERROR));
   }
 
   private long neverStarted() {

@@ -31,6 +31,7 @@ public final class SweepSummary {
         ink.strong(result.sweep().name())
             + "  "
             + report.extent()
+            + report.withErrors().map(errors -> " · " + ink.bad(errors)).orElse("")
             + (result.points().anyMatch(PointResult::holdsUntested)
                 ? " · " + ink.doubtful("a fault never acted")
                 : "")

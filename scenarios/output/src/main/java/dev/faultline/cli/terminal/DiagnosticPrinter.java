@@ -6,6 +6,7 @@ import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.CompletedRun;
 import java.util.List;
+import java.util.Optional;
 
 /** Prints diagnostics and the scope of a model in summaries. */
 public final class DiagnosticPrinter {
@@ -36,6 +37,15 @@ public final class DiagnosticPrinter {
         .flatMap(run -> run.scope().stream())
         .distinct()
         .forEach(scope -> write(rows, scope));
+  }
+
+  /** Returns the words for a headline, if there are errors: {@code with the error ID}. */
+  public static Optional<String> withErrors(List<Diagnostic> errors) {
+    List<String> ids = errors.stream().map(Diagnostic::id).distinct().toList();
+    return ids.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            (ids.size() == 1 ? "with the error " : "with the errors ") + String.join(", ", ids));
   }
 
   /** Adds the main omissions of a model, in one line. */

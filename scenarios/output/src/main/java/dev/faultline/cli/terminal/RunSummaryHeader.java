@@ -2,7 +2,6 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
-import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Expectation;
@@ -65,13 +64,8 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
         && run.result().verdict() == Verdict.VIOLATION) {
       return Optional.empty();
     }
-    List<String> ids = run.errors().stream().map(Diagnostic::id).distinct().toList();
-    return ids.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            (run.result().verdict() == Verdict.PASS ? "but " : "")
-                + (ids.size() == 1 ? "with the error " : "with the errors ")
-                + String.join(", ", ids));
+    String conjunction = run.result().verdict() == Verdict.PASS ? "but " : "";
+    return DiagnosticPrinter.withErrors(run.errors()).map(conjunction::concat);
   }
 
   private Optional<String> uncheckedProblems() {

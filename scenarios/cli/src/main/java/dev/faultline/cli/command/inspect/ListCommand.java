@@ -6,6 +6,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.ModelScopes;
 import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
@@ -169,7 +170,8 @@ public final class ListCommand implements Callable<Integer> {
             spec.commandLine(),
             "there is no protocol '" + name + "'" + SpellingSuggester.hint(name, names));
       }
-      ProtocolListing.addDetails(protocols.guarded(name), rows);
+      ProtocolListing.addDetails(
+          protocols.guarded(name), ModelScopes.of(protocols.require(name)), rows);
     }
   }
 

@@ -1,10 +1,11 @@
 package dev.faultline.cli.command.inspect;
 
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.execution.ModelScopes;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.scenario.Glossary;
 import dev.faultline.simulation.Protocol;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Formats the output of {@code list protocols}. */
@@ -48,13 +49,12 @@ final class ProtocolListing {
         .orElseGet(() -> Rows.wrap(text, width - 1).getFirst() + "…");
   }
 
-  static void addDetails(Protocol<?> protocol, Rows rows) {
+  static void addDetails(Protocol<?> protocol, Optional<ModelScope> model, Rows rows) {
     rows.row(protocol.name(), protocol.about());
     rows.row("", "services: " + String.join(", ", protocol.services()));
-    ModelScopes.of(protocol)
-        .ifPresent(scope ->
-            rows.row("", "modelled: " + scope.modelledInWords())
-                .row("", "not modelled: " + scope.notModelledInWords()));
+    model.ifPresent(scope ->
+        rows.row("", "modelled: " + scope.modelledInWords())
+            .row("", "not modelled: " + scope.notModelledInWords()));
     Glossary.settings(protocol)
         .forEach((setting, about) -> rows.row("", "config " + setting + ": " + about));
     Glossary.invariants(protocol)
