@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -146,6 +147,17 @@ class PlannedFaultsTest {
     return Stream.of(
         new Case(PROGRAM, BRIEFLY, "reset: { from: n2, to: n1 }", 0),
         new Case(PROGRAM, "on: { call: send }, for: 1s", "stall: { target: reporter }", 0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"on", "each"})
+  void theReporterIsTheNodeThatTheTriggerNames(String key) {
+    String timing = key + ": { disk: before-sync, node: n2 }, for: 1s";
+    Scenario scenario = new Case(RAFT, timing, "crash: { target: reporter }", 1).scenario();
+    PlannedFaults faults = PlannedFaults.of(scenario.prepareWithoutChecks(PROTOCOLS).settings());
+
+    assertThat(faults.targetsOf(fault -> true))
+        .containsExactly(new Target.Named(List.of(NodeId.of("n2"))));
   }
 
   @Test

@@ -30,6 +30,14 @@ class DiagnosticCounterTest {
   }
 
   @Test
+  void oneOtherTextBetweenEqualOnesMakesTheFirstAnExample() {
+    List<Diagnostic> slow = List.of(LAG.of("slow"));
+
+    assertThat(merged(List.of(slow, List.of(LAG.of("late")), slow)))
+        .containsExactly("in 3 of 3 runs, such as: slow");
+  }
+
+  @Test
   void severalInOneRunAreAllKept() {
     assertThat(merged(List.of(List.of(LAG.of("slow"), LAG.of("late")))))
         .containsExactly("slow", "late");

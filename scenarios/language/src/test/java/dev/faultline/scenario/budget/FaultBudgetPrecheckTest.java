@@ -397,6 +397,16 @@ class FaultBudgetPrecheckTest {
   }
 
   @Test
+  void aCommandBeforeAWipeDoesNotRepairIt() {
+    at(1, 1, order(new Ask.Add(true), "n1"));
+    at(5, 1, new Effect.Crash(nodes("n1"), true));
+    at(9, 1, new Effect.Crash(nodes("n2"), true));
+
+    assertThat(warnings(new FaultBudget(2, 1, new ClockAssumption.None(), false)))
+        .anyMatch(warning -> warning.startsWith("the faults can wipe 2 of"));
+  }
+
+  @Test
   void membersThatWereAddedCarryMore() {
     at(20, 10, crash(nodes("n1", "n2", "n3")));
     assertThat(warnings()).containsExactly(stops(3, "20 s"));
