@@ -1,6 +1,7 @@
 package dev.faultline.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.metrics.FaultImpact;
 import java.util.stream.IntStream;
@@ -66,19 +67,35 @@ class StallAtEndTest {
   }
 
   @Test
-  void aLaterHarmlessFaultDoesNotHideWhatAnEarlierOneHolds() {
-    String delayed =
+  void aHarmlessFaultJustBeforeAPauseThatEndsLosesNothing() {
+    String faults =
+        "faults=[{ at: 15s, for: 14900ms, pause: { target: servers } }, { at: 12s, for: 2900ms, slow: { target: s1, factor: 1.001x } }]";
+
+    Run run = Run.of(SPACIOUS, "workload={ clients: 20, work: 2s, timeout: 60s }", faults);
+
+    assertThat(run.availability()).isEqualTo(1);
+  }
+
+  @Test
+  void refusalsOfAnEarlierStepDoNotHideAStall() {
+    String stalled =
         """
         duration: 60s
-        system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, config: { workers: 500 } }
-        workload: { clients: 2, rate: 20/s, arrivals: constant, work: 1s, timeout: 60s }
-        network: { tcp: false }
-        faults:
-          - { at: 30s, for: 1s, network: { to: [s1, s2], latency: 29500ms } }
+        system:
+          protocol: saga
+          nodes: 3
+          config:
+            timeout: 100s
+            services: [bank, post]
+            steps:
+              - { do: charge, at: bank, take: 1 money, of: customer, duration: 10ms, pivot: true }
+              - { do: ship, at: post, duration: { exponential: { mean: 1s } } }
+        workload: { service: orders, clients: 4, rate: 20/s, arrivals: constant, open: unlimited, timeout: 7s, keys: { count: 10000 } }
+        faults: [{ at: 20s, pause: { target: post } }]
         """;
-    String harmless = "  - { at: 32s, for: 27900ms, slow: { target: s1, factor: 1.001x } }";
 
-    assertThat(lost(Run.of(delayed + harmless))).isPositive().isEqualTo(lost(Run.of(delayed)));
+    assertThat(Run.of(stalled, "system.config.steps[0].refuses=5%").availability())
+        .isCloseTo(Run.of(stalled).availability(), within(0.02));
   }
 
   @Test

@@ -40,7 +40,12 @@ final class LateOutcomePolicy {
     this.longWaits = new LongWaits(end);
   }
 
-  /** Records an operation that the system answered or lost. */
+  /** A refusal ends a wait, but no outage: it may not have needed the part that is down. */
+  void addRefusal(Operation operation) {
+    longWaits.add(operation, /* isLost= */ false);
+  }
+
+  /** Records an operation whose outcome counts. */
   void add(Operation operation, boolean isLost) {
     longWaits.add(operation, isLost);
     if (!isLost) {
@@ -99,8 +104,7 @@ final class LateOutcomePolicy {
     long inFlightUntil = scheduled + ages.grace(true);
     long until = scheduled;
     for (FaultSpan fault : byStart) {
-      boolean hasMetFault = until > scheduled;
-      if (fault.from() <= (hasMetFault ? until : inFlightUntil)) {
+      if (fault.from() <= Math.max(until, inFlightUntil)) {
         until = Math.max(until, fault.spent());
       }
     }

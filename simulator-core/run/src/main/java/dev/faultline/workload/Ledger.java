@@ -101,12 +101,14 @@ public final class Ledger {
     if (labels.isRefused() && operation.outcome() instanceof Outcome.Failed<?>) {
       // It took as long as a success would have.
       ages.recordSuccess(operation, faults.first());
-      late.add(operation, /* isLost= */ false);
+      late.addRefusal(operation);
       interrupt(LedgerEntry.of(operation, OperationClass.REFUSED), started, labels);
       return;
     }
     LedgerEntry entry = LedgerEntry.of(operation);
-    if (entry.type() != OperationClass.CLIENT_DIED) {
+    if (entry.type() == OperationClass.REFUSED) {
+      late.addRefusal(operation);
+    } else if (entry.counted()) {
       late.add(operation, entry.isLost());
     }
     if (entry.succeeded()) {
