@@ -75,9 +75,11 @@ class CommonDiagnosticIdsTest {
   @CsvSource({
     "two-phase-commit/flaw-t05-voted-early, faults/beyond-budget",
     "raft/flaw-r14-stuck-commit, load/clients-behind",
+    "raft/session-expiry, load/clients-behind",
+    "saga/flaw-t10-late-step, workflow/timed-out-step",
     "sharded-store/flaw-h03-empty-new-owner, sharded-store/move-cost"
   })
-  void besideASafetyViolationItIsReportedOnlyAsAnError(String name, String id) {
+  void oneThatSaysNothingAboutTheResultIsReportedOnlyAsAnError(String name, String id) {
     assertThat(ofLibrary(name, /* keepGoing= */ false)).doesNotContain(id);
     assertThat(ofLibrary(name, /* keepGoing= */ false, "diagnostics.error=[" + id + "]"))
         .contains(id);
@@ -89,11 +91,8 @@ class CommonDiagnosticIdsTest {
         .contains("load/clients-behind");
   }
 
-  /** In the first, most losses are expired sessions. In the second, half never started. */
   @Test
-  void blockedClientsAreNamedOnlyForANotableShareOfTheLosses() {
-    assertThat(ofLibrary("raft/session-expiry", /* keepGoing= */ false))
-        .doesNotContain("load/clients-behind");
+  void blockedClientsAreNamedForANotableShareOfTheLosses() {
     assertThat(ofLibrary("raft/lost-unsynced-writes", /* keepGoing= */ false, "duration=10s"))
         .contains("load/clients-behind");
   }

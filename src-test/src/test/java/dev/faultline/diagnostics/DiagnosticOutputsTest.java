@@ -178,6 +178,23 @@ class DiagnosticOutputsTest {
         .contains("pause n1: the target was down");
   }
 
+  /** The generated seeds have no faults, without which this flaw is harmless. */
+  @Test
+  void aCampaignThatPassesSaysThatTheScenarioAsWrittenFails() {
+    String command =
+        "fuzz raft/flaw-r14-stuck-commit --seeds 2..2 --no-canary --set expect=pass --set fuzz.faults=[]"
+            + " --set fuzz.keep=[system,network] --set fuzz.duration=1s --set diagnostics.error=[settings/override] --out";
+    List<String> words = new ArrayList<>(List.of(command.split(" ")));
+    words.add(folder.toString());
+
+    assertThat(inOneLine(InProcess.run(words.toArray(String[]::new))))
+        .contains("violates raft/commit-follows-majority", "[fuzz/own-seed-fails]");
+    words.addAll(List.of("--set", "system.flaw=null"));
+    assertThat(InProcess.run(words.toArray(String[]::new)).output())
+        .contains("1 seed")
+        .doesNotContain("fuzz/own-seed-fails");
+  }
+
   @Test
   void validateFailsOnAnErrorThatIsKnownBeforeTheRun() throws IOException {
     assertThat(run("validate", "error: [" + FROM_FACTS + "]").exit()).isZero();

@@ -114,15 +114,18 @@ public final class ClientLoadDiagnostics {
     if (result.readings().saturated().isPresent() || !result.traffic().anySucceeded()) {
       return Optional.empty();
     }
-    // Otherwise they waited behind operations that failed, which matters only as a cause of losses.
-    ClassCounts counts = result.traffic().classes();
-    long neverStarted = counts.of(OperationClass.NEVER_STARTED);
-    long lost = counts.counted() - counts.counted(OperationClass.SUCCEEDED);
     return warning(result.clientLoad())
         .or(() ->
-            inAll(neverStarted)
-                .filter(any -> ProblemThresholds.isNotableShare(neverStarted, lost))
+            inAll(result.traffic().classes().of(OperationClass.NEVER_STARTED))
                 .map(busy -> busy + ". " + ADVICE));
+  }
+
+  /** Returns whether clients only waited behind operations that failed, and lost few that way. */
+  static boolean isMinorBlocking(RunResult result) {
+    ClassCounts counts = result.traffic().classes();
+    long lost = counts.counted() - counts.counted(OperationClass.SUCCEEDED);
+    return sessionLimit(result).or(() -> warning(result.clientLoad())).isEmpty()
+        && !ProblemThresholds.isNotableShare(counts.of(OperationClass.NEVER_STARTED), lost);
   }
 
   /** Warns if the clients fell behind. */

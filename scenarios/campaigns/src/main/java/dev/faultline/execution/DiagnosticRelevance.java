@@ -22,6 +22,10 @@ public final class DiagnosticRelevance {
     if (CommonDiagnostics.BEYOND_BUDGET.matches(diagnostic)) {
       return lostAvailability(run);
     }
+    if (CommonDiagnostics.CLIENTS_BEHIND.matches(diagnostic)
+        && ClientLoadDiagnostics.isMinorBlocking(run.result())) {
+      return false;
+    }
     // The result of such a run is its violation, and not its figures.
     if (run.keepGoing() || !violatesSafety(run)) {
       return true;
@@ -29,11 +33,15 @@ public final class DiagnosticRelevance {
     boolean isAboutClients =
         CommonDiagnostics.CLIENTS_BEHIND.matches(diagnostic)
             || CommonDiagnostics.LOAD_TIMEOUT.matches(diagnostic);
-    // A system with a planted flaw makes no claim about the real one.
-    boolean comparesFlawWithReality =
-        run.scenario().system().flaw().isPresent()
-            && diagnostic.kind() == Diagnostic.Kind.DIFFERENCE;
-    return !isAboutClients && !comparesFlawWithReality;
+    return !isAboutClients && !(run.scenario().system().flaw().isPresent() && isCaveat(diagnostic));
+  }
+
+  /** A system with a planted flaw makes no claim that these could weaken. */
+  private static boolean isCaveat(Diagnostic diagnostic) {
+    return diagnostic.kind() == Diagnostic.Kind.DIFFERENCE
+        || (diagnostic.kind() == Diagnostic.Kind.WEAK_EVIDENCE
+            && !CommonDiagnostics.COLLECTOR_FAILED.matches(diagnostic)
+            && !CommonDiagnostics.OTHER_LEADER.matches(diagnostic));
   }
 
   /**

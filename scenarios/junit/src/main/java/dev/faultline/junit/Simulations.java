@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -143,7 +142,7 @@ public final class Simulations {
     List<Diagnostic> ofInput = new ArrayList<>();
     Scenario scenario = subject.load(overrides, ofInput::add).withoutExploreSection();
     TestDiagnostics diagnostics =
-        new TestDiagnostics(scenario, subject.protocols(), generator(scenario), ofInput);
+        new TestDiagnostics(scenario, subject.protocols(), isDrawn(scenario), ofInput);
     if (scenario.schedule().isPresent() && !isDrawn(scenario)) {
       return takeSchedule(scenario, diagnostics);
     }
@@ -193,14 +192,10 @@ public final class Simulations {
     return seed -> seed == minimal.seed() ? minimal : plain.withSeed(seed);
   }
 
-  private Optional<Swarm> generator(Scenario scenario) {
-    return isDrawn(scenario)
-        ? Optional.of(new Swarm(subject.protocols()).withHangTimeout(patience))
-        : Optional.empty();
-  }
-
   private LongFunction<Scenario> scenarioPerSeed(Scenario scenario) {
-    return generator(scenario).map(swarm -> swarm.scenarios(scenario)).orElse(scenario::withSeed);
+    return isDrawn(scenario)
+        ? new Swarm(subject.protocols()).withHangTimeout(patience).scenarios(scenario)
+        : scenario::withSeed;
   }
 
   /**

@@ -1,9 +1,10 @@
 package dev.faultline.junit;
 
+import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.swarm.CampaignDiagnostics;
-import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCounter;
@@ -16,6 +17,7 @@ import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,23 +27,23 @@ import java.util.stream.Collectors;
 final class TestDiagnostics {
   private final Scenario scenario;
   private final Protocols protocols;
-  private final Optional<Swarm> generator;
+  private final boolean isDrawn;
   private final Diagnostics beforeRuns;
   private final DiagnosticCounter ofRuns = new DiagnosticCounter();
   private boolean lostAvailability;
 
   /**
-   * @param generator present if most seeds get a generated scenario
+   * @param isDrawn whether most seeds get a generated scenario
    * @param ofInput the diagnostics of the loader
    */
   TestDiagnostics(
-      Scenario scenario, Protocols protocols, Optional<Swarm> generator, List<Diagnostic> ofInput) {
+      Scenario scenario, Protocols protocols, boolean isDrawn, List<Diagnostic> ofInput) {
     this.scenario = scenario;
     this.protocols = protocols;
-    this.generator = generator;
+    this.isDrawn = isDrawn;
     List<Diagnostic> known = new ArrayList<>(ofInput);
     known.addAll(
-        generator.isPresent()
+        isDrawn
             ? CampaignDiagnostics.beforeSearch(scenario, protocols)
             : ScenarioDiagnostics.of(scenario, protocols));
     this.beforeRuns = ScenarioDiagnostics.redacted(scenario, protocols, known);
@@ -49,14 +51,14 @@ final class TestDiagnostics {
 
   /** A second run for each seed would double the time of a test, so only errors are worth it. */
   void add(SeedRun run) {
-    if (generator.isPresent() && !run.failed()) {
+    if (isDrawn && run.result().verdict() == Verdict.PASS) {
       return;
     }
     CompletedRun completed =
         new Execution(run.scenario(), protocols, false).completed(run.result());
     lostAvailability =
         lostAvailability || (isBeyondBudget() && DiagnosticRelevance.lostAvailability(completed));
-    if (generator.isEmpty()) {
+    if (!isDrawn) {
       ofRuns.add(
           beforeRuns.policy().error().isEmpty()
               ? RunDiagnosticFinder.withoutSecondRun(completed)
@@ -69,9 +71,11 @@ final class TestDiagnostics {
   }
 
   /** Adds what {@code fuzz} reports after these seeds, if they were generated. */
-  void addAfter(Seeds passed) {
-    generator.ifPresent(
-        swarm -> ofRuns.add(CampaignDiagnostics.afterSearch(scenario, passed, swarm, protocols)));
+  void addAfter(Seeds passed, Duration hangTimeout) {
+    if (isDrawn) {
+      CancellableTasks tasks = new CancellableTasks(() -> false, 1, hangTimeout, Duration.ZERO);
+      ofRuns.add(CampaignDiagnostics.afterSearch(scenario, passed, protocols, tasks));
+    }
   }
 
   /** Logs all that are not ignored, and returns the errors as the message of a failure. */

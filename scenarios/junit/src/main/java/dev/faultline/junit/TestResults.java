@@ -161,7 +161,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   private TestResult allSeeds() {
     finished = true;
     if (failed.isEmpty() && tally.counts().total() > 0) {
-      diagnostics.addAfter(seeds.first(tally.counts().total()));
+      diagnostics.addAfter(seeds.first(tally.counts().total()), timeout);
     }
     SimulationReport report = new SimulationReport(tally.counts(), failed, tally.coverage());
     return new TestResult(

@@ -152,6 +152,11 @@ public final class CommonDiagnostics {
           "fuzz/never-drawn",
           Kind.NO_EFFECT,
           "The generated scenarios lack a fault or a value that the scenario states.");
+  public static final DiagnosticType OWN_SEED_FAILS =
+      new DiagnosticType(
+          "fuzz/own-seed-fails",
+          Kind.UNCHECKED_PROBLEM,
+          "A campaign passed, but the scenario as it is written hangs or has an unexpected violation.");
   public static final DiagnosticType SWEEP_NO_GATE =
       new DiagnosticType(
           "sweep/no-gate",

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 public final class DiagnosticTypes {
   private DiagnosticTypes() {}
 
-  /** Returns those of some classes, in the order of their ids. */
+  /** Returns the public ones of some classes, in the order of their ids. */
   public static List<DiagnosticType> declaredIn(Class<?>... owners) {
     return Stream.of(owners)
-        .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
+        .flatMap(owner -> Stream.of(owner.getFields()))
         .filter(field -> field.getType() == DiagnosticType.class)
         .map(DiagnosticTypes::valueOf)
         .sorted(Comparator.comparing(DiagnosticType::id))
@@ -22,7 +22,6 @@ public final class DiagnosticTypes {
 
   private static DiagnosticType valueOf(Field constant) {
     try {
-      constant.setAccessible(true);
       return (DiagnosticType) Objects.requireNonNull(constant.get(null));
     } catch (IllegalAccessException e) {
       throw new LinkageError(e.getMessage(), e);

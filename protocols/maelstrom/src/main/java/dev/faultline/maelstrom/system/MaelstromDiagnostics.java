@@ -10,12 +10,12 @@ public final class MaelstromDiagnostics {
           "maelstrom/option-meaning",
           Kind.EXPLANATION,
           "An option or argument of the command has another meaning than it may seem to have.");
-  static final DiagnosticType SLOW_SET_UP =
+  public static final DiagnosticType SLOW_SET_UP =
       new DiagnosticType(
           "maelstrom/slow-set-up",
           Kind.EXPLANATION,
           "The set-up of the nodes took at least 5 % of the duration, which shortened the load and the faults.");
-  static final DiagnosticType UNFINISHED_SET_UP =
+  public static final DiagnosticType UNFINISHED_SET_UP =
       new DiagnosticType(
           "maelstrom/unfinished-set-up",
           Kind.NO_EFFECT,

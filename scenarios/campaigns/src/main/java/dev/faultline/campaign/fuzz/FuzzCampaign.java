@@ -5,6 +5,7 @@ import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignVerdict;
+import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.SampledRun;
@@ -320,7 +321,10 @@ public final class FuzzCampaign {
         && search.counts().total() > 0
         && !listener.isCancelled()) {
       Seeds passed = plan.settings().seeds().first(search.counts().total());
-      listener.afterSearch(CampaignDiagnostics.afterSearch(scenario, passed, swarm(), protocols));
+      CancellableTasks tasks =
+          new CancellableTasks(
+              listener::isCancelled, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE);
+      listener.afterSearch(CampaignDiagnostics.afterSearch(scenario, passed, protocols, tasks));
     }
   }
 

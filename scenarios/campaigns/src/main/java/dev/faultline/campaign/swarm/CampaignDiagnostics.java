@@ -1,17 +1,23 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.campaign.CancellableTasks;
+import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticPolicy;
+import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SloSectionPruner;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.DiagnosticProvider;
 import java.util.List;
@@ -51,25 +57,50 @@ public final class CampaignDiagnostics {
   /**
    * Returns those of a run of the scenario's own seed, so that every campaign and merge of shards
    * reports the same. That run can be longer than all generated ones together, so it is left out if
-   * no seed had the stated faults and load, and no diagnostic is an error.
+   * no seed had the stated length and load, and no diagnostic is an error.
    *
    * @param passed the seeds of a campaign without failures
    */
   public static List<Diagnostic> afterSearch(
-      Scenario scenario, Seeds passed, Swarm swarm, Protocols protocols) {
+      Scenario scenario, Seeds passed, Protocols protocols, CancellableTasks tasks) {
     boolean listsErrors = !DiagnosticPolicy.in(scenario.extensions()).error().isEmpty();
     if (!(listsErrors || ranStatedParts(scenario, passed)) || !dependsOnRun(scenario, protocols)) {
       return List.of();
     }
-    SeedRun run = swarm.runAsWritten(scenario);
-    return RunDiagnosticFinder.ofOwnSeed(
-        new Execution(run.scenario(), protocols, false).completed(run.result()));
+    Scenario written =
+        SloSectionPruner.prune(
+            PinnedScenarioSections.of(scenario, protocols).asWritten(scenario.seed(), false));
+    try {
+      return tasks
+          .one(watchdog -> new SeedRunner(protocols).withListener(watchdog).run(written))
+          .map(run -> ofRun(scenario, run, protocols))
+          .orElse(List.of());
+    } catch (HangException stuck) {
+      return List.of(ownSeedFails(scenario, "hangs"));
+    }
+  }
+
+  private static List<Diagnostic> ofRun(Scenario scenario, SeedRun run, Protocols protocols) {
+    CompletedRun completed =
+        new Execution(run.scenario(), protocols, false).completed(run.result());
+    Stream<Diagnostic> violated =
+        run.result().violations().stream()
+            .filter(any -> !(scenario.expect() instanceof Expectation.Broken))
+            .limit(1)
+            .map(violation -> ownSeedFails(scenario, "violates " + violation.check()));
+    return Stream.concat(violated, RunDiagnosticFinder.ofOwnSeed(completed).stream()).toList();
+  }
+
+  private static Diagnostic ownSeedFails(Scenario scenario, String how) {
+    return CommonDiagnostics.OWN_SEED_FAILS
+        .of("as it is written, with seed " + scenario.seed() + ", the scenario " + how)
+        .withRemedy("use the command run to see why");
   }
 
   private static boolean ranStatedParts(Scenario scenario, Seeds seeds) {
     return BaseScenarioSeedSelector.applies(scenario)
         ? BaseScenarioSeedSelector.next(seeds.first()) - seeds.first() < seeds.count()
-        : scenario.workload().isPresent() || !scenario.faults().isEmpty();
+        : PinnedScenarioSections.of(scenario).duration();
   }
 
   /** Returns whether a run can show an idle fault, or diagnostics of the system. */

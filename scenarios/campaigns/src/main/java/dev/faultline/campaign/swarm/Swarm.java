@@ -128,19 +128,8 @@ public final class Swarm {
     return new GuidedScenarios(
         new LearningGenerator(pinned),
         seed -> BaseScenarioSeedSelector.includes(base, seed),
-        this::probe);
-  }
-
-  /** Runs the scenario as a seed that leaves it unchanged does, but with its own seed. */
-  SeedRun runAsWritten(Scenario base) {
-    Scenario written =
-        SloSectionPruner.prune(
-            PinnedScenarioSections.of(base, protocols).asWritten(base.seed(), beyondBudget));
-    return probe(written);
-  }
-
-  private SeedRun probe(Scenario scenario) {
-    return probes.run(listener -> new SeedRunner(protocols).withListener(listener).run(scenario));
+        scenario ->
+            probes.run(listener -> new SeedRunner(protocols).withListener(listener).run(scenario)));
   }
 
   private final class LearningGenerator implements GuidedScenarios.Generator {

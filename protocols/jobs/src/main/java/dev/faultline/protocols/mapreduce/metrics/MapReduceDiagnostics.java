@@ -10,37 +10,37 @@ public final class MapReduceDiagnostics {
           "mapreduce/clock",
           Kind.DIFFERENCE,
           "A clock jumps by enough to invalidate YARN's container tokens.");
-  static final DiagnosticType RESOURCE_MANAGER =
+  public static final DiagnosticType RESOURCE_MANAGER =
       new DiagnosticType(
           "mapreduce/resource-manager",
           Kind.DIFFERENCE,
           "A job went on while the resource manager was down or unreachable.");
-  static final DiagnosticType FAILURE_DETECTION =
+  public static final DiagnosticType FAILURE_DETECTION =
       new DiagnosticType(
           "mapreduce/failure-detection",
           Kind.DIFFERENCE,
           "The loss of a worker or master was noticed sooner than in YARN.");
-  static final DiagnosticType FETCH_FAILURES =
+  public static final DiagnosticType FETCH_FAILURES =
       new DiagnosticType(
           "mapreduce/fetch-failures",
           Kind.DIFFERENCE,
           "Fetches failed in a way that delays or fails a job in Hadoop.");
-  static final DiagnosticType MASTER_HOST =
+  public static final DiagnosticType MASTER_HOST =
       new DiagnosticType(
           "mapreduce/master-host",
           Kind.DIFFERENCE,
           "A job's master outlived half of the workers or more.");
-  static final DiagnosticType TASK_OVERHEAD =
+  public static final DiagnosticType TASK_OVERHEAD =
       new DiagnosticType(
           "mapreduce/task-overhead",
           Kind.DIFFERENCE,
           "Starting containers and merging spills would add a quarter or more to a job without `overhead`.");
-  static final DiagnosticType JOB_FAILED =
+  public static final DiagnosticType JOB_FAILED =
       new DiagnosticType(
           "mapreduce/job-failed",
           Kind.EXPLANATION,
           "A job failed; it gives the cause for the first one.");
-  static final DiagnosticType OUTPUT =
+  public static final DiagnosticType OUTPUT =
       new DiagnosticType(
           "mapreduce/output",
           Kind.EXPLANATION,

@@ -25,66 +25,66 @@ public final class StreamDiagnostics {
           "stream/slot-timeout",
           Kind.DIFFERENCE,
           "Restarts are limited, and a task manager stays down for over 5 min.");
-  static final DiagnosticType REGISTRATION_TIMEOUT =
+  public static final DiagnosticType REGISTRATION_TIMEOUT =
       new DiagnosticType(
           "stream/registration-timeout",
           Kind.DIFFERENCE,
           "A task manager returned after 5 min without a job manager.");
-  static final DiagnosticType MAX_BLOCK =
+  public static final DiagnosticType MAX_BLOCK =
       new DiagnosticType(
           "stream/max-block",
           Kind.DIFFERENCE,
           "A sink waited for longer than `max.block.ms` to initialize a producer.");
-  static final DiagnosticType PARTITION_DISCOVERY =
+  public static final DiagnosticType PARTITION_DISCOVERY =
       new DiagnosticType(
           "stream/partition-discovery", Kind.DIFFERENCE, "All brokers were down for a minute.");
-  static final DiagnosticType STARTING_OFFSETS =
+  public static final DiagnosticType STARTING_OFFSETS =
       new DiagnosticType(
           "stream/starting-offsets",
           Kind.DIFFERENCE,
           "A job without checkpoints restarted, and read all input again.");
-  static final DiagnosticType FLOATING_BUFFERS =
+  public static final DiagnosticType FLOATING_BUFFERS =
       new DiagnosticType(
           "stream/floating-buffers",
           Kind.DIFFERENCE,
           "A barrier waited behind a full channel, which is longer in Flink.");
-  static final DiagnosticType SLIDING_WINDOWS =
+  public static final DiagnosticType SLIDING_WINDOWS =
       new DiagnosticType(
           "stream/sliding-windows",
           Kind.DIFFERENCE,
           "A busy subtask took `processingTime` once for several windows.");
-  static final DiagnosticType STATE_SIZE =
+  public static final DiagnosticType STATE_SIZE =
       new DiagnosticType(
           "stream/state-size",
           Kind.DIFFERENCE,
           "Windows piled up, which would lengthen Flink's checkpoints.");
-  static final DiagnosticType ZERO_COST =
+  public static final DiagnosticType ZERO_COST =
       new DiagnosticType(
           "stream/zero-cost",
           Kind.WEAK_EVIDENCE,
           "`processingTime` or `uploadTime` is 0, and the result depends on it.");
-  static final DiagnosticType UNMEASURED_EXPIRIES =
+  public static final DiagnosticType UNMEASURED_EXPIRIES =
       new DiagnosticType(
           "stream/unmeasured-expiries",
           Kind.WEAK_EVIDENCE,
           "Checkpoints expired outside the measured period.");
-  static final DiagnosticType JOB_FAILED =
+  public static final DiagnosticType JOB_FAILED =
       new DiagnosticType(
           "stream/job-failed", Kind.EXPLANATION, "The job failed; there is one for each cause.");
-  static final DiagnosticType PERMANENT_FAILURE =
+  public static final DiagnosticType PERMANENT_FAILURE =
       new DiagnosticType(
           "stream/permanent-failure", Kind.EXPLANATION, "The job failed and did not restart.");
-  static final DiagnosticType INPUT_LOST =
+  public static final DiagnosticType INPUT_LOST =
       new DiagnosticType(
           "stream/input-lost",
           Kind.EXPLANATION,
           "Kafka lost or deleted records that the job needed.");
-  static final DiagnosticType GUARANTEE =
+  public static final DiagnosticType GUARANTEE =
       new DiagnosticType(
           "stream/guarantee",
           Kind.EXPLANATION,
           "Results were lost or repeated, or records counted twice; it says what the settings allow.");
-  static final DiagnosticType INPUT_FIGURES =
+  public static final DiagnosticType INPUT_FIGURES =
       new DiagnosticType(
           "stream/input-figures",
           Kind.EXPLANATION,

@@ -6,147 +6,147 @@ import java.util.List;
 
 /** The types of diagnostic of the protocol {@code kafka}. */
 public final class KafkaDiagnostics {
-  static final DiagnosticType PRODUCER_CLOCK =
+  public static final DiagnosticType PRODUCER_CLOCK =
       new DiagnosticType(
           "kafka/producer-clock",
           Kind.DIFFERENCE,
           "A producer's clock jumps by a second or more, which would also move the timeouts of Kafka's producer.");
-  static final DiagnosticType CONSUMER_CLOCK =
+  public static final DiagnosticType CONSUMER_CLOCK =
       new DiagnosticType(
           "kafka/consumer-clock",
           Kind.DIFFERENCE,
           "A consumer's clock jumps by enough to endanger its membership in Kafka.");
-  static final DiagnosticType CONTROLLER_CLOCK =
+  public static final DiagnosticType CONTROLLER_CLOCK =
       new DiagnosticType(
           "kafka/controller-clock",
           Kind.DIFFERENCE,
           "A controller's clock jumps by enough to start or delay an election in Kafka.");
-  static final DiagnosticType DAMAGED_RECORDS =
+  public static final DiagnosticType DAMAGED_RECORDS =
       new DiagnosticType(
           "kafka/damaged-records",
           Kind.DIFFERENCE,
           "A fault can corrupt a broker's log, whose damaged records Kafka may serve.");
-  static final DiagnosticType SLOW_DISK =
+  public static final DiagnosticType SLOW_DISK =
       new DiagnosticType(
           "kafka/slow-disk",
           Kind.DIFFERENCE,
           "A slow disk delayed appends or flushes, and would do more harm in Kafka.");
-  static final DiagnosticType BROKER_THROUGHPUT =
+  public static final DiagnosticType BROKER_THROUGHPUT =
       new DiagnosticType(
           "kafka/broker-throughput",
           Kind.DIFFERENCE,
           "Each broker appended over 30 MB/s, where real disks and networks begin to matter.");
-  static final DiagnosticType SOCKET_BUFFERS =
+  public static final DiagnosticType SOCKET_BUFFERS =
       new DiagnosticType(
           "kafka/socket-buffers",
           Kind.DIFFERENCE,
           "A connection carried more in a round trip than Kafka's default socket buffers allow.");
-  static final DiagnosticType COPY_TIME =
+  public static final DiagnosticType COPY_TIME =
       new DiagnosticType(
           "kafka/copy-time",
           Kind.DIFFERENCE,
           "A wiped broker or a reassignment had to copy only the records of the run.");
-  static final DiagnosticType LOG_RECOVERY =
+  public static final DiagnosticType LOG_RECOVERY =
       new DiagnosticType(
           "kafka/log-recovery",
           Kind.DIFFERENCE,
           "A broker recovered its logs at once after an unclean shutdown, and the result can depend on that.");
-  static final DiagnosticType LEADER_CHANGE =
+  public static final DiagnosticType LEADER_CHANGE =
       new DiagnosticType(
           "kafka/leader-change",
           Kind.DIFFERENCE,
           "A broker took over 100 or more partitions within the default `leaderChange`.");
-  static final DiagnosticType SHARED_FLUSH =
+  public static final DiagnosticType SHARED_FLUSH =
       new DiagnosticType(
           "kafka/shared-flush",
           Kind.DIFFERENCE,
           "A combined node may have lost power after its controller had flushed its broker's logs.");
-  static final DiagnosticType REGISTRATION_TIMEOUT =
+  public static final DiagnosticType REGISTRATION_TIMEOUT =
       new DiagnosticType(
           "kafka/registration-timeout",
           Kind.DIFFERENCE,
           "A broker waited for its registration for longer than Kafka's does.");
-  static final DiagnosticType KEY_ORDER =
+  public static final DiagnosticType KEY_ORDER =
       new DiagnosticType(
           "kafka/key-order",
           Kind.WEAK_EVIDENCE,
           "Partitions were added, and `reordered` does not follow the keys that move.");
-  static final DiagnosticType BATCH_SPLIT =
+  public static final DiagnosticType BATCH_SPLIT =
       new DiagnosticType(
           "kafka/batch-split",
           Kind.DIFFERENCE,
           "Batches were cut to `max.message.bytes` in advance.");
-  static final DiagnosticType PRODUCER_TIMEOUT =
+  public static final DiagnosticType PRODUCER_TIMEOUT =
       new DiagnosticType(
           "kafka/producer-timeout",
           Kind.DIFFERENCE,
           "A producer can give up a request sooner than Kafka's.");
-  static final DiagnosticType MAX_BLOCK =
+  public static final DiagnosticType MAX_BLOCK =
       new DiagnosticType(
           "kafka/max-block",
           Kind.DIFFERENCE,
           "A transactional producer waited for longer than `max.block.ms`.");
-  static final DiagnosticType TRANSACTION_MARKER =
+  public static final DiagnosticType TRANSACTION_MARKER =
       new DiagnosticType(
           "kafka/transaction-marker",
           Kind.DIFFERENCE,
           "A marker waited for a leader, where Kafka can skip it.");
-  static final DiagnosticType TRANSACTION_LOG =
+  public static final DiagnosticType TRANSACTION_LOG =
       new DiagnosticType(
           "kafka/transaction-log",
           Kind.DIFFERENCE,
           "The transaction log lacked in-sync replicas or lost records, from which Kafka recovers later or never.");
-  static final DiagnosticType FENCED_PRODUCER =
+  public static final DiagnosticType FENCED_PRODUCER =
       new DiagnosticType(
           "kafka/fenced-producer",
           Kind.DIFFERENCE,
           "A producer went on after its transaction had timed out.");
-  static final DiagnosticType INITIAL_OFFSET =
+  public static final DiagnosticType INITIAL_OFFSET =
       new DiagnosticType(
           "kafka/initial-offset",
           Kind.DIFFERENCE,
           "A group without offsets began at 0, where `auto.offset.reset=latest` would skip records.");
-  static final DiagnosticType OFFSET_EXPIRY =
+  public static final DiagnosticType OFFSET_EXPIRY =
       new DiagnosticType(
           "kafka/offset-expiry",
           Kind.DIFFERENCE,
           "A group kept its offsets after 7 days without members.");
-  static final DiagnosticType BLOCKED_POLL =
+  public static final DiagnosticType BLOCKED_POLL =
       new DiagnosticType(
           "kafka/blocked-poll",
           Kind.DIFFERENCE,
           "A classic group kept polling during a long time without a coordinator.");
-  static final DiagnosticType FAILED_COMMIT =
+  public static final DiagnosticType FAILED_COMMIT =
       new DiagnosticType(
           "kafka/failed-commit",
           Kind.DIFFERENCE,
           "A consumer went on after a commit at which Kafka's throws.");
-  static final DiagnosticType STATIC_MEMBER =
+  public static final DiagnosticType STATIC_MEMBER =
       new DiagnosticType(
           "kafka/static-member",
           Kind.DIFFERENCE,
           "A static member returned within its session, which is fatal with KIP-848.");
-  static final DiagnosticType APPLICATION_START =
+  public static final DiagnosticType APPLICATION_START =
       new DiagnosticType(
           "kafka/application-start",
           Kind.DIFFERENCE,
           "A consumer restarted or took over a partition in no time.");
-  static final DiagnosticType SYNC_GROUP =
+  public static final DiagnosticType SYNC_GROUP =
       new DiagnosticType(
           "kafka/sync-group",
           Kind.DIFFERENCE,
           "A classic group rebalanced without SyncGroup, which would add 100 ms or more.");
-  static final DiagnosticType SPRING_LISTENER =
+  public static final DiagnosticType SPRING_LISTENER =
       new DiagnosticType(
           "kafka/spring-listener",
           Kind.DIFFERENCE,
           "A listener that sends records is faster or safer than Spring's.");
-  static final DiagnosticType FAULT_TARGET =
+  public static final DiagnosticType FAULT_TARGET =
       new DiagnosticType(
           "kafka/fault-target",
           Kind.WEAK_EVIDENCE,
           "The faults spared a group's coordinator or its busiest member, which are other nodes in Kafka.");
-  static final DiagnosticType UNEVEN_KEYS =
+  public static final DiagnosticType UNEVEN_KEYS =
       new DiagnosticType(
           "kafka/uneven-keys",
           Kind.EXPLANATION,
