@@ -188,7 +188,10 @@ class DiagnosticOutputsTest {
     words.add(folder.toString());
 
     assertThat(inOneLine(InProcess.run(words.toArray(String[]::new))))
-        .contains("violates raft/commit-follows-majority", "[fuzz/own-seed-fails]");
+        .contains(
+            "error as it is written",
+            "violates raft/commit-follows-majority",
+            "[fuzz/own-seed-fails]");
     words.addAll(List.of("--set", "system.flaw=null"));
     assertThat(InProcess.run(words.toArray(String[]::new)).output())
         .contains("1 seed")

@@ -99,6 +99,22 @@ class StallAtEndTest {
   }
 
   @Test
+  void aLaterHarmlessFaultDoesNotHideWhatAnEarlierOneHolds() {
+    String delayed =
+        """
+        duration: 60s
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 0 }, config: { workers: 500 } }
+        workload: { clients: 2, rate: 20/s, arrivals: constant, work: 1s, timeout: 60s }
+        network: { tcp: false }
+        faults:
+          - { at: 30s, for: 1s, network: { to: [s1, s2], latency: 29500ms } }
+        """;
+    String harmless = "  - { at: 35s, for: 24900ms, slow: { target: s1, factor: 1.001x } }";
+
+    assertThat(lost(Run.of(delayed + harmless))).isPositive().isEqualTo(lost(Run.of(delayed)));
+  }
+
+  @Test
   void refusalsShowThatASlowSystemStillServes() {
     String refusing =
         """

@@ -96,10 +96,7 @@ public record CompletedRun(
 
   /** Returns every warning and note about the scenario and this run. */
   public Diagnostics diagnostics() {
-    return ofScenario
-        .get()
-        .and(RunDiagnosticFinder.all(this))
-        .except(each -> !DiagnosticRelevance.isRelevant(each, this));
+    return DiagnosticRelevance.filter(ofScenario.get().and(RunDiagnosticFinder.all(this)), this);
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -17,8 +18,12 @@ public final class DiagnosticRelevance {
 
   private DiagnosticRelevance() {}
 
-  /** Returns whether a diagnostic helps to understand the result of its run. */
-  static boolean isRelevant(Diagnostic diagnostic, CompletedRun run) {
+  /** Returns the errors, and the diagnostics that help to understand the result of their run. */
+  public static Diagnostics filter(Diagnostics found, CompletedRun run) {
+    return found.except(each -> !isRelevant(each, run));
+  }
+
+  private static boolean isRelevant(Diagnostic diagnostic, CompletedRun run) {
     if (CommonDiagnostics.BEYOND_BUDGET.matches(diagnostic)) {
       return lostAvailability(run);
     }

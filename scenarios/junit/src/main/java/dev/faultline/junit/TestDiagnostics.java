@@ -59,10 +59,12 @@ final class TestDiagnostics {
     lostAvailability =
         lostAvailability || (isBeyondBudget() && DiagnosticRelevance.lostAvailability(completed));
     if (!isDrawn) {
-      ofRuns.add(
+      List<Diagnostic> found =
           beforeRuns.policy().error().isEmpty()
               ? RunDiagnosticFinder.withoutSecondRun(completed)
-              : RunDiagnosticFinder.all(completed));
+              : RunDiagnosticFinder.all(completed);
+      ofRuns.add(
+          DiagnosticRelevance.filter(new Diagnostics(found, beforeRuns.policy()), completed).all());
     }
   }
 

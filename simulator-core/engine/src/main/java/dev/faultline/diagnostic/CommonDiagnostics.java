@@ -156,7 +156,7 @@ public final class CommonDiagnostics {
       new DiagnosticType(
           "fuzz/own-seed-fails",
           Kind.UNCHECKED_PROBLEM,
-          "A campaign passed, but the scenario as it is written hangs or has an unexpected violation.");
+          "A campaign passed, but the scenario as it is written hangs or has an unexpected violation. It is an error if the scenario lists any.");
   public static final DiagnosticType SWEEP_NO_GATE =
       new DiagnosticType(
           "sweep/no-gate",

@@ -50,7 +50,9 @@ public record DiagnosticPolicy(
       }
     }
     // A missing diagnostic may be one of the errors.
-    if (CommonDiagnostics.COLLECTOR_FAILED.matches(diagnostic) && !error.isEmpty()) {
+    if (!error.isEmpty()
+        && (CommonDiagnostics.COLLECTOR_FAILED.matches(diagnostic)
+            || CommonDiagnostics.OWN_SEED_FAILS.matches(diagnostic))) {
       return Severity.ERROR;
     }
     return diagnostic.kind() == Diagnostic.Kind.EXPLANATION ? Severity.NOTE : Severity.WARNING;

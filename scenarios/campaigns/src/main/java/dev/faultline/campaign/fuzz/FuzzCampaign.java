@@ -25,6 +25,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.ScenarioDiagnostics;
@@ -70,6 +71,7 @@ public final class FuzzCampaign {
   private final long began = System.nanoTime();
   private long slowestRangeNanos;
   private boolean canaryFailed;
+  private boolean areErrorsUnjudged;
 
   private FuzzCampaign(FuzzPlan plan, FuzzListener listener) {
     this.plan = plan;
@@ -316,15 +318,14 @@ public final class FuzzCampaign {
   }
 
   private void diagnoseOwnSeed(CampaignResult search) {
-    if (search.endedNormally()
-        && search.groups().isEmpty()
-        && search.counts().total() > 0
-        && !listener.isCancelled()) {
+    if (search.endedNormally() && search.groups().isEmpty() && search.counts().total() > 0) {
       Seeds passed = plan.settings().seeds().first(search.counts().total());
       CancellableTasks tasks =
           new CancellableTasks(
               listener::isCancelled, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE);
       listener.afterSearch(CampaignDiagnostics.afterSearch(scenario, passed, protocols, tasks));
+      areErrorsUnjudged =
+          listener.isCancelled() && !DiagnosticPolicy.in(scenario.extensions()).error().isEmpty();
     }
   }
 
@@ -397,6 +398,9 @@ public final class FuzzCampaign {
     nondeterminism.map(NondeterministicSeed::message).ifPresent(doubts::add);
     own.ifPresent(run -> doubts.addAll(run.doubts()));
     doubts.addAll(corpus.doubts());
+    if (areErrorsUnjudged) {
+      doubts.add("interrupted before the diagnostics that are errors were judged");
+    }
     if (canaryFailed) {
       doubts.add("determinism was not checked: the runs could not be compared with a second JVM");
     }

@@ -64,7 +64,7 @@ public final class CampaignDiagnostics {
   public static List<Diagnostic> afterSearch(
       Scenario scenario, Seeds passed, Protocols protocols, CancellableTasks tasks) {
     boolean listsErrors = !DiagnosticPolicy.in(scenario.extensions()).error().isEmpty();
-    if (!(listsErrors || ranStatedParts(scenario, passed)) || !dependsOnRun(scenario, protocols)) {
+    if (!listsErrors && !(ranStatedParts(scenario, passed) && dependsOnRun(scenario, protocols))) {
       return List.of();
     }
     Scenario written =

@@ -15,6 +15,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -47,6 +48,7 @@ class FuzzCampaignTest {
     final List<String> notes = new ArrayList<>();
     volatile boolean cancelled;
     boolean interruptsAfterShrinking;
+    boolean cancelsAfterSearch;
 
     @Override
     public void searchStarted(CampaignSettings settings) {
@@ -56,6 +58,9 @@ class FuzzCampaignTest {
     @Override
     public void searchEnded() {
       calls.add("searched");
+      if (cancelsAfterSearch) {
+        cancelled = true;
+      }
     }
 
     @Override
@@ -128,6 +133,19 @@ class FuzzCampaignTest {
     assertThat(result.asExpected()).isTrue();
     assertThat(result.search().counts().total()).isEqualTo(20);
     assertThat(log.calls).containsExactly("search", "searched", "0 ready");
+  }
+
+  @Test
+  void aCampaignThatIsInterruptedBeforeItsErrorsAreJudgedIsUndecided() {
+    DiagnosticPolicy strict = new DiagnosticPolicy(List.of(), List.of("faults/no-effect"));
+    Scenario scenario = CORRECT.edited(draft -> draft.extensions = draft.extensions.with(strict));
+    log.cancelsAfterSearch = true;
+
+    assertThat(run(scenario, 20, List.of(), Optional.empty()).verdict())
+        .isEqualTo(
+            new CampaignVerdict(
+                Verdict.UNDECIDED,
+                List.of("interrupted before the diagnostics that are errors were judged")));
   }
 
   @Test
