@@ -70,8 +70,7 @@ class TimingAssumptionCheckTest {
         "{ at: 3s, duplicate: { after: 1s } }                  | make messages take 1.001 s at 3 s",
         "{ at: 3s, for: 2s, clog: { from: n1, to: n2 } }       | make messages take 2.001 s at 3 s",
         "{ at: 3s, network: { latency: 1ms..60ms } }           | make messages take 60 ms at 3 s",
-        "{ random: 1/s, for: 1s..2s, clog: { from: n1, to: n2 } } | make messages take 2.001 s at 0"
-            + " s",
+        "{ random: 1/s, for: 1s..2s, clog: { from: n1, to: n2 } } | make messages take 2.001 s",
       })
   @DisplayName(
       "faults that make messages late or lose them are told where messages have to be prompt")
