@@ -73,6 +73,15 @@ class TwoPhaseWorkflowTest {
     assertThat(figure(result, "retries")).isZero();
   }
 
+  /** Transfers wait for locks too, but do not report that. */
+  @Test
+  void anotherServiceHasNoFiguresOfLocks() {
+    RunResult result = run("workload={ service: bank, clients: 2, rate: 50/s }", "operations=[]");
+
+    assertThat(result.measurements().value("lockWaits")).isEmpty();
+    assertThat(result.measurements().value("longestInDoubt")).isPresent();
+  }
+
   @Test
   void parallelStepsOfOneParticipantAllWaitForItsLocks() {
     String steps =

@@ -33,9 +33,11 @@ import dev.faultline.protocols.twophase.WorkflowTransactionMapper;
 import dev.faultline.protocols.twophase.invariants.TwoPhaseInvariants;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ConsistencyGuarantees;
+import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
+import dev.faultline.simulation.RunDependentDeployment;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
@@ -47,14 +49,20 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 
-/** Deploys coordinators and participants. */
+/**
+ * Deploys coordinators and participants.
+ *
+ * @param placesOrders whether the run's clients use the workflow, if there is one
+ */
 record TwoPhaseDeployment(
     DeploymentSpec<TwoPhaseMessage> spec,
     TwoPhaseConfig config,
     List<NodeId> coordinators,
     Shards shards,
-    Optional<WorkflowTransactionMapper> workflow)
+    Optional<WorkflowTransactionMapper> workflow,
+    boolean placesOrders)
     implements DeclaredDeployment<TwoPhaseMessage>,
+        RunDependentDeployment,
         ConsistencyGuarantees,
         MetricCollector.Provider,
         DiagnosticProvider {
@@ -105,7 +113,14 @@ record TwoPhaseDeployment(
                 replicated.system().format(server, replicated.disk(disk));
               }
             }));
-    return new TwoPhaseDeployment(spec, config, coordinators, shards, workflow);
+    return new TwoPhaseDeployment(
+        spec, config, coordinators, shards, workflow, /* placesOrders= */ true);
+  }
+
+  @Override
+  public Deployment<?> forRun(RunSettings run) {
+    return new TwoPhaseDeployment(
+        spec, config, coordinators, shards, workflow, TwoPhaseProtocol.placesOrders(run));
   }
 
   /**
@@ -127,7 +142,8 @@ record TwoPhaseDeployment(
   @Override
   public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
     MetricCollector inDoubt = new InDoubtTimeCollector(warmUpNanos, durationNanos);
-    return workflow.isPresent()
+    // Only the steps of a workflow report their locks.
+    return workflow.isPresent() && placesOrders
         ? List.of(new WorkflowMetricCollector(warmUpNanos, durationNanos), inDoubt)
         : List.of(inDoubt);
   }

@@ -85,7 +85,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
         .orElseGet(() -> InactiveSetting.unless(false, "steps", "stepTimeout"));
   }
 
-  private static boolean placesOrders(RunSettings run) {
+  static boolean placesOrders(RunSettings run) {
     return run.workload().filter(load -> load.service().equals(OrdersService.NAME)).isPresent();
   }
 
