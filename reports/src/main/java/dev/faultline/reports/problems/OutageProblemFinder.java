@@ -19,11 +19,12 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds outages that go beyond a brief failover, and service that did not recover. */
 record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
-  /** An outage of this length is reported, however long the run is. */
+  /** A partial outage of this length is reported, however long the run is. */
   private static final long LONG_NANOS = 30_000_000_000L;
 
   /**
@@ -39,7 +40,7 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
     }
     List<FaultImpact> impacts = result.impacts();
     MeasuredOutages outages = MeasuredOutages.of(levels());
-    Optional<OutageGroup> partial = worstIfLong(outages.partial());
+    Optional<OutageGroup> partial = worst(outages.partial(), this::isLongPartial);
     // A partial outage that lasts until the end says more exactly what did not recover.
     boolean endsInPartialOutage =
         partial.filter(group -> !isOver(group)).isPresent()
@@ -47,7 +48,8 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
     Optional<UncheckedProblem> recovery =
         neverRecovered(endsInPartialOutage ? List.of() : impacts)
             .or(() -> reportsLosses ? Optional.empty() : longOutage(impacts))
-            .or(() -> worstIfLong(outages.total()).map(total -> outage(total, impacts)));
+            .or(() ->
+                worst(outages.total(), this::exceedsFailover).map(total -> outage(total, impacts)));
     boolean suggestsGate = recovery.flatMap(UncheckedProblem::gate).isPresent();
     return Stream.of(
             recovery, partial.map(group -> outage(group, suggestsGate ? List.of() : impacts)))
@@ -121,16 +123,25 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
                 TIME_TO_RECOVER, outage.inWords(), Optional.empty(), Optional.empty()));
   }
 
-  private Optional<OutageGroup> worstIfLong(List<SubjectOutage> outages) {
-    return OutageGroup.of(outages).stream().filter(this::isLong).findFirst();
+  private static Optional<OutageGroup> worst(
+      List<SubjectOutage> outages, Predicate<OutageGroup> isReported) {
+    return OutageGroup.of(outages).stream().filter(isReported).findFirst();
   }
 
-  private boolean isLong(OutageGroup group) {
-    SubjectOutage longest = group.outages().getFirst();
-    long nanos = longest.to() - Math.max(measuredFrom(), longest.from());
+  private boolean exceedsFailover(OutageGroup group) {
+    return measuredLength(group) > BRIEF_NANOS;
+  }
+
+  private boolean isLongPartial(OutageGroup group) {
+    long nanos = measuredLength(group);
     return isOver(group)
         ? nanos > LONG_NANOS || ProblemThresholds.isNotable(nanos, measuredNanos())
-        : nanos > BRIEF_NANOS;
+        : exceedsFailover(group);
+  }
+
+  private long measuredLength(OutageGroup group) {
+    SubjectOutage longest = group.outages().getFirst();
+    return longest.to() - Math.max(measuredFrom(), longest.from());
   }
 
   private static boolean isOver(OutageGroup group) {

@@ -331,6 +331,20 @@ class UncheckedProblemsTest {
         .contains("s, after the kill fault at 8 s");
   }
 
+  @ParameterizedTest
+  @CsvSource({"4s, PASS  case  seed 1", "7s, PASS  but no operation succeeded from 5"})
+  void aTotalOutageBeyondAFailoverIsReportedHoweverLongTheRunIs(String down, String headline) {
+    String scenario =
+        """
+        duration: 200s
+        system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
+        workload: { clients: 1, rate: 10/s, arrivals: constant, work: 1ms }
+        faults: [{ at: 5050ms, for: %s, kill: { target: s1 } }]
+        """;
+
+    assertThat(run(scenario.formatted(down)).out()).startsWith(headline);
+  }
+
   @Test
   void aPartialOutageIsNotCalledAnOutageOfTheService() {
     assertThat(run(CUT_OFF.formatted("")).out()).doesNotContain("service never recovered");
