@@ -53,7 +53,11 @@ class CommonDiagnosticIdsTest {
           load/no-effect              | RAFT     | workload={ clients: 1, arrivals: { times: [1s, 2s] } } | duration=2001ms
           network/implausible-latency | RAFT     | network={ regions: { eu: [n1], us: [c1] }, matrix: { eu: { us: 900us } } } | network.matrix.eu.us=1ms
           network/no-effect           | RAFT     | network={ tcp: true, fifo: true } | network.tcp=false
+          network/no-effect           | RAFT     | network.links=[{ from: n1, latency: 2ms }, { from: n1, to: c1, loss: 1% }] | network.links[1].from=[n1, c1]
+          network/no-effect           | RAFT     | network.delays=[{ messages: [AppendEntries, RequestVote], by: 1ms }] | system.nodes=3
           network/too-slow            | RAFT     | system.nodes=3 network.latency=150ms | network.latency=140ms
+          settings/no-effect          | RAFT     | system.upgrade={ heartbeat: 20ms } | faults=[{ at: 1s, for: 100ms, upgrade: { target: n1 } }]
+          settings/no-effect          | RAFT     | system.upgrade={ heartbeat: 20ms } | fuzz.keep=[system]
           settings/override           | SERVICES | system.config.services.api.endpoints.gett.cpu=1ms | system.config.services.api.endpoints.gett=null
           settings/unsuitable         | MQTT     | network.loss=1% | network.tcp=true
           settings/unsuitable-default | MQTT     | network.loss=1% | system.config.cleanSession=false

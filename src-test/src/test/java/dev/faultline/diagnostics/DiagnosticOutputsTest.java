@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -178,24 +180,91 @@ class DiagnosticOutputsTest {
         .contains("pause n1: the target was down");
   }
 
-  /** The generated seeds have no faults, without which this flaw is harmless. */
+  /** Seed 51 also runs the stated crash, after which this flaw happens to be harmless. */
   @Test
-  void aCampaignThatPassesSaysThatTheScenarioAsWrittenFails() {
-    String command =
-        "fuzz raft/flaw-r14-stuck-commit --seeds 2..2 --no-canary --set expect=pass --set fuzz.faults=[]"
-            + " --set fuzz.keep=[system,network] --set fuzz.duration=1s --set diagnostics.error=[settings/override] --out";
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.add(folder.toString());
+  void aCampaignFailsIfItsOwnSeedDoes() throws IOException {
+    Done done = fuzzStuckCommit();
 
-    assertThat(inOneLine(InProcess.run(words.toArray(String[]::new))))
+    assertThat(done.exit()).isOne();
+    assertThat(inOneLine(done))
         .contains(
-            "error as it is written",
+            "1 passed",
+            "error as it is written, with seed 3",
             "violates raft/commit-follows-majority",
             "[fuzz/own-seed-fails]");
-    words.addAll(List.of("--set", "system.flaw=null"));
-    assertThat(InProcess.run(words.toArray(String[]::new)).output())
-        .contains("1 seed")
-        .doesNotContain("fuzz/own-seed-fails");
+    assertThat(fuzzStuckCommit("--set=diagnostics.ignore=[fuzz]").exit()).isOne();
+    assertThat(fuzzStuckCommit("--set=diagnostics.ignore=[fuzz/own-seed-fails]").exit()).isZero();
+    assertThat(fuzzStuckCommit("--set=system.flaw=null").exit()).isZero();
+  }
+
+  private Done fuzzStuckCommit(String... options) throws IOException {
+    String scenario =
+        """
+        seed: 3
+        duration: 4s
+        system: { protocol: raft, nodes: 3, flaw: R14 }
+        network: { latency: 1ms..5ms }
+        workload: { clients: 4, rate: 30/s }
+        faults: [{ at: 2s, for: 1s, crash: { target: leader } }]
+        """;
+    Path file = Files.writeString(folder.resolve("stuck.yaml"), scenario);
+    Stream<String> command =
+        Stream.of("fuzz", file.toString(), "--seeds=51..51", "--no-canary", "--out=" + folder);
+    return InProcess.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+  }
+
+  @Test
+  void aCampaignJudgesTheEvidenceOfTheGatesThatItKeeps() throws IOException {
+    String fuzz =
+        "fuzz --seeds 2..2 --no-canary --set=fuzz.keep=[checks,system,network,workload] --set=fuzz.faults=[]";
+    String id = CommonDiagnostics.WEAK_EVIDENCE.id();
+    String policy = "error: [" + id + "]";
+
+    Done done = run(fuzz, policy, "--set=checks=[{availability: {atLeast: 99.9%}}]");
+
+    assertThat(done.exit()).isOne();
+    assertThat(inOneLine(done)).contains("availability held on weak evidence", id);
+    assertThat(run(fuzz, policy, "--set=checks=[{availability: {atLeast: 50%}}]").exit()).isZero();
+  }
+
+  /** Its seeds draw the system and the network, so that these are no warnings of a campaign. */
+  @ParameterizedTest
+  @CsvSource({
+    "settings/no-effect, system.config.clockError=5%",
+    "network/too-slow, network.latency=400ms"
+  })
+  void aCampaignJudgesErrorsAboutThePartsThatItDraws(String id, String cause) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("raft.yaml"), "{ duration: 1s, system: { protocol: raft } }");
+    Function<String, Done> fuzz =
+        errors ->
+            InProcess.run(
+                "fuzz",
+                file.toString(),
+                "--seeds=2..2",
+                "--no-canary",
+                "--out=" + folder,
+                "--set=" + cause,
+                "--set=diagnostics.error=" + errors);
+
+    Done done = fuzz.apply("[" + id + "]");
+
+    assertThat(done.exit()).isOne();
+    assertThat(done.output()).contains(id);
+    assertThat(fuzz.apply("[]").output()).doesNotContain(id);
+  }
+
+  @Test
+  void aCampaignDoesNotPassIfABoundKeepsItFromJudgingErrors() throws IOException {
+    String fuzz =
+        "fuzz --seeds 2..2 --no-canary --set=duration=1h --set=fuzz.duration=1s --set=bounds.events=20000";
+
+    Done done = run(fuzz, "error: [faults/no-effect]");
+
+    assertThat(done.exit()).isOne();
+    assertThat(inOneLine(done)).contains("ends early", "[fuzz/own-seed-fails]");
+    assertThat(run(fuzz, "").exit()).isZero();
   }
 
   @Test

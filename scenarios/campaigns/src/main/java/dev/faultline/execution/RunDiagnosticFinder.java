@@ -12,6 +12,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.metrics.Gate;
+import dev.faultline.network.IdleDelays;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblemFinder;
 import dev.faultline.simulation.RunResult;
@@ -43,7 +44,7 @@ public final class RunDiagnosticFinder {
     return Stream.of(
             run.timeoutWarning().stream().map(CommonDiagnostics.LOAD_TIMEOUT::of),
             ClientLoadDiagnostics.ofBottlenecks(run),
-            idleBandwidth(run.result()).stream(),
+            idleNetworkSettings(run),
             ofSystem(run.result()).stream(),
             worstCases(run))
         .flatMap(each -> each)
@@ -61,10 +62,23 @@ public final class RunDiagnosticFinder {
 
   /** Returns those that a campaign reports about a run of its scenario with its own seed. */
   public static List<Diagnostic> ofOwnSeed(CompletedRun run) {
-    Stream<Diagnostic> idle =
-        UncheckedProblemFinder.idleFaults(run.result(), run.names()).stream()
-            .map(UncheckedProblem::diagnostic);
-    return Stream.concat(ofSystem(run.result()).stream(), idle).toList();
+    return Stream.of(
+            ofSystem(run.result()).stream(),
+            weakGates(run),
+            idleNetworkSettings(run),
+            UncheckedProblemFinder.idleFaults(run.result(), run.names()).stream()
+                .map(UncheckedProblem::diagnostic))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  /** Without gates, this saves the second run that the other problems need. */
+  private static Stream<Diagnostic> weakGates(CompletedRun run) {
+    return run.scenario().thresholds().isEmpty()
+        ? Stream.empty()
+        : run.problems().stream()
+            .map(UncheckedProblem::diagnostic)
+            .filter(CommonDiagnostics.WEAK_EVIDENCE::matches);
   }
 
   /** Returns those of the system and its checkers, which also hold for a seed of a campaign. */
@@ -80,6 +94,23 @@ public final class RunDiagnosticFinder {
                     CommonDiagnostics.WEAK_EVIDENCE
                         .of(check.name() + " held with a warning: " + text)
                         .withSubject(check.name())));
+  }
+
+  private static Stream<Diagnostic> idleNetworkSettings(CompletedRun run) {
+    return Stream.concat(idleBandwidth(run.result()).stream(), idleDelays(run));
+  }
+
+  /** A stored scenario may have delays that a campaign drew. */
+  private static Stream<Diagnostic> idleDelays(CompletedRun run) {
+    return run.result().readings().figures().stream()
+        .filter(any -> !run.scenario().isStored())
+        .flatMap(figures -> figures.attached(IdleDelays.class).stream())
+        .flatMap(idle -> idle.entries().stream())
+        .map(delay -> String.join(" or ", delay.messages()))
+        .map(types ->
+            CommonDiagnostics.NETWORK_NO_EFFECT
+                .of("an entry of network.delays had no effect: no " + types + " was sent")
+                .withSubject("delay of " + types));
   }
 
   private static Optional<Diagnostic> idleBandwidth(RunResult result) {

@@ -9,6 +9,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScheduleOverrides;
 import dev.faultline.scenario.SettingDiagnostics;
+import dev.faultline.scenario.ShadowedLinks;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.ByzantineBudgetCheck;
@@ -58,6 +59,7 @@ public final class ScenarioDiagnostics {
                 SettingDiagnostics.of(scenario, run, protocols).stream(),
                 CheckDiagnostics.of(scenario, run, protocols),
                 TimeoutPrecheck.of(run.settings(), run.deployment()).stream(),
+                new ShadowedLinks(scenario.network().links()).diagnostics(),
                 WorkloadDiagnostics.of(scenario),
                 ofFaults(scenario, run, protocols));
     return all.flatMap(each -> each).toList();

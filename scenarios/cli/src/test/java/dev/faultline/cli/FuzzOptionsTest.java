@@ -28,6 +28,12 @@ class FuzzOptionsTest extends Fuzzing {
   }
 
   @Test
+  void aStatedSeedDoesNotSelectThoseOfTheCampaign() {
+    assertThat(fuzz(shell.scenario(SOUND, CALM), "--seeds", "2", "--set", "seed=9").complaints())
+        .contains("--set seed=9 sets only the scenario's own seed; --seeds selects");
+  }
+
+  @Test
   void whatTheScenarioAsksForAndIsNotDrawnIsSaid() {
     Path scenario =
         shell.scenario(SOUND, "fuzz: { keep: [system, network], faults: [drop, wipe] }");

@@ -35,6 +35,7 @@ class NetworkLossSummaryTest {
           raft     | loss: 0.5%, corrupt: 1%          | 0.5 % of messages lost, 1 % corrupted, not retransmitted
           raft     | loss: 2%, tcp: true              | 2 % of messages lost, retransmitted by TCP
           raft     | links: [{ from: n1, loss: 10% }] | up to 10 % of messages lost, not retransmitted
+          raft     | links: [{ from: n1, loss: 10% }, { from: n1, to: n2, loss: 90% }] | up to 10 % of messages lost, not retransmitted
           raft     | burst: { good: 9s, bad: 1s, loss: 90% } | 90 % of messages lost in bursts, not retransmitted
           """)
   void oneRowHasTheLossAndTheTransport(String protocol, String network, String row) {

@@ -3,11 +3,13 @@ package dev.faultline.scenario;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.fault.Effect;
 import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.simulation.DiagnosticLookup;
 import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import java.util.List;
@@ -37,11 +39,27 @@ public final class SettingDiagnostics {
             stated.stream()
                 .flatMap(paths ->
                     ofStated(protocols.guarded(system.protocol()), system, paths, run.settings())),
+            stated.flatMap(any -> idleUpgrade(scenario, run.settings())).stream(),
             run.deployment().misfits(run.settings()).stream()
                 .map(misfit -> diagnostic(CommonDiagnostics.SETTING_UNSUITABLE, misfit, renamed)),
             DiagnosticLookup.beforeRun(run.deployment(), run.settings(), isDefault).stream())
         .flatMap(all -> all)
         .toList();
+  }
+
+  /** A scenario that is written for campaigns leaves the fault to them. */
+  private static Optional<Diagnostic> idleUpgrade(Scenario scenario, RunSettings run) {
+    return scenario.system().upgrade().isPresent()
+            && scenario.fuzz().isEmpty()
+            && !PlannedFaults.of(run).has(Effect.Upgrade.class)
+        ? Optional.of(noEffect("system.upgrade", "a fault that upgrades a server"))
+        : Optional.empty();
+  }
+
+  private static Diagnostic noEffect(String name, String needs) {
+    return CommonDiagnostics.SETTING_NO_EFFECT
+        .of(name + " has no effect: it needs " + needs)
+        .withSubject(name);
   }
 
   private static Diagnostic diagnostic(
@@ -93,9 +111,6 @@ public final class SettingDiagnostics {
                         ? paths.getFirst()
                         : setting.name())
                 .map(renamed::currentPath);
-    return subject.map(name ->
-        CommonDiagnostics.SETTING_NO_EFFECT
-            .of(name + " has no effect: it needs " + setting.needs())
-            .withSubject(name));
+    return subject.map(name -> noEffect(name, setting.needs()));
   }
 }

@@ -156,7 +156,7 @@ public final class CommonDiagnostics {
       new DiagnosticType(
           "fuzz/own-seed-fails",
           Kind.UNCHECKED_PROBLEM,
-          "A campaign passed, but the scenario as it is written hangs or has an unexpected violation. It is an error if the scenario lists any.");
+          "A campaign passed, but the scenario's own seed hangs, has an unexpected violation, or ends before the listed errors can be judged. Gates count only if `fuzz.keep` has `checks`. It is an error unless this id is ignored.");
   public static final DiagnosticType SWEEP_NO_GATE =
       new DiagnosticType(
           "sweep/no-gate",

@@ -41,6 +41,10 @@ public record DiagnosticPolicy(
   }
 
   public Severity severity(Diagnostic diagnostic) {
+    // A proven failure must not pass because its group is ignored for another id.
+    if (CommonDiagnostics.OWN_SEED_FAILS.matches(diagnostic) && !ignore.contains(diagnostic.id())) {
+      return Severity.ERROR;
+    }
     for (String name : List.of(diagnostic.id(), group(diagnostic.id()))) {
       if (error.contains(name)) {
         return Severity.ERROR;
@@ -50,9 +54,7 @@ public record DiagnosticPolicy(
       }
     }
     // A missing diagnostic may be one of the errors.
-    if (!error.isEmpty()
-        && (CommonDiagnostics.COLLECTOR_FAILED.matches(diagnostic)
-            || CommonDiagnostics.OWN_SEED_FAILS.matches(diagnostic))) {
+    if (!error.isEmpty() && CommonDiagnostics.COLLECTOR_FAILED.matches(diagnostic)) {
       return Severity.ERROR;
     }
     return diagnostic.kind() == Diagnostic.Kind.EXPLANATION ? Severity.NOTE : Severity.WARNING;

@@ -7,16 +7,24 @@ import dev.faultline.random.Sampler;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Hash;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Draws the {@linkplain MessageDelay delays by message type}. */
 final class MessageDelaySampler {
   private final Map<String, Sampler> byType = new HashMap<>();
+  private final List<MessageDelay> delays;
+
+  /** The types with a delay that were sent; never iterated. */
+  private final Set<String> sent = new HashSet<>();
+
   private final Choices choices;
   private final Ordinals ordinals;
 
   MessageDelaySampler(List<MessageDelay> delays, Choices choices, Ordinals ordinals) {
+    this.delays = delays;
     this.choices = choices;
     this.ordinals = ordinals;
     for (MessageDelay delay : delays) {
@@ -34,8 +42,16 @@ final class MessageDelaySampler {
     if (sampler == null) {
       return 0;
     }
+    sent.add(type.name());
     // With the type in its key, the draw is independent of that of the link's latency.
     long who = Hash.combine(Hash.combine(from.key(), to.key()), type.key());
     return sampler.sample(choices.bits(Decision.DELAY, who, now, ordinals.next(who, now)));
+  }
+
+  IdleDelays idle() {
+    return new IdleDelays(
+        delays.stream()
+            .filter(each -> each.messages().stream().noneMatch(sent::contains))
+            .toList());
   }
 }

@@ -159,6 +159,11 @@ public final class Network implements Receiver {
     return lastQueuedArrival == 0 && !hasLimitedTransfer && settings.hasBandwidth();
   }
 
+  /** Returns the delays by message type that have not applied so far; empty without any delays. */
+  public Optional<IdleDelays> idleDelays() {
+    return Optional.ofNullable(delays).map(MessageDelaySampler::idle);
+  }
+
   /** Returns the locations of the nodes in a network with these settings. */
   public static Topology topology(NetworkSettings settings, Placement placement) {
     return new RoutingTable(settings, placement).topology();

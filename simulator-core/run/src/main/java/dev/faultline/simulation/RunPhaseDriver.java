@@ -112,6 +112,7 @@ final class RunPhaseDriver {
     LazyMeasurements figures = ending.readings().figures().orElseThrow();
     figures.attach(new StallDiagnosis(diagnosis));
     simulation.schedule().ifPresent(runner -> figures.attach(runner.progress()));
+    simulation.network().idleDelays().filter(any -> now >= planned).ifPresent(figures::attach);
     return RunResult.builder(settings.seed(), verdict(), ending)
         .findings(invariantRunner.violations(), checks, undecided)
         .duration(planned)

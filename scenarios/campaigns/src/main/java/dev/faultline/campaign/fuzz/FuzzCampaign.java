@@ -25,7 +25,6 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.ScenarioDiagnostics;
@@ -324,8 +323,7 @@ public final class FuzzCampaign {
           new CancellableTasks(
               listener::isCancelled, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE);
       listener.afterSearch(CampaignDiagnostics.afterSearch(scenario, passed, protocols, tasks));
-      areErrorsUnjudged =
-          listener.isCancelled() && !DiagnosticPolicy.in(scenario.extensions()).error().isEmpty();
+      areErrorsUnjudged = listener.isCancelled() && CampaignDiagnostics.listsErrors(scenario);
     }
   }
 

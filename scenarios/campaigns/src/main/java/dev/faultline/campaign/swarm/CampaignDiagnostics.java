@@ -5,6 +5,7 @@ import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticPolicy;
@@ -20,7 +21,9 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SloSectionPruner;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.DiagnosticProvider;
+import dev.faultline.simulation.RunResult;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -39,19 +42,25 @@ public final class CampaignDiagnostics {
         .toList();
   }
 
-  /** Returns the diagnostics of {@code run}, if any seed keeps a part of the scenario. */
+  /** Returns the diagnostics of {@code run} that are errors, or about a part that a seed keeps. */
   private static List<Diagnostic> ofKeptParts(Scenario scenario, Protocols protocols) {
-    boolean keepsSections = scenario.fuzz().filter(fuzz -> !fuzz.keep().isEmpty()).isPresent();
-    if (!keepsSections && !BaseScenarioSeedSelector.applies(scenario)) {
+    PinnedScenarioSections pinned = PinnedScenarioSections.of(scenario);
+    boolean keepsNothing = pinned.listed().isEmpty() && !BaseScenarioSeedSelector.applies(scenario);
+    if (keepsNothing && !listsErrors(scenario)) {
       return List.of();
     }
-    PinnedScenarioSections pinned = PinnedScenarioSections.of(scenario);
-    boolean keepsSystem = pinned.includes(Kept.SYSTEM);
     Scenario checked = scenario.edited(draft -> draft.checks = pinned.checks());
-    return ScenarioDiagnostics.of(checked, protocols).stream()
+    boolean keepsSystem = pinned.includes(Kept.SYSTEM);
+    return ScenarioDiagnostics.of(checked, protocols, List.of())
+        .except(each -> keepsNothing)
         // Other seeds draw the modes in which an inactive setting or flaw takes effect.
-        .filter(each -> keepsSystem || !CommonDiagnostics.SETTING_NO_EFFECT.matches(each))
-        .toList();
+        .except(each -> !keepsSystem && CommonDiagnostics.SETTING_NO_EFFECT.matches(each))
+        .all();
+  }
+
+  /** Returns whether the scenario makes any diagnostic an error. */
+  public static boolean listsErrors(Scenario scenario) {
+    return !DiagnosticPolicy.in(scenario.extensions()).error().isEmpty();
   }
 
   /**
@@ -63,8 +72,8 @@ public final class CampaignDiagnostics {
    */
   public static List<Diagnostic> afterSearch(
       Scenario scenario, Seeds passed, Protocols protocols, CancellableTasks tasks) {
-    boolean listsErrors = !DiagnosticPolicy.in(scenario.extensions()).error().isEmpty();
-    if (!listsErrors && !(ranStatedParts(scenario, passed) && dependsOnRun(scenario, protocols))) {
+    if (!listsErrors(scenario)
+        && !(ranStatedParts(scenario, passed) && dependsOnRun(scenario, protocols))) {
       return List.of();
     }
     Scenario written =
@@ -83,12 +92,22 @@ public final class CampaignDiagnostics {
   private static List<Diagnostic> ofRun(Scenario scenario, SeedRun run, Protocols protocols) {
     CompletedRun completed =
         new Execution(run.scenario(), protocols, false).completed(run.result());
-    Stream<Diagnostic> violated =
-        run.result().violations().stream()
-            .filter(any -> !(scenario.expect() instanceof Expectation.Broken))
-            .limit(1)
-            .map(violation -> ownSeedFails(scenario, "violates " + violation.check()));
-    return Stream.concat(violated, RunDiagnosticFinder.ofOwnSeed(completed).stream()).toList();
+    return Stream.concat(
+            failure(scenario, run.result()).map(how -> ownSeedFails(scenario, how)).stream(),
+            RunDiagnosticFinder.ofOwnSeed(completed).stream())
+        .toList();
+  }
+
+  private static Optional<String> failure(Scenario scenario, RunResult result) {
+    if (!result.violations().isEmpty()) {
+      return scenario.expect() instanceof Expectation.Broken
+          ? Optional.empty()
+          : Optional.of("violates " + result.violations().getFirst().check());
+    }
+    boolean hitBound = result.end() < result.duration() && result.verdict() == Verdict.UNDECIDED;
+    return hitBound && listsErrors(scenario)
+        ? Optional.of("ends early, so the diagnostics that are errors were not judged")
+        : Optional.empty();
   }
 
   private static Diagnostic ownSeedFails(Scenario scenario, String how) {
@@ -103,10 +122,11 @@ public final class CampaignDiagnostics {
         : PinnedScenarioSections.of(scenario).duration();
   }
 
-  /** Returns whether a run can show an idle fault, or diagnostics of the system. */
+  /** Returns whether a run can show an idle fault, a weak gate, or diagnostics of the system. */
   private static boolean dependsOnRun(Scenario scenario, Protocols protocols) {
     Deployment<?> system = protocols.deploy(scenario.system());
     return !scenario.faults().isEmpty()
+        || PinnedScenarioSections.of(scenario).keepsGates()
         || system.capability(DiagnosticProvider.class).isPresent()
         || system.capability(MetricCollector.Provider.class).isPresent();
   }

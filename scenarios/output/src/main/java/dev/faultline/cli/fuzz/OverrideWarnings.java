@@ -30,6 +30,13 @@ public final class OverrideWarnings {
    */
   public static Optional<String> warning(
       String override, String name, Supplier<Scenario> without, Scenario with, Swarm swarm) {
+    // The scenario's own seed is not drawn, and can run before or after the search.
+    if (override.startsWith("seed=")) {
+      return Optional.of(
+          "--set "
+              + override
+              + " sets only the scenario's own seed; --seeds selects those of the campaign");
+    }
     // Most overrides need no more than the first seed.
     Supplier<Stream<Scenario>> drawn =
         () -> LongStream.rangeClosed(1, SAMPLE).mapToObj(seed -> swarm.draw(with, seed));

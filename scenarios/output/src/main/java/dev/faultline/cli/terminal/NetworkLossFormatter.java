@@ -4,6 +4,7 @@ import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.scenario.NetworkSection;
+import dev.faultline.scenario.ShadowedLinks;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,12 +28,13 @@ final class NetworkLossFormatter {
   /** Returns one line, or none if the network loses nothing. */
   static List<String> of(CompletedRun run) {
     NetworkSection network = run.scenario().network();
+    List<NetworkSection.Link> links = new ShadowedLinks(network.links()).effective();
     List<String> parts = new ArrayList<>();
     Share inBursts = network.burst().map(BurstLoss::loss).orElse(Share.NONE);
-    add(parts, "lost", network.loss(), network, NetworkSection.Link::loss);
-    add(parts, "lost in bursts", inBursts, network, link -> link.burst().map(BurstLoss::loss));
+    add(parts, "lost", network.loss(), links, NetworkSection.Link::loss);
+    add(parts, "lost in bursts", inBursts, links, link -> link.burst().map(BurstLoss::loss));
     boolean loses = !parts.isEmpty() || network.checksums();
-    add(parts, "corrupted", network.corrupt(), network, NetworkSection.Link::corrupt);
+    add(parts, "corrupted", network.corrupt(), links, NetworkSection.Link::corrupt);
     if (parts.isEmpty()) {
       return List.of();
     }
@@ -46,10 +48,10 @@ final class NetworkLossFormatter {
       List<String> parts,
       String fate,
       Share usual,
-      NetworkSection network,
+      List<NetworkSection.Link> links,
       Function<NetworkSection.Link, Optional<Share>> ofLink) {
     List<Share> shares = new ArrayList<>(List.of(usual));
-    network.links().forEach(link -> ofLink.apply(link).ifPresent(shares::add));
+    links.forEach(link -> ofLink.apply(link).ifPresent(shares::add));
     Share most = shares.stream().max(Comparator.comparingDouble(Share::value)).orElseThrow();
     if (!most.isNone()) {
       parts.add(
