@@ -76,7 +76,7 @@ class WorkloadTimeoutTest {
     CompletedRun run = run(scenario);
 
     if (longer.isPresent() && timedOut(run) > 0) {
-      assertThat(run.timeoutWarning().orElseThrow())
+      assertThat(run.timeoutWarning().orElseThrow().text())
           .contains(
               "workload.timeout is " + Durations.words(limit),
               "(" + Durations.words(longer.get()) + ")");
@@ -107,7 +107,7 @@ class WorkloadTimeoutTest {
 
   @Test
   void theWarningNamesTheSystemsSettings() {
-    assertThat(run(load(SLOW_READS)).timeoutWarning().orElseThrow())
+    assertThat(run(load(SLOW_READS)).timeoutWarning().orElseThrow().text())
         .contains("workload.timeout is 2 s,", "read_request_timeout (5 s)");
     assertThat(
             run(load(
@@ -115,18 +115,20 @@ class WorkloadTimeoutTest {
                     "semantics=6",
                     "faults=[{ at: 5s, pause: { target: brokers } }]"))
                 .timeoutWarning()
-                .orElseThrow())
+                .orElseThrow()
+                .text())
         .contains("delivery.timeout.ms (120 s)");
     assertThat(
             run(load(defaults("services"), "faults=[{ at: 5s, network: { latency: 20s } }]"))
                 .timeoutWarning()
-                .orElseThrow())
+                .orElseThrow()
+                .text())
         .containsPattern("ingress.edges.\\w+.timeout \\(15 s\\)");
   }
 
   @Test
   void aStatedTimeoutIsNotCalledTheDefault() {
-    assertThat(run(load(SLOW_READS, "workload.timeout=2s")).timeoutWarning().orElseThrow())
+    assertThat(run(load(SLOW_READS, "workload.timeout=2s")).timeoutWarning().orElseThrow().text())
         .doesNotContain("default");
   }
 
@@ -140,7 +142,11 @@ class WorkloadTimeoutTest {
 
   @Test
   void aRunInWhichEveryOperationTimesOutSaysWhy() {
-    assertThat(run(load(defaults("raft"), "workload.timeout=1us")).timeoutWarning().orElseThrow())
+    assertThat(
+            run(load(defaults("raft"), "workload.timeout=1us"))
+                .timeoutWarning()
+                .orElseThrow()
+                .text())
         .contains("timed out and none succeeded: workload.timeout is 1 us");
   }
 
@@ -152,6 +158,6 @@ class WorkloadTimeoutTest {
 
     assertThat(current.result().availability().succeeded()).isPositive();
     assertThat(timedOut(current)).isZero();
-    assertThat(earlier.timeoutWarning().orElseThrow()).contains("workload.timeout is 1 s");
+    assertThat(earlier.timeoutWarning().orElseThrow().text()).contains("workload.timeout is 1 s");
   }
 }

@@ -44,7 +44,7 @@ public record CompletedRun(
     long wallNanos,
     NodeNames names,
     Optional<String> guaranteeShortfall,
-    Optional<String> timeoutWarning,
+    Optional<Diagnostic> timeoutWarning,
     Set<String> invariants,
     boolean retransmits,
     Optional<ModelScope> scope,

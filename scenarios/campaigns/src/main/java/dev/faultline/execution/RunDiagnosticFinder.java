@@ -42,7 +42,7 @@ public final class RunDiagnosticFinder {
       return weakPasses(run.result()).toList();
     }
     return Stream.of(
-            run.timeoutWarning().stream().map(CommonDiagnostics.LOAD_TIMEOUT::of),
+            run.timeoutWarning().stream(),
             ClientLoadDiagnostics.ofBottlenecks(run),
             idleNetworkSettings(run),
             ofSystem(run.result()).stream(),

@@ -1,5 +1,7 @@
 package dev.faultline.execution;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.scenario.Protocols;
@@ -37,7 +39,7 @@ final class WorkloadTimeoutWarning {
 
   private WorkloadTimeoutWarning() {}
 
-  static Optional<String> of(
+  static Optional<Diagnostic> of(
       Scenario scenario, Deployment<?> system, Protocols protocols, RunResult result) {
     if (scenario.workload().isEmpty()
         || scenario.found().isPresent()
@@ -73,12 +75,13 @@ final class WorkloadTimeoutWarning {
             + ": workload.timeout is "
             + Durations.words(timeout);
     return Optional.of(
-        longer.isEmpty()
-            ? observation + ". Raise it if operations may take longer"
-            : observation
-                + ", which does not exceed the system's own "
-                + names(longer, system)
-                + ". Raise it to see what the system would do");
+        CommonDiagnostics.LOAD_TIMEOUT.of(
+            longer.isEmpty()
+                ? observation + ". Raise it if operations may take longer"
+                : observation
+                    + ", which does not exceed the system's own "
+                    + names(longer, system)
+                    + ". Raise it to see what the system would do"));
   }
 
   private static List<Timeout> atLeast(Duration limit, Deployment<?> system) {

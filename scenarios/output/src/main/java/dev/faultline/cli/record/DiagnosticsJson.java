@@ -78,6 +78,7 @@ public final class DiagnosticsJson {
           json.writeStringProperty("cause", problem.details().orElse(null));
           json.writeStringProperty("gate", problem.gate().orElse(null));
         });
-    run.timeoutWarning().ifPresent(text -> json.writeStringProperty("timeoutWarning", text));
+    run.timeoutWarning()
+        .ifPresent(each -> json.writeStringProperty("timeoutWarning", each.sentence()));
   }
 }

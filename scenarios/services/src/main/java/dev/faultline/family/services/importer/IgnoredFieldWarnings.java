@@ -1,5 +1,8 @@
 package dev.faultline.family.services.importer;
 
+import static dev.faultline.family.services.importer.ImportDiagnostics.NOT_SIMULATED;
+
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.family.services.importer.accounting.Omission;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -34,7 +37,7 @@ final class IgnoredFieldWarnings {
   private IgnoredFieldWarnings() {}
 
   /** Returns one warning for the first object of each such kind. */
-  static List<String> ofKinds(ManifestObjects objects) {
+  static List<Diagnostic> ofKinds(ManifestObjects objects) {
     return Stream.concat(
             objects.ofKind("ScaledObject").stream()
                 .limit(1)
@@ -43,6 +46,7 @@ final class IgnoredFieldWarnings {
                 .filter(KubernetesManifest::isOfStrimzi)
                 .limit(1)
                 .map(kafka -> kafka + " is left out: " + ManifestObjects.STRIMZI_ADVICE))
+        .map(NOT_SIMULATED::of)
         .toList();
   }
 
@@ -58,13 +62,14 @@ final class IgnoredFieldWarnings {
   }
 
   /** Returns one warning for the first field of each kind. */
-  static List<String> of(List<String> ignored) {
+  static List<Diagnostic> of(List<String> ignored) {
     return RULES.stream()
         .flatMap(rule ->
             ignored.stream()
                 .filter(rule.field().asPredicate())
                 .limit(1)
                 .map(field -> field + " is not simulated, so " + rule.consequence()))
+        .map(NOT_SIMULATED::of)
         .toList();
   }
 }

@@ -1,5 +1,8 @@
 package dev.faultline.family.services.importer;
 
+import static dev.faultline.family.services.importer.ImportDiagnostics.SUSPICIOUS_INPUT;
+
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
 import dev.faultline.scenario.tree.Tree;
@@ -297,8 +300,8 @@ final class ManifestField {
   }
 
   /** Returns a warning for each key that resembles one which was asked for there, but is absent. */
-  List<String> misspellings() {
-    List<String> warnings = new ArrayList<>();
+  List<Diagnostic> misspellings() {
+    List<Diagnostic> warnings = new ArrayList<>();
     if (value instanceof Tree.Mapping mapping) {
       // The names of annotations are free, and have a slash.
       List<String> absent =
@@ -310,12 +313,13 @@ final class ManifestField {
           SpellingSuggestion.typoOf(entry.key(), absent)
               .ifPresent(near ->
                   warnings.add(
-                      entry.place()
-                          + ": the unknown field '"
-                          + entry.key()
-                          + "' is ignored; did you mean '"
-                          + near
-                          + "'?"));
+                      SUSPICIOUS_INPUT.of(
+                          entry.place()
+                              + ": the unknown field '"
+                              + entry.key()
+                              + "' is ignored; did you mean '"
+                              + near
+                              + "'?")));
         }
       }
     }

@@ -1,5 +1,8 @@
 package dev.faultline.family.services.importer;
 
+import static dev.faultline.family.services.importer.ImportDiagnostics.SUSPICIOUS_INPUT;
+
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.family.services.importer.accounting.InputLedger;
 import dev.faultline.family.services.importer.accounting.ItemKind;
 import dev.faultline.scenario.tree.InputException;
@@ -37,12 +40,12 @@ final class ManifestFiles {
 
   private final Map<String, KubernetesManifest> objects = new LinkedHashMap<>();
   private final InputLedger ledger;
-  private final List<String> warnings;
+  private final List<Diagnostic> warnings;
 
   private String defaultNamespace = "";
   private int remainingBytes = MAX_MEBIBYTES << 20;
 
-  private ManifestFiles(InputLedger ledger, List<String> warnings) {
+  private ManifestFiles(InputLedger ledger, List<Diagnostic> warnings) {
     this.ledger = ledger;
     this.warnings = warnings;
   }
@@ -53,7 +56,7 @@ final class ManifestFiles {
       InputStream in,
       InputLedger ledger,
       List<String> ignored,
-      List<String> warnings)
+      List<Diagnostic> warnings)
       throws IOException {
     ManifestFiles files = new ManifestFiles(ledger, warnings);
     InputFiles finder = new InputFiles(".yaml", ".yml", ".json");
@@ -69,7 +72,9 @@ final class ManifestFiles {
       for (Path file : finder.of(Path.of(source))) {
         if (String.valueOf(file.getFileName()).matches("kustomization\\.ya?ml")) {
           warnings.add(
-              file + ": this kustomization is not applied; import the output of kubectl kustomize");
+              SUSPICIOUS_INPUT.of(
+                  file
+                      + ": this kustomization is not applied; import the output of kubectl kustomize"));
           files.leaveOut(
               file.toString(), Place.whole(file.toString()), "a kustomization is not applied");
           continue;
@@ -208,12 +213,13 @@ final class ManifestFiles {
     String reason = "the one at " + root.place() + " replaces it, as with kubectl apply";
     leaveOut(earlier.toString(), first, reason);
     warnings.add(
-        first
-            + ": "
-            + earlier
-            + " is left out: "
-            + reason
-            + (object.isWorkload() ? alternatives(object) : ""));
+        SUSPICIOUS_INPUT.of(
+            first
+                + ": "
+                + earlier
+                + " is left out: "
+                + reason
+                + (object.isWorkload() ? alternatives(object) : "")));
   }
 
   /** Two workloads of one name are often a base and its overlay, or are for two namespaces. */

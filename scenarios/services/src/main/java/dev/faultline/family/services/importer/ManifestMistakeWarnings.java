@@ -1,5 +1,8 @@
 package dev.faultline.family.services.importer;
 
+import static dev.faultline.family.services.importer.ImportDiagnostics.SUSPICIOUS_INPUT;
+
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.values.SpellingSuggestion;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,9 +49,9 @@ final class ManifestMistakeWarnings {
   }
 
   /** Call it after all translations, which show what is read and used. */
-  static List<String> of(ManifestObjects objects) {
+  static List<Diagnostic> of(ManifestObjects objects) {
     ManifestMistakeWarnings mistakes = new ManifestMistakeWarnings(objects);
-    List<String> warnings = new ArrayList<>();
+    List<Diagnostic> warnings = new ArrayList<>();
     for (KubernetesManifest object : objects.all()) {
       if (IMPORTED_KINDS.contains(object.kind())) {
         warnings.addAll(object.root().misspellings());
@@ -56,7 +59,8 @@ final class ManifestMistakeWarnings {
       if (!objects.isUsed(object)) {
         misspelledKind(object)
             .or(() -> mistakes.brokenReference(object))
-            .ifPresent(text -> warnings.add(object.root().place() + ": " + text));
+            .ifPresent(
+                text -> warnings.add(SUSPICIOUS_INPUT.of(object.root().place() + ": " + text)));
       }
     }
     return warnings;

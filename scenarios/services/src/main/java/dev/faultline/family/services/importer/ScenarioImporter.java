@@ -1,12 +1,9 @@
 package dev.faultline.family.services.importer;
 
 import static dev.faultline.family.services.importer.ImportDiagnostics.CALL_GRAPH;
-import static dev.faultline.family.services.importer.ImportDiagnostics.NOT_SIMULATED;
-import static dev.faultline.family.services.importer.ImportDiagnostics.SUSPICIOUS_INPUT;
 import static dev.faultline.family.services.importer.ImportDiagnostics.TRACE_MISMATCH;
 
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.family.services.importer.KubernetesWorkloadImporter.Workloads;
 import dev.faultline.family.services.importer.PrometheusRuleTranslator.Monitoring;
 import dev.faultline.family.services.importer.accounting.ImportAccounting;
@@ -62,11 +59,10 @@ public final class ScenarioImporter {
   public static Imported scenario(List<String> manifests, List<Path> traces, InputStream in)
       throws IOException {
     List<String> skippedFiles = new ArrayList<>();
-    List<String> ofFiles = new ArrayList<>();
+    List<Diagnostic> warnings = new ArrayList<>();
     InputLedger ledger = new InputLedger();
     ServiceNameAllocator names = new ServiceNameAllocator();
-    ManifestObjects objects = ManifestFiles.read(manifests, in, ledger, skippedFiles, ofFiles);
-    List<Diagnostic> warnings = new ArrayList<>(as(SUSPICIOUS_INPUT, ofFiles));
+    ManifestObjects objects = ManifestFiles.read(manifests, in, ledger, skippedFiles, warnings);
     Workloads workloads =
         new KubernetesWorkloadImporter(objects, names).read(ledger, traces.isEmpty());
     List<ImportedServiceDraft> services = workloads.services();
@@ -88,20 +84,20 @@ public final class ScenarioImporter {
       TraceReader.Traces read =
           TraceReader.read(traceFiles(traces, skippedFiles), place, probePaths, ledger);
       spans = Optional.of(read.spans());
-      warnings.addAll(as(TRACE_MISMATCH, read.graph().warnings()));
+      read.graph().warnings().forEach(line -> warnings.add(TRACE_MISMATCH.of(line)));
       traffic = TracedEndpointWriter.write(read, place, services, names, router);
     } else {
       traffic = InferredCallWriter.write(services, router);
-      warnings.addAll(as(CALL_GRAPH, SharedConfigMapWarnings.of(services)));
+      warnings.addAll(SharedConfigMapWarnings.of(services));
     }
-    warnings.addAll(as(SUSPICIOUS_INPUT, router.warnings()));
+    warnings.addAll(router.warnings());
     List<Omission> alerts = new ArrayList<>();
     Optional<Monitoring> monitoring =
         PrometheusRuleTranslator.translate(objects, services, alerts, warnings);
-    warnings.addAll(0, as(SUSPICIOUS_INPUT, ManifestMistakeWarnings.of(objects)));
-    warnings.addAll(as(NOT_SIMULATED, IgnoredFieldWarnings.ofKinds(objects)));
+    warnings.addAll(0, ManifestMistakeWarnings.of(objects));
+    warnings.addAll(IgnoredFieldWarnings.ofKinds(objects));
     List<String> ignored = objects.settle();
-    warnings.addAll(as(NOT_SIMULATED, IgnoredFieldWarnings.of(ignored)));
+    warnings.addAll(IgnoredFieldWarnings.of(ignored));
     ImportAccounting accounting = ledger.close();
     GraphCoverage coverage = GraphCoverage.of(services, spans);
     List<Omission> omissions = omissions(coverage, services, ignored, accounting, alerts);
@@ -118,10 +114,6 @@ public final class ScenarioImporter {
     coverage.warning().map(CALL_GRAPH::of).ifPresent(warnings::addFirst);
     services.forEach(service -> warnings.addAll(service.warnings));
     return new Imported(text, warnings, coverage.summary(), accounting);
-  }
-
-  private static List<Diagnostic> as(DiagnosticType type, List<String> texts) {
-    return texts.stream().map(type::of).toList();
   }
 
   /** Returns each once. Those with a known consequence come first, since a run names only a few. */

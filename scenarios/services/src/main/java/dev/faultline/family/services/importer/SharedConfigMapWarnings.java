@@ -1,5 +1,8 @@
 package dev.faultline.family.services.importer;
 
+import static dev.faultline.family.services.importer.ImportDiagnostics.CALL_GRAPH;
+
+import dev.faultline.diagnostic.Diagnostic;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,7 +19,7 @@ final class SharedConfigMapWarnings {
   private SharedConfigMapWarnings() {}
 
   /** Returns one warning for each such ConfigMap from which several workloads got calls. */
-  static List<String> of(List<ImportedServiceDraft> services) {
+  static List<Diagnostic> of(List<ImportedServiceDraft> services) {
     Map<KubernetesManifest, Set<ImportedServiceDraft>> callers = new LinkedHashMap<>();
     Map<KubernetesManifest, Set<ImportedServiceDraft>> callees = new LinkedHashMap<>();
     for (ImportedServiceDraft service : services) {
@@ -36,7 +39,7 @@ final class SharedConfigMapWarnings {
     return callers.entrySet().stream()
         .filter(entry ->
             !Collections.disjoint(entry.getValue(), callees.getOrDefault(entry.getKey(), Set.of())))
-        .map(entry -> warning(entry.getKey(), entry.getValue()))
+        .map(entry -> CALL_GRAPH.of(warning(entry.getKey(), entry.getValue())))
         .toList();
   }
 

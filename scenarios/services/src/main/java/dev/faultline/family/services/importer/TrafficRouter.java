@@ -1,5 +1,8 @@
 package dev.faultline.family.services.importer;
 
+import static dev.faultline.family.services.importer.ImportDiagnostics.SUSPICIOUS_INPUT;
+
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.family.services.importer.RouteReader.Route;
 import dev.faultline.family.services.importer.RouteRule.Destination;
 import dev.faultline.values.Durations;
@@ -25,7 +28,7 @@ final class TrafficRouter {
   private final ServiceDirectory directory;
   private final DestinationRules destinationRules;
   private final ServiceNameAllocator names;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Diagnostic> warnings = new LinkedHashSet<>();
   private final List<CallTarget> entries = new ArrayList<>();
   private final Map<String, CallTarget> routes = new LinkedHashMap<>();
   private final Set<String> calledRoutes = new LinkedHashSet<>();
@@ -141,7 +144,7 @@ final class TrafficRouter {
     return hasIngressProxy;
   }
 
-  List<String> warnings() {
+  List<Diagnostic> warnings() {
     return List.copyOf(warnings);
   }
 
@@ -210,15 +213,18 @@ final class TrafficRouter {
 
   private void warnOfMissingPods(Destination destination) {
     warnings.add(
-        destination.field().place()
-            + ": "
-            + destination.object()
-            + " sends requests to "
-            + (destination.subset().isEmpty() ? "" : "the subset " + destination.subset() + " of ")
-            + destination.host()
-            + ", for which these manifests have no pods"
-            + (destination.subset().isEmpty() ? "" : " or no DestinationRule")
-            + "; this backend is left out");
+        SUSPICIOUS_INPUT.of(
+            destination.field().place()
+                + ": "
+                + destination.object()
+                + " sends requests to "
+                + (destination.subset().isEmpty()
+                    ? ""
+                    : "the subset " + destination.subset() + " of ")
+                + destination.host()
+                + ", for which these manifests have no pods"
+                + (destination.subset().isEmpty() ? "" : " or no DestinationRule")
+                + "; this backend is left out"));
   }
 
   private CallTarget target(
