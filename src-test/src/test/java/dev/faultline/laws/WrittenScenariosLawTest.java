@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * its file.
  */
 @Tag("system")
-class WrittenScenariosTest {
+class WrittenScenariosLawTest {
   private static final int BAD_INPUT = 64;
   private static final int NOTHING_MATCHED = 4;
   private static final Set<String> NEED_A_VIOLATION = Set.of("shrink", "likelihood");

@@ -47,7 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
  * simulation of its own except that the page shares one with the JSON. The page may mark a field of
  * a node as not kept, but never at an event whose details it has.
  */
-class OutputsAgreeTest {
+class OutputsAgreeLawTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final int SAMPLED_EVENTS = 4;
   private static final int TRACED_EVENTS = 200;

@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  * passing run as missed if busy clients skipped operations, which this load never makes them do.
  */
 @Tag("system")
-class ComparisonIsItsRunsTest {
+class ComparisonLawTest {
   private static final int SECONDS = 10;
 
   @TempDir private Path folder;
