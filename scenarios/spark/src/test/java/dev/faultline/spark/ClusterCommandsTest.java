@@ -153,6 +153,7 @@ class ClusterCommandsTest {
     Output output = onCluster(command(name, Mode.LEAKING, "--seeds=" + 2 * SEEDS));
 
     assertThat(name.equals("fuzz") ? output.campaign().at("/doubts").toString() : output.err())
+        .as(output.toString())
         .contains("ran out of memory", "did not recur");
     assertThat(output.code()).isEqualTo(70);
   }

@@ -18,6 +18,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The probe's register, whose server misbehaves at its start in about one of eight seeds. */
@@ -26,7 +28,9 @@ public final class FragileProtocol implements Protocol<FragileProtocol.Config> {
   static final String PAUSE_PORT = "fragile.pausePort";
 
   private static final AtomicInteger SET_UPS = new AtomicInteger();
-  private static final AtomicInteger LEAKS = new AtomicInteger();
+
+  /** A random number of each seed that has leaked, because a campaign starts a seed repeatedly. */
+  private static final Set<Long> LEAKS = ConcurrentHashMap.newKeySet();
 
   public enum Mode {
     SOUND,
@@ -130,7 +134,8 @@ public final class FragileProtocol implements Protocol<FragileProtocol.Config> {
         case HOARDING -> throw new OutOfMemoryError("for the test");
         case HALTING -> Runtime.getRuntime().halt(9);
         case LEAKING -> {
-          if (LEAKS.incrementAndGet() > 1) {
+          LEAKS.add(context.random().nextLong());
+          if (LEAKS.size() > 1) {
             throw new OutOfMemoryError("after an earlier seed");
           }
         }
