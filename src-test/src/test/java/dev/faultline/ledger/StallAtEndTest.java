@@ -3,11 +3,13 @@ package dev.faultline.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.FaultImpact;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,6 +40,23 @@ class StallAtEndTest {
       })
   void nothingIsLostIfTheSystemStillServes(String faults) {
     assertThat(Run.of(SPACIOUS, "faults=[" + faults + "]").availability()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9400ms, 0", "8900ms, 10"})
+  void aBurstThatQueuesForItsClientIsLostOnlyAfterASecond(String time, long lost) {
+    String burst = (", " + time).repeat(20);
+    String scenario =
+        """
+        duration: 10s
+        system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
+        network: { latency: 1ms }
+        workload: { clients: 1, open: 1, work: 100ms, timeout: 5s, arrivals: { times: [0s%s] } }
+        """;
+
+    Availability measured = Run.of(scenario.formatted(burst)).completed().result().availability();
+
+    assertThat(measured.due() - measured.succeeded()).isEqualTo(lost);
   }
 
   @Test

@@ -54,9 +54,13 @@ final class OverdueOperationPolicy {
     }
   }
 
-  /** Returns the age below which an operation cut off at the end counts as running, not lost. */
+  /**
+   * Returns the age below which an operation cut off at the end counts as running, not lost. A
+   * queued one gets longer, because a burst of arrivals can fill the queue of a healthy client.
+   */
   long grace(boolean started) {
-    return Math.max(typicalLimit(), Math.min(started ? LONGEST_GRACE : LONG_WAIT, end / 100));
+    long fixed = started ? Math.min(LONGEST_GRACE, end / 100) : Math.min(LONG_WAIT, end / 10);
+    return Math.max(typicalLimit(), fixed);
   }
 
   /** Returns the age of a client's oldest operation from which its queue counts as a backlog. */
