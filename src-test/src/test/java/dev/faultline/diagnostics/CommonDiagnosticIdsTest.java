@@ -61,6 +61,7 @@ class CommonDiagnosticIdsTest {
           settings/override           | SERVICES | system.config.services.api.endpoints.gett.cpu=1ms | system.config.services.api.endpoints.gett=null
           settings/unsuitable         | MQTT     | network.loss=1% | network.tcp=true
           settings/unsuitable-default | MQTT     | network.loss=1% | system.config.cleanSession=false
+          settings/unsuitable-default | MQTT     | network.loss=1% | network.tcp=true
           """)
   void aRunReportsItUntilItsCauseIsRemoved(String id, Base base, String cause, String remedy) {
     assertThat(ofRun(base, cause)).map(Diagnostic::id).contains(id);

@@ -59,7 +59,8 @@ class SettingWarningsTest {
                 load(
                     "raft/calm",
                     "system.config.snapshotChunk=2",
-                    "system.upgrade.snapshotEvery=9")))
+                    "system.upgrade.snapshotEvery=9",
+                    "faults=[{ at: 1s, for: 1s, upgrade: { target: n1 } }]")))
         .isEmpty();
   }
 

@@ -85,7 +85,7 @@ final class MqttConfigWarnings {
     }
     PlannedFaults faults = PlannedFaults.of(run);
     List<Misfit> misfits = new ArrayList<>();
-    if (!faults.isEmpty() || run.network().isLossy()) {
+    if (!faults.isEmpty() || (run.network().isLossy() && run.network().tcp().isEmpty())) {
       misfits.add(
           new Misfit(
               "cleanSession",

@@ -20,6 +20,7 @@ import dev.faultline.simulation.Tier;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -64,7 +65,9 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
     Duration timeout = connector.producer().transactionTimeout();
     Duration limit = connector.broker().transactionMaxTimeout();
     return Misfit.warningIf(
-        connector.isTransactional() && timeout.equals(ProducerConfig.DEFAULT.transactionTimeout()),
+        connector.isTransactional()
+            && timeout.equals(ProducerConfig.DEFAULT.transactionTimeout())
+            && longestTransaction().compareTo(timeout) >= 0,
         "producer.transaction.timeout.ms",
         "the run has Kafka's default of "
             + Durations.format(timeout)
@@ -76,11 +79,22 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
             + "; state the value that your job sets");
   }
 
+  /** A transaction stays open for a checkpoint interval, and through a fault and its detection. */
+  private Duration longestTransaction() {
+    Duration delay =
+        PlannedFaults.of(run).stream()
+            .map(fault -> fault.duration().map(DurationRange::max).orElse(run.duration()))
+            .max(Comparator.naturalOrder())
+            .map(detection()::plus)
+            .orElse(Duration.ZERO);
+    return config.flink().checkpointInterval().orElse(Duration.ZERO).plus(delay);
+  }
+
   private Stream<Misfit> deliveryGuarantee() {
     return Misfit.warningIf(
         config.connector().guarantee() == ConnectorConfig.DEFAULT.guarantee()
             && hasCheckpoints()
-            && !PlannedFaults.of(run).isEmpty(),
+            && PlannedFaults.of(run).effects().anyMatch(effect -> !(effect instanceof Effect.Slow)),
         "sink.delivery-guarantee",
         "the run has at-least-once, as Flink SQL does, but KafkaSink's default is none, which can lose results at a restart; state yours");
   }

@@ -122,7 +122,6 @@ public final class KafkaConfigWarnings {
   public static List<Misfit> misfits(ResolvedClusterConfig plan, RunSettings run) {
     KafkaConfig config = plan.config();
     return Stream.of(
-            implicitIdempotence(config.producer()),
             plan.topics().stream().flatMap(topic -> cappedMinimum(config, topic)).distinct(),
             plan.groups().stream().flatMap(group -> fetchTimeout(group.consumer())).distinct(),
             timeouts(config),
@@ -255,15 +254,6 @@ public final class KafkaConfigWarnings {
                     + " bytes that "
                     + topic.name()
                     + " accepts (message.max.bytes, max.message.bytes), so brokers refuse it"));
-  }
-
-  private static Stream<Misfit> implicitIdempotence(ProducerConfig producer) {
-    return producer.idempotenceConflict().stream()
-        .flatMap(conflict ->
-            warningIf(
-                producer.enableIdempotence().isEmpty(),
-                "producer.enable.idempotence",
-                conflict + " turns idempotence off, as in Kafka; set it to false to confirm"));
   }
 
   private static Stream<Misfit> cappedMinimum(KafkaConfig config, ResolvedTopicConfig topic) {

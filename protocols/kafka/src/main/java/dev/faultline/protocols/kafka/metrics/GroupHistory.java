@@ -90,13 +90,15 @@ final class GroupHistory {
     for (TopicPartition partition : partitions) {
       NodeId previous = latestOwners.put(partition, member);
       if (member.equals(previous) ? hasRestarted : previous != null && hasLostMember) {
+        boolean isOwn = member.equals(previous);
         report.accept(
             KafkaDiagnostics.APPLICATION_START
                 .of(
                     member
-                        + (member.equals(previous) ? " started" : " took over " + partition)
+                        + (isOwn ? " started" : " took over " + partition)
                         + " in no time, unlike a real Kafka application")
-                .withRemedy("add what yours needs to the stall"));
+                // A restart may have to wait for its old session anyway.
+                .withRemedy("add what yours needs to the " + (isOwn ? "fault's length" : "stall")));
       }
     }
   }

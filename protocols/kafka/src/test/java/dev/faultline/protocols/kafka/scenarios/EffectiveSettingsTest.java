@@ -131,10 +131,7 @@ class EffectiveSettingsTest {
     RunSettings run = scenario.prepare(Scenarios.PROTOCOLS).settings();
     assertThat(KafkaConfigWarnings.misfits(Settings.plan(config), run))
         .extracting(Misfit::setting)
-        .containsExactly(
-            "producer.enable.idempotence",
-            "broker.min.insync.replicas",
-            "producer.request.timeout.ms");
+        .containsExactly("broker.min.insync.replicas", "producer.request.timeout.ms");
     assertThat(Scenarios.inactiveSettings(scenario))
         .singleElement()
         .asString()

@@ -163,6 +163,11 @@ final class QuorumDifferenceFinder {
     }
   }
 
+  private boolean readsCanMissWrites() {
+    ConfiguredQuorumGuarantees quorums = new ConfiguredQuorumGuarantees(config);
+    return quorums.readResponses() + quorums.writeResponses() <= config.replicas();
+  }
+
   private void findDifferencesInRepairs(List<Diagnostic> found) {
     if (replayedHints && readsTakeWork) {
       found.add(
@@ -171,7 +176,7 @@ final class QuorumDifferenceFinder {
                   "hints take no worker here; in Cassandra they compete with requests, so a server that returns is slower")
               .withSubject("workers"));
     }
-    if (replayedHints && isNotableShare(mergedHints, hints)) {
+    if (replayedHints && isNotableShare(mergedHints, hints) && readsCanMissWrites()) {
       found.add(
           HINT_DELIVERY
               .of(

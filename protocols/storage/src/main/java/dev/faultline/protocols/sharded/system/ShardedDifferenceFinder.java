@@ -5,7 +5,6 @@ import static dev.faultline.protocols.sharded.ShardedDiagnostics.CORRUPTION;
 import static dev.faultline.protocols.sharded.ShardedDiagnostics.DIRECTORY;
 import static dev.faultline.protocols.sharded.ShardedDiagnostics.PARTIAL_PARTITION;
 import static dev.faultline.protocols.sharded.ShardedDiagnostics.WRITE_COST;
-import static dev.faultline.simulation.Misfit.warningIf;
 
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Cut;
@@ -19,7 +18,6 @@ import dev.faultline.protocols.sharded.table.TableService;
 import dev.faultline.random.RandomValues;
 import dev.faultline.simulation.ClockSkewEstimate;
 import dev.faultline.simulation.FaultTargetMatcher;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
@@ -31,25 +29,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Finds, before a run, where CockroachDB or TiKV would behave differently. */
 record ShardedDifferenceFinder(ShardedConfig config, RunSettings run) {
   /** 80 % of the default {@code --max-offset}. */
   private static final Duration TOLERATED_OFFSET = Duration.ofMillis(400);
 
-  /** That of the default network, which stands for no real one. */
-  private static final Duration DEFAULT_ROUND_TRIP = Duration.ofMillis(2);
-
   /** TiKV's {@code raft-entry-max-size}. */
   private static final long MAX_ENTRY_BYTES = 8L << 20;
-
-  Stream<Misfit> unsuitableDefaults() {
-    return warningIf(
-        config.replicas() > 1 && share(/* ofReads= */ true) > 0 && hasDistantQuorums(),
-        "reads",
-        "not set, so each read waits for a quorum; TiKV and CockroachDB save that round trip, as 'reads: lease' does");
-  }
 
   List<Diagnostic> differences() {
     List<Diagnostic> found = new ArrayList<>();
@@ -129,12 +116,6 @@ record ShardedDifferenceFinder(ShardedConfig config, RunSettings run) {
     return new RoundTrips(run.network(), run.placement())
         .until(servers.size() / 2 + 1, servers, servers)
         .getLast();
-  }
-
-  private boolean hasDistantQuorums() {
-    return quorumRoundTrip().compareTo(DEFAULT_ROUND_TRIP) > 0
-        || run.network().geography().farthest().isPositive()
-        || PlannedFaults.of(run).network().anyMatch(noise -> noise.latency().isPresent());
   }
 
   /** Estimates how many operations on the most popular key begin within one commit. */

@@ -97,10 +97,7 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
 
   @Override
   public List<Misfit> unsuitableDefaults(ShardedConfig config, RunSettings run) {
-    return Stream.concat(
-            WorkloadTableMismatchFinder.ofDefaults(config, run).stream(),
-            new ShardedDifferenceFinder(config, run).unsuitableDefaults())
-        .toList();
+    return WorkloadTableMismatchFinder.ofDefaults(config, run);
   }
 
   @Override

@@ -71,14 +71,15 @@ class StoreSummaryTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"10, true", "100000, false"})
-  void hintsThatMergeAreNamed(int keys, boolean isNamed) {
+  @CsvSource({"10, ONE, true", "100000, ONE, false", "10, QUORUM, false"})
+  void hintsThatMergeAreNamed(int keys, String reads, boolean isNamed) {
     StoreRun run =
         StoreRun.run(
             "calm",
             "duration=15s",
             "workload.rate=50/s",
             "workload.keys.count=" + keys,
+            "system.config.readConsistency=" + reads,
             "faults=[{at: 1s, for: 2s, stop: {target: n2}}]");
 
     assertThat(run.reports(QuorumDiagnostics.HINT_DELIVERY)).isEqualTo(isNamed);

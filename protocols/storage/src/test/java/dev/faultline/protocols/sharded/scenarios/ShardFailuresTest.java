@@ -155,7 +155,6 @@ class ShardFailuresTest {
         "pause: { target: d1 } | pause: { target: n1 } | PD",
         "partition: { isolate: leader } | kill: { target: leader } | PD",
         "disk: { target: n1, corrupt: 1% } | disk: { target: d1, corrupt: 1% } | corruption",
-        "network: { from: n1, latency: 50ms } | network: { from: n1, loss: 1% } | reads: lease",
         "partition: [[n1], [n2]] | partition: [[n1], [clients]] | one-way",
         "partition: { links: [[n1, n2]] } | partition: { isolate: n1 } | one-way"
       })
@@ -173,9 +172,6 @@ class ShardFailuresTest {
       delimiter = '|',
       textBlock =
           """
-          network.latency=30ms                                  | workload.mix={ put: 100% }  | reads:
-          network.latency=30ms                                  | system.config.replicas=1    | reads:
-          network.latency=30ms                                  | system.config.reads=index   | reads:
           system.config.work=1ms                                | workload.mix={ get: 100% }  | followers
           workload={ clients: 8, keys: { count: 1 } }           | workload.keys.count=100     | one key
           workload={ clients: 8, keys: { count: 1 } }           | workload.think=1s           | one key
