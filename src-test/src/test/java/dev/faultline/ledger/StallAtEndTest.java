@@ -60,6 +60,19 @@ class StallAtEndTest {
   }
 
   @Test
+  void aQueueThatHasStoppedIsLostSooner() {
+    String scenario =
+        """
+        duration: 10s
+        system: { protocol: raft, nodes: 3 }
+        workload: { clients: 2, open: 1, rate: 100/s, arrivals: constant }
+        faults: [{ at: 9100ms, pause: { target: servers } }]
+        """;
+
+    assertThat(Run.of(scenario).availability()).isBetween(0.90, 0.92);
+  }
+
+  @Test
   void aPauseThatHasEndedDoesNotLoseWhatWasInFlightAtItsStart() {
     String closedLoop =
         """

@@ -97,9 +97,9 @@ final class ClientDriver {
   /** An operation and its scheduled time in virtual nanoseconds. */
   private record Scheduled(long time, Record operation) {}
 
-  /** An operation that was still queued when the load ended; see {@link Ledger#cutOff}. */
+  /** An operation that was still queued when the load ended; see {@link Ledger#dropQueued}. */
   private record Unstarted(
-      Scheduled due, long droppedAt, long behind, long timeout, boolean clientDied) {}
+      Scheduled due, long droppedAt, long behind, long blocked, long timeout, boolean clientDied) {}
 
   /** A started operation: both the handler that invokes it and the callback for its outcome. */
   private final class OpenOperation implements Runnable, Consumer<Outcome<Object>> {
@@ -335,7 +335,7 @@ final class ClientDriver {
     } else if (outcome instanceof Outcome.Unknown<?> && operation.hasLostItsClient()) {
       ledger.endWithClient(ended, operation.isOpen, operation.labels);
     } else if (isCutOff) {
-      ledger.cutOff(ended, true, operation.labels, engine.now() - operation.due.time(), timeout);
+      ledger.cutOff(ended, operation.labels, engine.now() - operation.due.time());
     } else {
       ledger.end(ended, operation.isOpen, operation.labels);
     }
@@ -528,11 +528,12 @@ final class ClientDriver {
       return;
     }
     long behind = engine.now() - (oldest == null ? queue.element() : oldest.due).time();
+    long blocked = newest == null ? behind : engine.now() - newest.invoked;
     // Before semantics 3 a queue outlives its client, which the recovery restarts at this moment.
     boolean clientDied = !machine.isUp() || machine.startedAt() == ledger.until();
     for (Scheduled due : queue) {
       if (due.time() < ledger.until()) {
-        unstarted.add(new Unstarted(due, engine.now(), behind, timeout, clientDied));
+        unstarted.add(new Unstarted(due, engine.now(), behind, blocked, timeout, clientDied));
       }
     }
     queue.clear();
@@ -563,7 +564,7 @@ final class ClientDriver {
     if (dropped.clientDied()) {
       ledger.endWithClient(ended, false, new OperationLabels());
     } else {
-      ledger.cutOff(ended, false, new OperationLabels(), dropped.behind(), dropped.timeout());
+      ledger.dropQueued(ended, dropped.behind(), dropped.blocked(), dropped.timeout());
     }
     processes.release(process);
   }

@@ -101,7 +101,7 @@ final class LateOutcomePolicy {
 
   /** Returns when the overlapping faults end that an operation met; without any, its own time. */
   private long endOfFaultsAt(long scheduled, List<FaultSpan> byStart) {
-    long inFlightUntil = scheduled + ages.grace(true);
+    long inFlightUntil = scheduled + ages.grace();
     long until = scheduled;
     for (FaultSpan fault : byStart) {
       if (fault.from() <= Math.max(until, inFlightUntil)) {
@@ -121,7 +121,7 @@ final class LateOutcomePolicy {
     return operation.completed() >= stalledFrom
         && operation.outcome() instanceof Outcome.Ok<?>
         && age > 0
-        && age >= ages.grace(true);
+        && age >= ages.grace();
   }
 
   /**

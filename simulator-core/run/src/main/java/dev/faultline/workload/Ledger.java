@@ -140,23 +140,31 @@ public final class Ledger {
         labels);
   }
 
+  /** Records an operation that was open when the run ended, so long after it was scheduled. */
+  void cutOff(Operation operation, OperationLabels labels, long age) {
+    boolean isLost = age >= ages.grace();
+    interrupt(
+        new LedgerEntry(operation, OperationClass.OPEN_AT_END, isLost, OptionalLong.of(age)),
+        /* started= */ true,
+        labels);
+  }
+
   /**
-   * Records an operation that was open when the run ended, or queued when the load ended.
+   * Records an operation that was queued when the load ended. Times are in nanoseconds.
    *
-   * @param behind nanoseconds since it, or the oldest operation ahead of it, was scheduled
-   * @param timeout the timeout of operations, in nanoseconds
+   * @param behind since it, or the oldest operation ahead of it, was scheduled
+   * @param blocked since its client last started an operation
    */
-  void cutOff(
-      Operation operation, boolean started, OperationLabels labels, long behind, long timeout) {
-    boolean neverStarted = !started && behind >= Math.min(ages.backlog(), timeout);
+  void dropQueued(Operation operation, long behind, long blocked, long timeout) {
+    boolean neverStarted = behind >= Math.min(ages.backlog(), timeout);
     interrupt(
         new LedgerEntry(
             operation,
             neverStarted ? OperationClass.NEVER_STARTED : OperationClass.OPEN_AT_END,
-            neverStarted || behind >= ages.grace(started),
+            neverStarted || ages.isQueueLost(behind, blocked),
             OptionalLong.of(behind)),
-        started,
-        labels);
+        /* started= */ false,
+        new OperationLabels());
   }
 
   private void interrupt(LedgerEntry entry, boolean started, OperationLabels labels) {

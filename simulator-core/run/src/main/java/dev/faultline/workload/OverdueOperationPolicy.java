@@ -54,13 +54,24 @@ final class OverdueOperationPolicy {
     }
   }
 
+  /** Returns the age below which an operation cut off at the end counts as running, not lost. */
+  long grace() {
+    return Math.max(typicalLimit(), Math.min(LONGEST_GRACE, end / 100));
+  }
+
   /**
-   * Returns the age below which an operation cut off at the end counts as running, not lost. A
-   * queued one gets longer, because a burst of arrivals can fill the queue of a healthy client.
+   * Returns whether the operations in a client's queue count as lost. A queue that still moves may
+   * be longer, because a burst of arrivals fills that of a healthy client too.
+   *
+   * @param behind the age of the client's oldest operation
+   * @param blocked the time since the client last started an operation
    */
-  long grace(boolean started) {
-    long fixed = started ? Math.min(LONGEST_GRACE, end / 100) : Math.min(LONG_WAIT, end / 10);
-    return Math.max(typicalLimit(), fixed);
+  boolean isQueueLost(long behind, long blocked) {
+    return blocked >= queueGrace(end / 100) || behind >= queueGrace(end / 10);
+  }
+
+  private long queueGrace(long partOfRun) {
+    return Math.max(typicalLimit(), Math.min(LONG_WAIT, partOfRun));
   }
 
   /** Returns the age of a client's oldest operation from which its queue counts as a backlog. */
