@@ -20,7 +20,6 @@ import dev.faultline.simulation.Tier;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -65,9 +64,7 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
     Duration timeout = connector.producer().transactionTimeout();
     Duration limit = connector.broker().transactionMaxTimeout();
     return Misfit.warningIf(
-        connector.isTransactional()
-            && timeout.equals(ProducerConfig.DEFAULT.transactionTimeout())
-            && longestTransaction().compareTo(timeout) >= 0,
+        connector.isTransactional() && timeout.equals(ProducerConfig.DEFAULT.transactionTimeout()),
         "producer.transaction.timeout.ms",
         "the run has Kafka's default of "
             + Durations.format(timeout)
@@ -77,17 +74,6 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
                     + Durations.format(limit)
                 : "")
             + "; state the value that your job sets");
-  }
-
-  /** A transaction stays open for a checkpoint interval, and through a fault and its detection. */
-  private Duration longestTransaction() {
-    Duration delay =
-        PlannedFaults.of(run).stream()
-            .map(fault -> fault.duration().map(DurationRange::max).orElse(run.duration()))
-            .max(Comparator.naturalOrder())
-            .map(detection()::plus)
-            .orElse(Duration.ZERO);
-    return config.flink().checkpointInterval().orElse(Duration.ZERO).plus(delay);
   }
 
   private Stream<Misfit> deliveryGuarantee() {

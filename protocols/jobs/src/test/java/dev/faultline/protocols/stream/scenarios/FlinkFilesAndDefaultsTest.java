@@ -76,7 +76,7 @@ class FlinkFilesAndDefaultsTest {
       delimiter = '|',
       textBlock =
           """
-          sink.delivery-guarantee: exactly-once | { at: 1s, for: 40s, pause: { target: t1 } } | does not start | producer.transaction.timeout.ms=60s
+          sink.delivery-guarantee: exactly-once | '' | does not start | producer.transaction.timeout.ms=60s
           '' | { at: 1s, for: 1s, pause: { target: t1 } } | default is none | sink.delivery-guarantee=at-least-once
           broker: { log.retention.ms: 1s } | '' | at the earliest | consumer.auto.offset.reset=earliest
           '' | { at: 1s, for: 5s, kill: { target: t1 } } | up to 20s | flink.heartbeat.interval=1s
@@ -95,17 +95,11 @@ class FlinkFilesAndDefaultsTest {
     assertThat(warnings(yaml(flink, ""))).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          sink.delivery-guarantee: exactly-once | { at: 1s, for: 10s, pause: { target: t1 } }
-          processingTime: 1ms | { at: 1s, slow: { target: t1, factor: 2x } }
-          """)
-  void aDefaultThatTheFaultDoesNotReachIsNotPointedOut(String config, String fault) {
-    assertThat(warnings(yaml("flink: { execution.checkpointing.interval: 5s }, " + config, fault)))
-        .isEmpty();
+  @Test
+  void aSlowdownDoesNotDependOnTheDeliveryGuarantee() {
+    String config = "flink: { execution.checkpointing.interval: 5s }, processingTime: 1ms";
+
+    assertThat(warnings(yaml(config, "{ at: 1s, slow: { target: t1, factor: 2x } }"))).isEmpty();
   }
 
   @Test
