@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -207,10 +206,44 @@ class DiagnosticOutputsTest {
         workload: { clients: 4, rate: 30/s }
         faults: [{ at: 2s, for: 1s, crash: { target: leader } }]
         """;
-    Path file = Files.writeString(folder.resolve("stuck.yaml"), scenario);
+    return fuzz(scenario, "51..51", options);
+  }
+
+  private Done fuzz(String scenario, String seeds, String... options) throws IOException {
+    Path file = Files.writeString(folder.resolve("campaign.yaml"), scenario);
     Stream<String> command =
-        Stream.of("fuzz", file.toString(), "--seeds=51..51", "--no-canary", "--out=" + folder);
+        Stream.of("fuzz", file.toString(), "--seeds=" + seeds, "--no-canary", "--out=" + folder);
     return InProcess.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+  }
+
+  @Test
+  void aCampaignBeyondTheBudgetChecksOnlyTheSafetyOfItsOwnSeed() throws IOException {
+    String scenario =
+        """
+        duration: 3s
+        system: { protocol: raft, nodes: 3 }
+        workload: { clients: 2, rate: 20/s }
+        faults: [{ at: 1s, for: 100ms, wipe: { target: [n1, n2] } }]
+        """;
+
+    assertThat(fuzz(scenario, "1..1", "--beyond-budget").exit()).isZero();
+    assertThat(fuzz(scenario, "1..1").exit()).isOne();
+  }
+
+  @Test
+  void aCampaignDoesNotCallSettingsIdleThatItsFaultsCanActivate() throws IOException {
+    String scenario =
+        """
+        duration: 1s
+        system: { protocol: raft, nodes: 3, upgrade: { heartbeat: 20ms } }
+        network: { delays: [{ messages: [InstallSnapshot], by: 5ms }] }
+        workload: { clients: 2, rate: 20/s }
+        diagnostics: { error: [settings, network] }
+        """;
+
+    Done done = fuzz(scenario, "1..1");
+
+    assertThat(done.exit()).as(done.output()).isZero();
   }
 
   @Test
@@ -234,25 +267,13 @@ class DiagnosticOutputsTest {
     "network/too-slow, network.latency=400ms"
   })
   void aCampaignJudgesErrorsAboutThePartsThatItDraws(String id, String cause) throws IOException {
-    Path file =
-        Files.writeString(
-            folder.resolve("raft.yaml"), "{ duration: 1s, system: { protocol: raft } }");
-    Function<String, Done> fuzz =
-        errors ->
-            InProcess.run(
-                "fuzz",
-                file.toString(),
-                "--seeds=2..2",
-                "--no-canary",
-                "--out=" + folder,
-                "--set=" + cause,
-                "--set=diagnostics.error=" + errors);
+    String scenario = "{ duration: 1s, system: { protocol: raft } }";
 
-    Done done = fuzz.apply("[" + id + "]");
+    Done done = fuzz(scenario, "2..2", "--set=" + cause, "--set=diagnostics.error=[" + id + "]");
 
     assertThat(done.exit()).isOne();
     assertThat(done.output()).contains(id);
-    assertThat(fuzz.apply("[]").output()).doesNotContain(id);
+    assertThat(fuzz(scenario, "2..2", "--set=" + cause).output()).doesNotContain(id);
   }
 
   @Test

@@ -44,7 +44,8 @@ public final class RunDiagnosticFinder {
     return Stream.of(
             run.timeoutWarning().stream(),
             ClientLoadDiagnostics.ofBottlenecks(run),
-            idleNetworkSettings(run),
+            idleBandwidth(run.result()).stream(),
+            idleDelays(run),
             ofSystem(run.result()).stream(),
             worstCases(run))
         .flatMap(each -> each)
@@ -65,7 +66,6 @@ public final class RunDiagnosticFinder {
     return Stream.of(
             ofSystem(run.result()).stream(),
             weakGates(run),
-            idleNetworkSettings(run),
             UncheckedProblemFinder.idleFaults(run.result(), run.names()).stream()
                 .map(UncheckedProblem::diagnostic))
         .flatMap(each -> each)
@@ -94,10 +94,6 @@ public final class RunDiagnosticFinder {
                     CommonDiagnostics.WEAK_EVIDENCE
                         .of(check.name() + " held with a warning: " + text)
                         .withSubject(check.name())));
-  }
-
-  private static Stream<Diagnostic> idleNetworkSettings(CompletedRun run) {
-    return Stream.concat(idleBandwidth(run.result()).stream(), idleDelays(run));
   }
 
   /** A stored scenario may have delays that a campaign drew. */

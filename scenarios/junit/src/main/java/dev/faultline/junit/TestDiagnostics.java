@@ -76,7 +76,9 @@ final class TestDiagnostics {
   void addAfter(Seeds passed, Duration hangTimeout) {
     if (isDrawn) {
       CancellableTasks tasks = new CancellableTasks(() -> false, 1, hangTimeout, Duration.ZERO);
-      ofRuns.add(CampaignDiagnostics.afterSearch(scenario, passed, protocols, tasks));
+      ofRuns.add(
+          CampaignDiagnostics.afterSearch(
+              scenario, passed, /* beyondBudget= */ false, protocols, tasks));
     }
   }
 

@@ -322,7 +322,8 @@ public final class FuzzCampaign {
       CancellableTasks tasks =
           new CancellableTasks(
               listener::isCancelled, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE);
-      listener.afterSearch(CampaignDiagnostics.afterSearch(scenario, passed, protocols, tasks));
+      listener.afterSearch(
+          CampaignDiagnostics.afterSearch(scenario, passed, plan.beyondBudget(), protocols, tasks));
       areErrorsUnjudged = listener.isCancelled() && CampaignDiagnostics.listsErrors(scenario);
     }
   }

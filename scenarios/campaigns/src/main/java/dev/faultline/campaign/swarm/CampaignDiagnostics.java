@@ -49,7 +49,12 @@ public final class CampaignDiagnostics {
     if (keepsNothing && !listsErrors(scenario)) {
       return List.of();
     }
-    Scenario checked = scenario.edited(draft -> draft.checks = pinned.checks());
+    Scenario checked =
+        scenario.edited(draft -> {
+          draft.checks = pinned.checks();
+          // It shows that a campaign draws faults, on which some settings depend.
+          draft.fuzz = Optional.of(pinned.fuzz());
+        });
     boolean keepsSystem = pinned.includes(Kept.SYSTEM);
     return ScenarioDiagnostics.of(checked, protocols, List.of())
         .except(each -> keepsNothing)
@@ -69,16 +74,22 @@ public final class CampaignDiagnostics {
    * no seed had the stated length and load, and no diagnostic is an error.
    *
    * @param passed the seeds of a campaign without failures
+   * @param beyondBudget whether it checks only safety
    */
   public static List<Diagnostic> afterSearch(
-      Scenario scenario, Seeds passed, Protocols protocols, CancellableTasks tasks) {
+      Scenario scenario,
+      Seeds passed,
+      boolean beyondBudget,
+      Protocols protocols,
+      CancellableTasks tasks) {
     if (!listsErrors(scenario)
         && !(ranStatedParts(scenario, passed) && dependsOnRun(scenario, protocols))) {
       return List.of();
     }
     Scenario written =
         SloSectionPruner.prune(
-            PinnedScenarioSections.of(scenario, protocols).asWritten(scenario.seed(), false));
+            PinnedScenarioSections.of(scenario, protocols)
+                .asWritten(scenario.seed(), beyondBudget));
     try {
       return tasks
           .one(watchdog -> new SeedRunner(protocols).withListener(watchdog).run(written))
