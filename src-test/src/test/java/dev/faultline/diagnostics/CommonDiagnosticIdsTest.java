@@ -68,6 +68,15 @@ class CommonDiagnosticIdsTest {
     assertThat(ofRun(base, cause + " " + remedy)).map(Diagnostic::id).doesNotContain(id);
   }
 
+  /** The bound ends the run before the first election. */
+  @Test
+  void aRunThatEndsEarlyDoesNotCallADelayIdle() {
+    String cutShort =
+        "system.nodes=3 network.delays=[{ messages: [AppendEntries], by: 1ms }] bounds.events=5";
+
+    assertThat(ofRun(Base.RAFT, cutShort)).map(Diagnostic::id).doesNotContain("network/no-effect");
+  }
+
   @Test
   void aComparisonReportsWhatAnotherProtocolDrops() {
     String id = "settings/replaced";

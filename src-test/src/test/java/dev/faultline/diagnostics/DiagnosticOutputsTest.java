@@ -288,6 +288,18 @@ class DiagnosticOutputsTest {
     assertThat(run(fuzz, "").exit()).isZero();
   }
 
+  /** Seed 51 has the stated length, so it is undecided, and the scenario's own seed runs too. */
+  @Test
+  void aBoundDoesNotFailTheOwnSeedIfNoErrorsAreListed() throws IOException {
+    String fuzz =
+        "fuzz --seeds 51..52 --no-canary --set=duration=1h --set=fuzz.duration=1s --set=bounds.events=20000";
+
+    Done done = run(fuzz, "");
+
+    assertThat(done.output()).contains(FROM_FACTS).doesNotContain("fuzz/own-seed-fails");
+    assertThat(done.exit()).as(done.output()).isEqualTo(2);
+  }
+
   @Test
   void validateFailsOnAnErrorThatIsKnownBeforeTheRun() throws IOException {
     assertThat(run("validate", "error: [" + FROM_FACTS + "]").exit()).isZero();
