@@ -89,8 +89,8 @@ final class GroupHistory {
     boolean hasRestarted = stopped.remove(member) && time - lastStop < SHORT_ABSENCE_NANOS;
     for (TopicPartition partition : partitions) {
       NodeId previous = latestOwners.put(partition, member);
-      if (member.equals(previous) ? hasRestarted : previous != null && hasLostMember) {
-        boolean isOwn = member.equals(previous);
+      boolean isOwn = member.equals(previous);
+      if (isOwn ? hasRestarted : previous != null && hasLostMember) {
         report.accept(
             KafkaDiagnostics.APPLICATION_START
                 .of(

@@ -40,7 +40,7 @@ record ShardedDifferenceFinder(ShardedConfig config, RunSettings run) {
 
   List<Diagnostic> differences() {
     List<Diagnostic> found = new ArrayList<>();
-    double writes = share(/* ofReads= */ false);
+    double writes = shareOfWrites();
     if (config.replicas() > 1 && config.work().isPresent() && writes >= 0.5) {
       found.add(
           WRITE_COST
@@ -95,18 +95,17 @@ record ShardedDifferenceFinder(ShardedConfig config, RunSettings run) {
     return Tier.SERVERS.among(run.nodes());
   }
 
-  /** Returns the share of the operations that only read, or that of the others. */
-  private double share(boolean ofReads) {
+  private double shareOfWrites() {
     TableService service = new TableService(config.table());
     if (!run.operations().isEmpty()) {
       return run.operations().stream()
-          .mapToDouble(each -> service.readsOnly(each.operation()) == ofReads ? 1 : 0)
+          .mapToDouble(each -> service.readsOnly(each.operation()) ? 0 : 1)
           .average()
           .orElseThrow();
     }
     Map<String, Share> mix = run.workload().map(WorkloadSettings::mix).orElse(Map.of());
     return service.kinds().stream()
-        .filter(kind -> kind.readsOnly() == ofReads)
+        .filter(kind -> !kind.readsOnly())
         .mapToDouble(kind -> mix.getOrDefault(kind.name(), Share.NONE).value())
         .sum();
   }
