@@ -59,17 +59,18 @@ class StallAtEndTest {
     assertThat(measured.due() - measured.succeeded()).isEqualTo(lost);
   }
 
-  @Test
-  void aQueueThatHasStoppedIsLostSooner() {
+  @ParameterizedTest
+  @ValueSource(strings = {"pause: { target: servers }", "slow: { target: servers, factor: 100x }"})
+  void aQueueBehindSlowResponsesIsLostSooner(String fault) {
     String scenario =
         """
         duration: 10s
         system: { protocol: raft, nodes: 3 }
-        workload: { clients: 2, open: 1, rate: 100/s, arrivals: constant }
-        faults: [{ at: 9100ms, pause: { target: servers } }]
+        workload: { clients: 2, open: 1, rate: 400/s, arrivals: constant }
+        faults: [{ at: 9100ms, %s }]
         """;
 
-    assertThat(Run.of(scenario).availability()).isBetween(0.90, 0.92);
+    assertThat(Run.of(scenario.formatted(fault)).availability()).isBetween(0.90, 0.93);
   }
 
   @Test

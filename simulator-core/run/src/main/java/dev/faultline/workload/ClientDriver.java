@@ -99,7 +99,12 @@ final class ClientDriver {
 
   /** An operation that was still queued when the load ended; see {@link Ledger#dropQueued}. */
   private record Unstarted(
-      Scheduled due, long droppedAt, long behind, long blocked, long timeout, boolean clientDied) {}
+      Scheduled due,
+      long droppedAt,
+      long behind,
+      long responseTime,
+      long timeout,
+      boolean clientDied) {}
 
   /** A started operation: both the handler that invokes it and the callback for its outcome. */
   private final class OpenOperation implements Runnable, Consumer<Outcome<Object>> {
@@ -528,12 +533,15 @@ final class ClientDriver {
       return;
     }
     long behind = engine.now() - (oldest == null ? queue.element() : oldest.due).time();
-    long blocked = newest == null ? behind : engine.now() - newest.invoked;
+    long responseTime =
+        Math.max(
+            oldest == null ? behind : engine.now() - oldest.invoked,
+            last == null ? 0 : last.completed() - last.invoked());
     // Before semantics 3 a queue outlives its client, which the recovery restarts at this moment.
     boolean clientDied = !machine.isUp() || machine.startedAt() == ledger.until();
     for (Scheduled due : queue) {
       if (due.time() < ledger.until()) {
-        unstarted.add(new Unstarted(due, engine.now(), behind, blocked, timeout, clientDied));
+        unstarted.add(new Unstarted(due, engine.now(), behind, responseTime, timeout, clientDied));
       }
     }
     queue.clear();
@@ -564,7 +572,7 @@ final class ClientDriver {
     if (dropped.clientDied()) {
       ledger.endWithClient(ended, false, new OperationLabels());
     } else {
-      ledger.dropQueued(ended, dropped.behind(), dropped.blocked(), dropped.timeout());
+      ledger.dropQueued(ended, dropped.behind(), dropped.responseTime(), dropped.timeout());
     }
     processes.release(process);
   }

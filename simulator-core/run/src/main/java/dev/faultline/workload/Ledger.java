@@ -153,15 +153,15 @@ public final class Ledger {
    * Records an operation that was queued when the load ended. Times are in nanoseconds.
    *
    * @param behind since it, or the oldest operation ahead of it, was scheduled
-   * @param blocked since its client last started an operation
+   * @param responseTime that of its client's latest operations
    */
-  void dropQueued(Operation operation, long behind, long blocked, long timeout) {
+  void dropQueued(Operation operation, long behind, long responseTime, long timeout) {
     boolean neverStarted = behind >= Math.min(ages.backlog(), timeout);
     interrupt(
         new LedgerEntry(
             operation,
             neverStarted ? OperationClass.NEVER_STARTED : OperationClass.OPEN_AT_END,
-            neverStarted || ages.isQueueLost(behind, blocked),
+            neverStarted || behind >= ages.queueGrace(responseTime),
             OptionalLong.of(behind)),
         /* started= */ false,
         new OperationLabels());

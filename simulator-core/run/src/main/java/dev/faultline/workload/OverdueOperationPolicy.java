@@ -60,18 +60,14 @@ final class OverdueOperationPolicy {
   }
 
   /**
-   * Returns whether the operations in a client's queue count as lost. A queue that still moves may
-   * be longer, because a burst of arrivals fills that of a healthy client too.
+   * Returns the same for the operations in a client's queue. If the system responds as fast as
+   * usual, the queue is due to a burst of arrivals, and may be longer.
    *
-   * @param behind the age of the client's oldest operation
-   * @param blocked the time since the client last started an operation
+   * @param responseTime that of the client's latest operations
    */
-  boolean isQueueLost(long behind, long blocked) {
-    return blocked >= queueGrace(end / 100) || behind >= queueGrace(end / 10);
-  }
-
-  private long queueGrace(long partOfRun) {
-    return Math.max(typicalLimit(), Math.min(LONG_WAIT, partOfRun));
+  long queueGrace(long responseTime) {
+    long typical = typicalLimit();
+    return Math.max(typical, Math.min(LONG_WAIT, end / (responseTime < typical ? 10 : 100)));
   }
 
   /** Returns the age of a client's oldest operation from which its queue counts as a backlog. */
