@@ -233,15 +233,20 @@ class ProgramDowntimeTest {
   @Test
   void anUpgradeThatChangesALimitOrAStepGivesAWarning() {
     String step = "{main: " + ProgramShell.PACKAGE + "Store}";
-    assertThat(warnings("system.upgrade={init: " + step + ", maxDown: 1}"))
+    String drawn = "fuzz.faults=[upgrade]";
+    assertThat(warnings(drawn, "system.upgrade={init: " + step + ", maxDown: 1}"))
         .satisfiesExactly(
             init -> assertThat(init).contains("upgrade.init", "only to an empty disk"),
             limit -> assertThat(limit).contains("upgrade.maxDown", "first version"));
-    assertThat(warnings(STAND_INS, "system.upgrade={roles: {db: {nodes: [n4, n5], maxDown: 1}}}"))
+    assertThat(
+            warnings(
+                STAND_INS, drawn, "system.upgrade={roles: {db: {nodes: [n4, n5], maxDown: 1}}}"))
         .singleElement()
         .asString()
         .contains("upgrade.roles.db.maxDown");
-    assertThat(warnings(STAND_INS, "system.config.init=" + step, "system.upgrade={env: {A: b}}"))
+    assertThat(
+            warnings(
+                STAND_INS, drawn, "system.config.init=" + step, "system.upgrade={env: {A: b}}"))
         .isEmpty();
   }
 
