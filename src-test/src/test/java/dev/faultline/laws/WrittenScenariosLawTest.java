@@ -109,8 +109,9 @@ class WrittenScenariosLawTest {
       }
     }
     if (kind.isMinimal() && scenario.system().flaw().isPresent()) {
+      // A seed may exceed the file's bounds, and a pass needs more decided seeds than others.
       String fix = " --set=system.flaw=none";
-      Done fuzzed = run("fuzz --seeds=2 --no-shrink " + FUZZ + fix, file, folder.resolve("fuzz"));
+      Done fuzzed = run("fuzz --seeds=3 --no-shrink " + FUZZ + fix, file, folder.resolve("fuzz"));
       all.assertThat(fuzzed.exit())
           .as("after the fix: %s%n%s", fuzzed.output(), Files.readString(file))
           .isEqualTo(run("run --no-files" + fix, file).exit());
@@ -140,8 +141,9 @@ class WrittenScenariosLawTest {
         if (isStored && verdict == Verdict.VIOLATION) {
           yield List.of(1);
         }
-        // Two seeds may leave a check with nothing to evaluate.
-        yield scenario.system().flaw().isPresent() ? List.of(0, 1, 2) : List.of(0, 2);
+        // Two seeds may leave a check with nothing to evaluate, and the own seed may run too.
+        boolean mayFail = scenario.system().flaw().isPresent() || verdict == Verdict.VIOLATION;
+        yield mayFail ? List.of(0, 1, 2) : List.of(0, 2);
       }
       case "show", "shrink", "explain" -> List.of(0);
       default -> List.of(0, 1, 2);
