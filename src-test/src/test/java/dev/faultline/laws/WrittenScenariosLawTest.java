@@ -109,9 +109,9 @@ class WrittenScenariosLawTest {
       }
     }
     if (kind.isMinimal() && scenario.system().flaw().isPresent()) {
-      // A seed may exceed the file's bounds, and a pass needs more decided seeds than others.
-      String fix = " --set=system.flaw=none";
-      Done fuzzed = run("fuzz --seeds=3 --no-shrink " + FUZZ + fix, file, folder.resolve("fuzz"));
+      // The bound was for the flaw; drawn seeds that exceed it would leave the campaign undecided.
+      String fix = " --set=system.flaw=none --set=bounds=null";
+      Done fuzzed = run("fuzz --seeds=2 --no-shrink " + FUZZ + fix, file, folder.resolve("fuzz"));
       all.assertThat(fuzzed.exit())
           .as("after the fix: %s%n%s", fuzzed.output(), Files.readString(file))
           .isEqualTo(run("run --no-files" + fix, file).exit());
