@@ -35,6 +35,7 @@ public final class FaultImpactAnalysis {
   private final CausedCounts counts;
   private final CausedOutages causedOutages;
   private final DetectionTimes detections;
+  private final Optional<long[]> writesLost;
   private final List<FaultImpact> perFault;
   private final UnattributedLosses unattributed;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
@@ -64,6 +65,7 @@ public final class FaultImpactAnalysis {
     counts = new CausedCounts(faults, periodEnds, levels, earlier, dips, recoveries);
     causedOutages = new CausedOutages(faults.size(), levels, earlier, dips);
     detections = new DetectionTimes(faults, dips, ending);
+    writesLost = symptoms.writesLost().map(all -> CausedWriteLosses.of(faults, all, levels));
     perFault = List.copyOf(measureAll());
     unattributed = new UnattributedLosses(levels, perFault, dips.unowned(), measured);
   }
@@ -130,7 +132,7 @@ public final class FaultImpactAnalysis {
     long served = counts.served(index);
     boolean isUnknown = !levels.measuresOutages() || (served == 0 && dips.dipsOf(index).isEmpty());
     TimeTo recovery = isUnknown ? TimeTo.UNTOLD : recoveries.of(index);
-    // Duplicates and lost writes can show long after the impact period.
+    // Duplicates can show long after the impact period.
     long next =
         recoveries.nextFault(index) == measured ? Long.MAX_VALUE : recoveries.nextFault(index);
     return new FaultImpact(
@@ -143,7 +145,7 @@ public final class FaultImpactAnalysis {
         detections.of(fault, until, recovery),
         recovery,
         symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
-        symptoms.writesLost().map(all -> all.between(fault.from(), next)));
+        writesLost.map(caused -> caused[index]));
   }
 
   private long impactPeriodEnd(int index) {

@@ -2,6 +2,7 @@ package dev.faultline.servicelevel;
 
 import dev.faultline.fault.FaultSpan;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /** Simulates the seed of a run again with fewer faults, to tell what the others caused. */
@@ -35,5 +36,10 @@ public interface Reruns {
    */
   default Optional<ServiceLevels> withFaultsBefore(FaultSpan fault, ServiceLevels baseline) {
     return Optional.empty();
+  }
+
+  /** Returns how many writes such a run loses, its recovery phase included; empty if unknown. */
+  default OptionalLong writesLostWithFaultsBefore(FaultSpan fault) {
+    return OptionalLong.empty();
   }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
@@ -109,6 +110,11 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   /** Simulates the same seed with only the faults injected before one, if that is possible. */
   public Optional<ServiceLevels> withFaultsBefore(FaultSpan fault) {
     return reruns.flatMap(all -> all.withFaultsBefore(fault, baseline()));
+  }
+
+  /** Like {@link #withFaultsBefore}, but returns the writes that the whole run loses. */
+  public OptionalLong writesLostWithFaultsBefore(FaultSpan fault) {
+    return reruns.map(all -> all.writesLostWithFaultsBefore(fault)).orElse(OptionalLong.empty());
   }
 
   /** Sets the requests that took effect twice in a rerun, which has no other readings. */

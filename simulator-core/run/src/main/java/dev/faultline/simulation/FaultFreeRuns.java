@@ -2,6 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Symptoms;
 import dev.faultline.random.Choices;
 import dev.faultline.servicelevel.Reruns;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -104,18 +106,43 @@ final class FaultFreeRuns {
 
       @Override
       public Optional<ServiceLevels> withFaultsBefore(FaultSpan fault, ServiceLevels baseline) {
-        Set<String> earlier =
-            spans.stream()
-                .sorted(Comparator.comparingLong(FaultSpan::from))
-                .takeWhile(span -> !span.id().equals(fault.id()))
-                .map(FaultSpan::id)
-                .collect(Collectors.toSet());
-        Simulation run =
-            startWith(recording.stream().filter(action -> earlier.contains(action.id())).toList());
+        Simulation run = startWith(before(fault, recording, spans));
         run.metrics().use(() -> baseline);
         return Optional.of(serviceLevels(run, time));
       }
+
+      @Override
+      public OptionalLong writesLostWithFaultsBefore(FaultSpan fault) {
+        return writesLost(startWith(before(fault, recording, spans)), time);
+      }
     };
+  }
+
+  private static List<FaultAction> before(
+      FaultSpan fault, List<FaultAction> recording, List<FaultSpan> spans) {
+    Set<String> earlier =
+        spans.stream()
+            .sorted(Comparator.comparingLong(FaultSpan::from))
+            .takeWhile(span -> !span.id().equals(fault.id()))
+            .map(FaultSpan::id)
+            .collect(Collectors.toSet());
+    return recording.stream().filter(action -> earlier.contains(action.id())).toList();
+  }
+
+  /** Simulates all phases, or only until a time in the fault phase. */
+  private OptionalLong writesLost(Simulation run, long time) {
+    try {
+      boolean isWhole = time >= settings.duration().toNanos();
+      if (!isWhole) {
+        run.runTo(time);
+      }
+      RunResult result = isWhole ? run.run() : run.finish();
+      return result.readings().symptoms().writesLost().stream()
+          .mapToLong(Symptoms.Counts::total)
+          .findAny();
+    } finally {
+      release();
+    }
   }
 
   /** Simulates the fault phase, or its part before a time, and returns what its clients saw. */

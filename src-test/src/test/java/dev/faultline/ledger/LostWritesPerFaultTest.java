@@ -1,0 +1,73 @@
+package dev.faultline.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.simulation.RunResult;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A lost write is charged to the fault that caused it, and to no other. */
+@Tag("system")
+class LostWritesPerFaultTest {
+  private static final String BLOCKS =
+      """
+      duration: 8m
+      system: { protocol: block-store, nodes: 10, config: { preloadedBlocks: 2000, hdfs: { dfs.replication: 2 } } }
+      network: { racks: [r1, r2, r3], nodeBandwidth: 1Gbit/s }
+      workload: { clients: 2, rate: 10/m }
+      """;
+
+  private static final String FAILOVER =
+      """
+      duration: 12s
+      system: { protocol: primary-backup, nodes: 3, config: { mode: asynchronous } }
+      network: { latency: 1ms, fifo: true, links: [{ from: n1, to: [n2, n3], latency: 50ms }] }
+      workload: { clients: 20, rate: 200/s, mix: { put: 100% } }
+      checks: [{ writesLost: "<= 1000" }]
+      """;
+
+  private static final String CRASH = "{ at: 5s, crash: { target: n1 } }";
+
+  @Test
+  void theWipeOfTheLastReplicaLosesTheBlock() {
+    RunResult result =
+        run(BLOCKS, "{ at: 1m, wipe: { target: n1 } }, { at: 6m, wipe: { target: n5 } }");
+
+    assertThat(total(result)).isPositive();
+    assertThat(perFault(result)).containsExactly(0L, total(result));
+  }
+
+  /** The loss shows only when a backup takes over. */
+  @ParameterizedTest
+  @ValueSource(strings = {"at: 5s", "at: 5010ms", "at: 5010ms, for: 10ms"})
+  void aHarmlessFaultBeforeTheLossShowsIsNotCharged(String when) {
+    RunResult result =
+        run(FAILOVER, CRASH + ", { " + when + ", slow: { target: n3, factor: 1.001x } }");
+
+    assertThat(total(result)).isPositive();
+    assertThat(perFault(result)).containsExactly(total(result), 0L);
+  }
+
+  @Test
+  void aHarmlessFaultThatBeganEarlierIsNotCharged() {
+    RunResult result = run(FAILOVER, "{ at: 1s, slow: { target: n3, factor: 1.001x } }, " + CRASH);
+
+    assertThat(total(result)).isPositive();
+    assertThat(perFault(result)).containsExactly(0L, total(result));
+  }
+
+  private static RunResult run(String scenario, String faults) {
+    return Run.of(scenario, "faults=[" + faults + "]").completed().result();
+  }
+
+  private static long total(RunResult result) {
+    return result.readings().symptoms().writesLost().orElseThrow().total();
+  }
+
+  private static List<Long> perFault(RunResult result) {
+    return result.impacts().stream().map(impact -> impact.writesLost().orElseThrow()).toList();
+  }
+}
