@@ -42,10 +42,11 @@ class StallAtEndTest {
     assertThat(Run.of(SPACIOUS, "faults=[" + faults + "]").availability()).isEqualTo(1);
   }
 
+  /** A burst of 30 takes 3 s, so a third of it is still open a second after the end. */
   @ParameterizedTest
-  @CsvSource({"9400ms, 0", "8900ms, 10"})
-  void aBurstThatQueuesForItsClientIsLostOnlyAfterASecond(String time, long lost) {
-    String burst = (", " + time).repeat(20);
+  @CsvSource({"9400ms, 30, 0", "8900ms, 20, 0", "8900ms, 30, 10"})
+  void aBurstThatQueuesForItsClientIsLostOnlyAfterASecond(String time, int size, long lost) {
+    String burst = (", " + time).repeat(size);
     String scenario =
         """
         duration: 10s
@@ -131,8 +132,10 @@ class StallAtEndTest {
         .isCloseTo(Run.of(stalled).availability(), within(0.02));
   }
 
-  @Test
-  void aLaterHarmlessFaultDoesNotHideWhatAnEarlierOneHolds() {
+  /** The requests of one second arrive just after the end, or long after it. */
+  @ParameterizedTest
+  @CsvSource({"29500ms, 0", "35s, 20"})
+  void aHarmlessFaultDoesNotChangeWhatAnEarlierOneHolds(String latency, long lost) {
     String delayed =
         """
         duration: 60s
@@ -140,11 +143,13 @@ class StallAtEndTest {
         workload: { clients: 2, rate: 20/s, arrivals: constant, work: 1s, timeout: 60s }
         network: { tcp: false }
         faults:
-          - { at: 30s, for: 1s, network: { to: [s1, s2], latency: 29500ms } }
-        """;
-    String harmless = "  - { at: 35s, for: 24900ms, slow: { target: s1, factor: 1.001x } }";
+          - { at: 30s, for: 1s, network: { to: [s1, s2], latency: %s } }
+        """
+            .formatted(latency);
+    String harmless = "  - { at: 30500ms, for: 29400ms, slow: { target: s1, factor: 1.001x } }";
 
-    assertThat(lost(Run.of(delayed + harmless))).isPositive().isEqualTo(lost(Run.of(delayed)));
+    assertThat(totalLost(Run.of(delayed))).isEqualTo(lost);
+    assertThat(totalLost(Run.of(delayed + harmless))).isEqualTo(lost);
   }
 
   @Test
@@ -272,8 +277,14 @@ class StallAtEndTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"at: 14s", "at: 18s", "at: 19s, for: 900ms"})
-  void aHarmlessFaultDoesNotHideAnOverloadAtTheEnd(String when) {
+  @ValueSource(
+      strings = {
+        "{ at: 14s, clock: { target: s2, jump: 1us } }",
+        "{ at: 18s, clock: { target: s2, jump: 1us } }",
+        "{ at: 19s, for: 900ms, clock: { target: s2, jump: 1us } }",
+        "{ at: 10s, for: 9900ms, network: { from: s1, to: s2, latency: 1ms } }"
+      })
+  void aHarmlessFaultDoesNotHideAnOverloadAtTheEnd(String fault) {
     String overloaded =
         """
         duration: 20s
@@ -281,7 +292,7 @@ class StallAtEndTest {
         workload: { clients: 2, arrivals: { curve: [{ at: 0s, rate: 1/s }, { at: 20s, rate: 170/s }] }, work: 20ms, timeout: 60s }
         """;
 
-    Run run = Run.of(overloaded, "faults=[{ " + when + ", clock: { target: s2, jump: 1us } }]");
+    Run run = Run.of(overloaded, "faults=[" + fault + "]");
 
     assertThat(run.availability()).isLessThan(0.9).isEqualTo(Run.of(overloaded).availability());
   }

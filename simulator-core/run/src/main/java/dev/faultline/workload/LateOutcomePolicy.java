@@ -5,7 +5,6 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -69,7 +68,6 @@ final class LateOutcomePolicy {
     List<FaultSpan> faults =
         state.faults().stream()
             .filter(fault -> fault.skipped().isEmpty() && fault.effectKind() != EffectKind.CLOCK)
-            .sorted(Comparator.comparingLong(FaultSpan::from))
             .toList();
     long healed = faults.stream().mapToLong(FaultSpan::spent).max().orElse(0);
     long limit = overdueAge(saturated);
@@ -84,12 +82,9 @@ final class LateOutcomePolicy {
             .orElse(end);
     long age = end - lastOfOldestQuarter;
     if (age >= limit && (saturated || !longWaits.areSteady(age, scheduledTimes, state.queued()))) {
-      // What waited for a fault that has just ended needs no recovery phase to succeed.
+      // With nothing to heal, operations that were just released succeed without a recovery phase.
       long responseTime = Math.max(ages.overdue(), ages.backlog());
-      stalledFrom =
-          saturated || healed >= end
-              ? 0
-              : endOfFaultsAt(lastOfOldestQuarter, faults) + responseTime;
+      stalledFrom = saturated || healed >= end ? 0 : longWaits.resumedAt(age) + responseTime;
     }
   }
 
@@ -97,18 +92,6 @@ final class LateOutcomePolicy {
     long age = saturated ? Math.min(ages.backlog(), ages.overdue()) : ages.overdue();
     // In a long outage, timeouts can keep the open operations younger than that.
     return failingNanos >= age ? OverdueOperationPolicy.LONG_WAIT : age;
-  }
-
-  /** Returns when the overlapping faults end that an operation met; without any, its own time. */
-  private long endOfFaultsAt(long scheduled, List<FaultSpan> byStart) {
-    long inFlightUntil = scheduled + ages.grace();
-    long until = scheduled;
-    for (FaultSpan fault : byStart) {
-      if (fault.from() <= Math.max(until, inFlightUntil)) {
-        until = Math.max(until, fault.spent());
-      }
-    }
-    return until;
   }
 
   private long lastChange(FaultSpan fault) {

@@ -69,7 +69,7 @@ final class LongWaits {
     LongSummaryStatistics served = total(successes.tailMap(recently).values());
     LongSummaryStatistics lost = total(losses.tailMap(recently).values());
     long open = LongStream.of(scheduledTimes).filter(time -> end - time >= SHORTEST).count();
-    if (served.getMax() < age - age / 10
+    if (!isAboutAsLong(served, age)
         || lost.getCount() > served.getCount()
         || exceedsLittlesLaw(open, served.getSum() + lost.getSum(), end - recently)) {
       return false;
@@ -88,6 +88,22 @@ final class LongWaits {
         .filter(since -> end - since >= age)
         .anyMatch(
             since -> !mayGrow(since, GROWTH * (end - since) / (end - start), STANDARD_ERRORS));
+  }
+
+  /**
+   * Returns when the first operation succeeded that waited about this long, since open ones of that
+   * age began; without any, the end of the fault phase.
+   */
+  long resumedAt(long age) {
+    return successes.tailMap(end - age).entrySet().stream()
+        .filter(slot -> isAboutAsLong(slot.getValue(), age))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(end);
+  }
+
+  private static boolean isAboutAsLong(LongSummaryStatistics waits, long age) {
+    return waits.getMax() >= age - age / 10;
   }
 
   /** In a steady state, as many operations are open as the waits of a period add up to. */
