@@ -57,7 +57,6 @@ class CommonDiagnosticIdsTest {
           network/no-effect           | RAFT     | network.delays=[{ messages: [AppendEntries, RequestVote], by: 1ms }] | system.nodes=3
           network/too-slow            | RAFT     | system.nodes=3 network.latency=150ms | network.latency=140ms
           settings/no-effect          | RAFT     | system.upgrade={ heartbeat: 20ms } | faults=[{ at: 1s, for: 100ms, upgrade: { target: n1 } }]
-          settings/no-effect          | RAFT     | system.upgrade={ heartbeat: 20ms } | fuzz.keep=[system]
           settings/override           | SERVICES | system.config.services.api.endpoints.gett.cpu=1ms | system.config.services.api.endpoints.gett=null
           settings/unsuitable         | MQTT     | network.loss=1% | network.tcp=true
           settings/unsuitable-default | MQTT     | network.loss=1% | system.config.cleanSession=false

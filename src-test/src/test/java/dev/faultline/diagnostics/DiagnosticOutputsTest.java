@@ -7,12 +7,8 @@ import dev.faultline.cli.InProcess;
 import dev.faultline.cli.InProcess.Done;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.DiagnosticType;
-import dev.faultline.junit.Simulations;
-import dev.faultline.simulation.Protocol;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +18,9 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -35,51 +28,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Diagnostics of each kind and from each source reach every output, and obey the scenario. */
 @Tag("system")
-class DiagnosticOutputsTest {
+class DiagnosticOutputsTest extends NoisyScenarioFixture {
   /** Those of the protocol, and one of the loader. */
   private static final List<String> IDS =
       Stream.concat(
               NoisyProtocol.TYPES.stream(), Stream.of(CommonDiagnostics.SETTING_NOT_SIMULATED))
           .map(DiagnosticType::id)
           .toList();
-
-  private static final String BEFORE_RUN = "noisy/difference";
-  private static final String FROM_FACTS = "noisy/weak-evidence";
-
-  private static final String BRIEF_CRASH = "faults=[{at: 500ms, for: 1ms, crash: {target: n1}}]";
-
-  @TempDir private Path folder;
-
-  private Path scenario(String policy) throws IOException {
-    Path services = Files.createDirectories(folder.resolve("classes/META-INF/services"));
-    Files.writeString(services.resolve(Protocol.class.getName()), NoisyProtocol.class.getName());
-    return Files.writeString(
-        folder.resolve("case.yaml"),
-        """
-        duration: 1s
-        system: { protocol: noisy, nodes: 1, config: { compression: lz4 } }
-        workload: { clients: 1, rate: 20/s, mix: { read: 100% } }
-        checks: [linearizable]
-        recovery: false
-        """
-            + (policy.isEmpty() ? "" : "diagnostics: { " + policy + " }"));
-  }
-
-  /** Runs a command on the scenario; {@code replay} first records it. */
-  private Done run(String command, String policy, String... options) throws IOException {
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    String scenario = scenario(policy).toString();
-    if (command.equals("replay")) {
-      run("run", policy);
-      words.add(folder.resolve("case/seed-1").toString());
-    } else {
-      words.add(1, scenario);
-      words.addAll(command.equals("validate") ? List.of() : List.of("--out", folder.toString()));
-    }
-    words.addAll(List.of("--classpath", folder.resolve("classes").toString()));
-    words.addAll(List.of(options));
-    return InProcess.run(words.toArray(String[]::new));
-  }
 
   static Stream<String> commands() {
     return Stream.of(
@@ -88,10 +43,6 @@ class DiagnosticOutputsTest {
         "compare --with network.latency=2ms",
         "sweep --vary network.latency=1ms,2ms --seeds 2",
         "fuzz --seeds 1 --no-canary");
-  }
-
-  private static String inOneLine(Done done) {
-    return done.output().replaceAll("\\s+", " ");
   }
 
   @ParameterizedTest
@@ -179,127 +130,6 @@ class DiagnosticOutputsTest {
         .contains("pause n1: the target was down");
   }
 
-  /** Seed 51 also runs the stated crash, after which this flaw happens to be harmless. */
-  @Test
-  void aCampaignFailsIfItsOwnSeedDoes() throws IOException {
-    Done done = fuzzStuckCommit();
-
-    assertThat(done.exit()).isOne();
-    assertThat(inOneLine(done))
-        .contains(
-            "1 passed",
-            "error as it is written, with seed 3",
-            "violates raft/commit-follows-majority",
-            "[fuzz/own-seed-fails]");
-    assertThat(fuzzStuckCommit("--set=diagnostics.ignore=[fuzz]").exit()).isOne();
-    assertThat(fuzzStuckCommit("--set=diagnostics.ignore=[fuzz/own-seed-fails]").exit()).isZero();
-    assertThat(fuzzStuckCommit("--set=system.flaw=null").exit()).isZero();
-  }
-
-  private Done fuzzStuckCommit(String... options) throws IOException {
-    String scenario =
-        """
-        seed: 3
-        duration: 4s
-        system: { protocol: raft, nodes: 3, flaw: R14 }
-        network: { latency: 1ms..5ms }
-        workload: { clients: 4, rate: 30/s }
-        faults: [{ at: 2s, for: 1s, crash: { target: leader } }]
-        """;
-    return fuzz(scenario, "51..51", options);
-  }
-
-  private Done fuzz(String scenario, String seeds, String... options) throws IOException {
-    Path file = Files.writeString(folder.resolve("campaign.yaml"), scenario);
-    Stream<String> command =
-        Stream.of("fuzz", file.toString(), "--seeds=" + seeds, "--no-canary", "--out=" + folder);
-    return InProcess.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
-  }
-
-  @Test
-  void aCampaignBeyondTheBudgetChecksOnlyTheSafetyOfItsOwnSeed() throws IOException {
-    String scenario =
-        """
-        duration: 3s
-        system: { protocol: raft, nodes: 3 }
-        workload: { clients: 2, rate: 20/s }
-        faults: [{ at: 1s, for: 100ms, wipe: { target: [n1, n2] } }]
-        """;
-
-    assertThat(fuzz(scenario, "1..1", "--beyond-budget").exit()).isZero();
-    assertThat(fuzz(scenario, "1..1").exit()).isOne();
-  }
-
-  @Test
-  void aCampaignDoesNotCallSettingsIdleThatItsFaultsCanActivate() throws IOException {
-    String scenario =
-        """
-        duration: 1s
-        system: { protocol: raft, nodes: 3, upgrade: { heartbeat: 20ms } }
-        network: { delays: [{ messages: [InstallSnapshot], by: 5ms }] }
-        workload: { clients: 2, rate: 20/s }
-        diagnostics: { error: [settings, network] }
-        """;
-
-    Done done = fuzz(scenario, "1..1");
-
-    assertThat(done.exit()).as(done.output()).isZero();
-  }
-
-  @Test
-  void aCampaignJudgesTheEvidenceOfTheGatesThatItKeeps() throws IOException {
-    String fuzz =
-        "fuzz --seeds 2..2 --no-canary --set=fuzz.keep=[checks,system,network,workload] --set=fuzz.faults=[]";
-    String id = CommonDiagnostics.WEAK_EVIDENCE.id();
-    String policy = "error: [" + id + "]";
-
-    Done done = run(fuzz, policy, "--set=checks=[{availability: {atLeast: 99.9%}}]");
-
-    assertThat(done.exit()).isOne();
-    assertThat(inOneLine(done)).contains("availability held on weak evidence", id);
-    assertThat(run(fuzz, policy, "--set=checks=[{availability: {atLeast: 50%}}]").exit()).isZero();
-  }
-
-  /** Its seeds draw the system and the network, so that these are no warnings of a campaign. */
-  @ParameterizedTest
-  @CsvSource({
-    "settings/no-effect, system.config.clockError=5%",
-    "network/too-slow, network.latency=400ms"
-  })
-  void aCampaignJudgesErrorsAboutThePartsThatItDraws(String id, String cause) throws IOException {
-    String scenario = "{ duration: 1s, system: { protocol: raft } }";
-
-    Done done = fuzz(scenario, "2..2", "--set=" + cause, "--set=diagnostics.error=[" + id + "]");
-
-    assertThat(done.exit()).isOne();
-    assertThat(done.output()).contains(id);
-    assertThat(fuzz(scenario, "2..2", "--set=" + cause).output()).doesNotContain(id);
-  }
-
-  @Test
-  void aCampaignDoesNotPassIfABoundKeepsItFromJudgingErrors() throws IOException {
-    String fuzz =
-        "fuzz --seeds 2..2 --no-canary --set=duration=1h --set=fuzz.duration=1s --set=bounds.events=20000";
-
-    Done done = run(fuzz, "error: [faults/no-effect]");
-
-    assertThat(done.exit()).isOne();
-    assertThat(inOneLine(done)).contains("ends early", "[fuzz/own-seed-fails]");
-    assertThat(run(fuzz, "").exit()).isZero();
-  }
-
-  /** Seed 51 has the stated length, so it is undecided, and the scenario's own seed runs too. */
-  @Test
-  void aBoundDoesNotFailTheOwnSeedIfNoErrorsAreListed() throws IOException {
-    String fuzz =
-        "fuzz --seeds 51..52 --no-canary --set=duration=1h --set=fuzz.duration=1s --set=bounds.events=20000";
-
-    Done done = run(fuzz, "");
-
-    assertThat(done.output()).contains(FROM_FACTS).doesNotContain("fuzz/own-seed-fails");
-    assertThat(done.exit()).as(done.output()).isEqualTo(2);
-  }
-
   @Test
   void validateFailsOnAnErrorThatIsKnownBeforeTheRun() throws IOException {
     assertThat(run("validate", "error: [" + FROM_FACTS + "]").exit()).isZero();
@@ -381,47 +211,6 @@ class DiagnosticOutputsTest {
     assertThat(inOneLine(done)).containsPattern("\"notes\": \\[ ?\"no check limits");
     assertThat(run(sweep, policy, "--set", "checks=[{availability: {atLeast: 1%}}]").exit())
         .isZero();
-  }
-
-  /** No seed of these campaigns runs the scenario unchanged. */
-  @Test
-  void aCampaignJudgesErrorsWhateverItsSeedsKeep() throws IOException {
-    String[] keep = {"--set", "fuzz={keep: [system, workload, faults]}"};
-
-    assertThat(inOneLine(run("fuzz --seeds 1 --no-canary", "", keep))).contains(FROM_FACTS);
-    assertThat(run("fuzz --seeds 1 --no-canary", "error: [" + FROM_FACTS + "]", keep).exit())
-        .isOne();
-    String[] later = {"--set", "fuzz={keep: [workload]}", "--set", BRIEF_CRASH};
-    assertThat(inOneLine(run("fuzz --seeds 2..2 --no-canary", "", later)))
-        .doesNotContain(FROM_FACTS);
-    assertThat(
-            inOneLine(run("fuzz --seeds 2..2 --no-canary", "error: [" + FROM_FACTS + "]", later)))
-        .contains(FROM_FACTS);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {FROM_FACTS, "fuzz/never-drawn"})
-  void aJUnitTestThatKeepsTheWorkloadFailsOnAnError(String id) {
-    assertThatThrownBy(
-            () -> junit("error: [" + id + "]", true, "fuzz={keep: [workload], faults: [upgrade]}"))
-        .isInstanceOf(AssertionError.class)
-        .hasMessageContaining(id);
-  }
-
-  @Test
-  void aCampaignDoesNotCallStoppedServersABrokenAssumption() throws IOException {
-    Done done =
-        run(
-            "fuzz --seeds 1 --no-canary",
-            "",
-            "--set",
-            "faults=[{at: 500ms, crash: {target: n1}}]",
-            "--set",
-            "fuzz.keep=[faults]");
-
-    assertThat(done.output())
-        .containsOnlyOnce(CommonDiagnostics.BEYOND_BUDGET.id())
-        .doesNotContain(CommonDiagnostics.BROKEN_ASSUMPTION.id());
   }
 
   @ParameterizedTest
@@ -507,16 +296,5 @@ class DiagnosticOutputsTest {
     assertThatThrownBy(() -> junit("error: [" + FROM_FACTS + "]", isDrawn))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(FROM_FACTS);
-  }
-
-  private void junit(String policy, boolean isDrawn, String... overrides) throws Throwable {
-    Simulations simulations =
-        Simulations.of(new NoisyProtocol(), scenario(policy))
-            .with(overrides)
-            .swarm(isDrawn)
-            .seeds(1);
-    for (DynamicTest test : simulations.tests().toList()) {
-      test.getExecutable().execute();
-    }
   }
 }

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 
 /** Collects what a system says about its settings before a run, through any of its hooks. */
 public final class SettingDiagnostics {
+  /** The subject of the warning that no fault upgrades a server. */
+  public static final String UPGRADE = "system.upgrade";
+
   private SettingDiagnostics() {}
 
   /**
@@ -47,12 +50,10 @@ public final class SettingDiagnostics {
         .toList();
   }
 
-  /** A scenario that is written for campaigns leaves the fault to them. */
   private static Optional<Diagnostic> idleUpgrade(Scenario scenario, RunSettings run) {
     return scenario.system().upgrade().isPresent()
-            && scenario.fuzz().isEmpty()
             && !PlannedFaults.of(run).has(Effect.Upgrade.class)
-        ? Optional.of(noEffect("system.upgrade", "a fault that upgrades a server"))
+        ? Optional.of(noEffect(UPGRADE, "a fault that upgrades a server"))
         : Optional.empty();
   }
 

@@ -9,6 +9,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticPolicy;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunDiagnosticFinder;
@@ -18,6 +19,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SettingDiagnostics;
 import dev.faultline.scenario.SloSectionPruner;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.DiagnosticProvider;
@@ -49,14 +51,14 @@ public final class CampaignDiagnostics {
     if (keepsNothing && !listsErrors(scenario)) {
       return List.of();
     }
-    Scenario checked =
-        scenario.edited(draft -> {
-          draft.checks = pinned.checks();
-          // It shows that a campaign draws faults, on which some settings depend.
-          draft.fuzz = Optional.of(pinned.fuzz());
-        });
+    Scenario checked = scenario.edited(draft -> draft.checks = pinned.checks());
     boolean keepsSystem = pinned.includes(Kept.SYSTEM);
-    return ScenarioDiagnostics.of(checked, protocols, List.of())
+    List<Diagnostic> found =
+        ScenarioDiagnostics.of(checked, protocols).stream()
+            // The campaign draws the fault that an upgrade needs.
+            .filter(each -> !each.subject().equals(SettingDiagnostics.UPGRADE))
+            .toList();
+    return new Diagnostics(found, DiagnosticPolicy.in(scenario.extensions()))
         .except(each -> keepsNothing)
         // Other seeds draw the modes in which an inactive setting or flaw takes effect.
         .except(each -> !keepsSystem && CommonDiagnostics.SETTING_NO_EFFECT.matches(each))
