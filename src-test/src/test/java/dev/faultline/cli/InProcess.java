@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.Ink;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
@@ -32,25 +33,35 @@ public final class InProcess {
    */
   public record Done(int exit, String output) {}
 
-  /** Runs a command with the checkout's library and no input. */
+  /** Runs a command with the checkout's library. It is verbose, so that it shows every figure. */
   public static Done run(String... arguments) {
+    return run(LIBRARY, "", List.of(arguments), "1");
+  }
+
+  /** Like {@link #run(String...)}, with the default output. */
+  public static Done runConcise(String... arguments) {
     return run(LIBRARY, "", List.of(arguments));
   }
 
-  /** Runs a command with this library and this text on standard input. */
+  /** Runs a command as it is typed, with this library and this text on standard input. */
   public static Done run(Path library, String input, List<String> arguments) {
+    return run(library, input, arguments, "");
+  }
+
+  private static Done run(Path library, String input, List<String> arguments, String verbose) {
     StringWriter output = new StringWriter();
-    int exit = program(library, input, output).run(arguments.toArray(String[]::new));
+    int exit = program(library, input, output, verbose).run(arguments.toArray(String[]::new));
     return new Done(exit, output.toString());
   }
 
   /** Parses a command without running it; throws if it is not valid. */
   public static ParseResult parse(List<String> arguments) {
     String[] words = arguments.toArray(String[]::new);
-    return program(LIBRARY, "", new StringWriter()).command(words).parseArgs(words);
+    return program(LIBRARY, "", new StringWriter(), "").command(words).parseArgs(words);
   }
 
-  private static Faultline program(Path library, String input, StringWriter output) {
+  private static Faultline program(
+      Path library, String input, StringWriter output, String verbose) {
     return new Faultline(
         new CliEnvironment(
             new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
@@ -62,15 +73,16 @@ public final class InProcess {
             Path.of("").toAbsolutePath(),
             "./faultline",
             Version.current().toString(),
-            variables(),
+            variables(verbose),
             new Uninterrupted(),
             CommandListener.NONE));
   }
 
   /** On GitHub Actions, the campaign of a test would be added to the summary of the job. */
-  private static Map<String, String> variables() {
+  private static Map<String, String> variables(String verbose) {
     Map<String, String> variables = new HashMap<>(System.getenv());
     variables.keySet().removeIf(name -> name.startsWith("GITHUB_"));
+    variables.put(VerbosityOptions.VARIABLE, verbose);
     return variables;
   }
 

@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.testkit.ProbeProtocol;
 import java.io.ByteArrayInputStream;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -115,6 +117,11 @@ final class Shell {
     return new Shell(folder, place, version, ink, variables, interruption, typed);
   }
 
+  /** The same shell with the default output. Otherwise it is verbose, to show every figure. */
+  Shell concise() {
+    return knowing(Map.of(VerbosityOptions.VARIABLE, ""));
+  }
+
   /** The same shell with these lines coming from a pipe. */
   Shell typing(String... lines) {
     return new Shell(
@@ -153,6 +160,8 @@ final class Shell {
   }
 
   private Answer run(StringWriter out, StringWriter err, boolean interactive, String... arguments) {
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.putIfAbsent(VerbosityOptions.VARIABLE, "1");
     CliEnvironment surroundings =
         new CliEnvironment(
             new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
@@ -164,7 +173,7 @@ final class Shell {
             place,
             "./faultline",
             version.toString(),
-            environment,
+            variables,
             interruption,
             CommandListener.NONE);
     int code = new Faultline(surroundings).run(arguments);

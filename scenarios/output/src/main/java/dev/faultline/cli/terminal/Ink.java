@@ -41,6 +41,11 @@ public record Ink(boolean colours, boolean unicode) {
     return colours && !text.isEmpty() ? code + text + RESET : text;
   }
 
+  /** Returns the number of characters of a text, without its colour codes. */
+  static int width(String text) {
+    return text.replaceAll("\u001b\\[[0-9;]*m", "").length();
+  }
+
   /** Escapes control characters, and replaces those that the terminal cannot show. */
   public String legible(String raw) {
     String text = TerminalEscapeSanitizer.escaped(raw, colours);
@@ -60,6 +65,8 @@ public record Ink(boolean colours, boolean unicode) {
       case '…' -> "...";
       case '×' -> "x";
       case '≠' -> "!=";
+      case '✓' -> "+";
+      case '✗' -> "x";
       case 'µ', 'μ' -> "u";
       case '‘', '’' -> "'";
       case '“', '”' -> "\"";

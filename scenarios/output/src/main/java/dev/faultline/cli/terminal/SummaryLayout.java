@@ -1,0 +1,103 @@
+package dev.faultline.cli.terminal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The layout of every command's result: the answer, its evidence, and the next step.
+ *
+ * <pre>
+ * PASS  the answer
+ * Its context.
+ *
+ *   a block of evidence
+ *
+ * Report: the next step
+ * </pre>
+ */
+public final class SummaryLayout {
+  /** An output of more lines may have scrolled its answer out of the terminal. */
+  private static final int SCREEN_LINES = 40;
+
+  private static final String GAP = "  ";
+
+  private record Step(String label, String text) {}
+
+  private final Ink ink;
+  private final String verdict;
+  private final String answer;
+  private final List<String> context = new ArrayList<>();
+  private final List<String> blocks = new ArrayList<>();
+  private final List<Step> steps = new ArrayList<>();
+
+  /**
+   * Starts a summary.
+   *
+   * @param verdict the first word or words, which may be coloured
+   */
+  public SummaryLayout(Ink ink, String verdict, String answer) {
+    this.ink = ink;
+    this.verdict = verdict;
+    this.answer = answer;
+  }
+
+  /** Adds a sentence below the answer, unless it is empty. */
+  public SummaryLayout context(String sentence) {
+    if (!sentence.isBlank()) {
+      context.addAll(Rows.wrap(sentence.strip(), Rows.WIDTH));
+    }
+    return this;
+  }
+
+  /** Adds a block of evidence, unless it is empty. Blocks are separated by one empty line. */
+  public SummaryLayout evidence(Consumer<Rows> writer) {
+    Rows rows = new Rows(ink);
+    writer.accept(rows);
+    String block = rows.toString().replaceFirst("^\n+", "").stripTrailing();
+    if (!block.isEmpty()) {
+      blocks.add(block + "\n");
+    }
+    return this;
+  }
+
+  /** Adds a command or a path, which is not wrapped, so that it can be copied. */
+  public SummaryLayout next(String label, String text) {
+    steps.add(new Step(label, text));
+    return this;
+  }
+
+  /** Returns the answer in one line if it is {@link Verbosity#QUIET}, and otherwise everything. */
+  public String format(Verbosity verbosity) {
+    return verbosity == Verbosity.QUIET ? quiet() : head() + tail();
+  }
+
+  private String quiet() {
+    return new Rows(ink).line(0, verdict + GAP + answer.replace('\n', ' ')).toString();
+  }
+
+  /** Returns all but the next steps, which a command may know only after it has written files. */
+  public String head() {
+    Rows rows = new Rows(ink);
+    int indent = Ink.width(verdict) + GAP.length();
+    List<String> lines = Rows.wrap(answer, Rows.WIDTH - indent);
+    rows.line(0, verdict + GAP + ink.strong(lines.getFirst()));
+    lines.stream().skip(1).forEach(line -> rows.line(indent, ink.strong(line)));
+    context.forEach(line -> rows.line(0, line));
+    StringBuilder text = new StringBuilder(rows.toString());
+    blocks.forEach(block -> text.append('\n').append(block));
+    return text.toString();
+  }
+
+  /** Returns what follows the {@link #head}. */
+  public String tail() {
+    Rows rows = new Rows(ink);
+    int width = steps.stream().mapToInt(step -> step.label().length()).max().orElse(0) + 2;
+    if (!steps.isEmpty()) {
+      rows.gap();
+    }
+    steps.forEach(step -> rows.line(0, Rows.pad(step.label() + ":", width) + step.text()));
+    boolean isLong = head().lines().count() + steps.size() > SCREEN_LINES;
+    return rows + (isLong ? "\n" + quiet() : "");
+  }
+}
