@@ -30,7 +30,7 @@ public record UncheckedProblem(
   public static final String WEAK_EVIDENCE = "weakEvidence";
 
   /** The kind for a start-up that leaves much of the run unmeasured. */
-  static final String LONG_START_UP = "longStartUp";
+  public static final String LONG_START_UP = "longStartUp";
 
   UncheckedProblem(String kind, String summary, Optional<String> cause, Optional<String> gate) {
     this(kind, summary, cause, Optional.empty(), gate);

@@ -19,7 +19,8 @@ public record UncheckedProblems(
   public static final UncheckedProblems NONE =
       new UncheckedProblems(List.of(), Optional.empty(), false);
 
-  private static final int IN_HEADLINE = 3;
+  /** How many problems the {@link #headline} names. */
+  public static final int IN_HEADLINE = 3;
 
   public UncheckedProblems {
     all = List.copyOf(all);

@@ -47,7 +47,7 @@ record HandlerDescriber(
     return new HandlerDescriber(context, formatter, facts, isShown, isRequired, isOmitted, true);
   }
 
-  private CausalGraph graph() {
+  CausalGraph graph() {
     return context.graph();
   }
 
@@ -65,7 +65,7 @@ record HandlerDescriber(
         clauses.add("after a sync, " + String.join("; ", effects));
       }
     }
-    if (graph().isUnsynced(first) && (first.changesState() || !values().of(first).isEmpty())) {
+    if (isLostInCrash(first)) {
       clauses.add("no sync covers this before the crash");
     }
     boolean isIgnored =
@@ -84,6 +84,11 @@ record HandlerDescriber(
     return isBrief || text.length() <= MAX_LENGTH ? text : brief().describe(action, isPlural);
   }
 
+  boolean isLostInCrash(Handler handler) {
+    return graph().isUnsynced(handler)
+        && (handler.changesState() || !values().of(handler).isEmpty());
+  }
+
   private boolean threw(Handler handler) {
     return context
         .account()
@@ -92,7 +97,7 @@ record HandlerDescriber(
         .isPresent();
   }
 
-  private String trigger(Handler handler, boolean isPlural) {
+  String trigger(Handler handler, boolean isPlural) {
     Step step = handler.step();
     String s = isPlural ? "" : "s";
     return switch (step.kind()) {
@@ -113,11 +118,16 @@ record HandlerDescriber(
   private String message(Handler handler) {
     Step step = handler.step();
     return formatter.message(step.type(), step.content())
-        + " from "
-        + step.peer()
-        + (graph().isDuplicate(handler) ? " a second time" : again(handler))
-        + (graph().isLate(handler) ? ", sent " + length(graph().transit(handler)) + " earlier" : "")
+        + origin(handler)
         + (handler.hasEffect() ? earlierReplies(handler) : "");
+  }
+
+  /** Names the sender of a handler's message, and says if it is a duplicate or late. */
+  String origin(Handler handler) {
+    return " from "
+        + handler.step().peer()
+        + (graph().isDuplicate(handler) ? " a second time" : again(handler))
+        + (graph().isLate(handler) ? ", sent " + length(graph().transit(handler)) + " earlier" : "");
   }
 
   /** Says when the node first got an equal message, if it is about the violation's values. */
@@ -225,7 +235,7 @@ record HandlerDescriber(
     return clauses;
   }
 
-  private Optional<String> change(Change change) {
+  Optional<String> change(Change change) {
     String before = formatter.of(change.before());
     String after = formatter.of(change.after());
     return before.equals(after)
@@ -261,7 +271,7 @@ record HandlerDescriber(
             .collect(Collectors.joining(", and"));
   }
 
-  private String fate(Sending sending) {
+  String fate(Sending sending) {
     if (graph().delivery(sending).isPresent()) {
       return "";
     }

@@ -97,6 +97,6 @@ record MergedSentence(List<ExplanationSentence> parts) {
     String text = who().isEmpty() ? words() : NodeListFormatter.joined(who()) + " " + words();
     long last = parts.stream().mapToLong(ExplanationSentence::time).max().orElseThrow();
     return new Story.Step(
-        time(), events().sorted().toList(), ended(text, time(), last), isCulprit());
+        time(), events().sorted().toList(), ended(text, time(), last), isCulprit(), text, 0);
   }
 }

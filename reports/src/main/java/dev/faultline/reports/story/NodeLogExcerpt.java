@@ -1,5 +1,6 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.check.Violation;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.NodeLog;
 import dev.faultline.recording.NodeLog.Line;
@@ -27,6 +28,8 @@ public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
   private static final long NEAR_NANOS = 1_000_000;
   private static final Pattern WARNING =
       Pattern.compile("\\b(WARN|WARNING|ERROR|SEVERE|FATAL)\\b|(Exception|Error)(:|$)");
+  private static final Pattern ERROR =
+      Pattern.compile("\\b(ERROR|SEVERE|FATAL)\\b|(Exception|Error)(:|$)|^(?i:error|panic)\\b");
   private static final Pattern FRAME_OR_BLANK = Pattern.compile("\\s*|\\s+(at |\\.\\.\\. \\d).*");
   private static final Pattern NUMBER = Pattern.compile("\\d+");
 
@@ -39,6 +42,17 @@ public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
         .flatMap(family -> family.logs(account, story).stream())
         .findFirst()
         .orElseGet(() -> lastLines(account, story));
+  }
+
+  /** Returns the last error that each node logged before the violation, the latest first. */
+  public static List<NodeLogExcerpt> lastErrors(Account account) {
+    long until = account.violation().map(Violation::time).orElse(Long.MAX_VALUE);
+    Predicate<Line> isError = line -> line.time() <= until && ERROR.matcher(line.text()).find();
+    return account.recording().logs().stream()
+        .map(log -> excerpt(log.node(), log.lines(), new TreeSet<>(last(log.lines(), 1, isError))))
+        .filter(excerpt -> !excerpt.entries().isEmpty())
+        .sorted(Comparator.comparingLong(excerpt -> -excerpt.entries().getFirst().line().time()))
+        .toList();
   }
 
   /** Returns the lines that each node logged close to its events in the diagram. */

@@ -138,14 +138,29 @@ final class SliceDescriber {
             hasWordsOf(taken),
             fact -> sentences.stream().anyMatch(each -> quotes(each, fact)));
     List<NodeId> nodes = group.handlers().map(Handler::node).distinct().toList();
-    String text =
-        NodeListFormatter.joined(nodes) + " " + describer.describe(group.best(), nodes.size() > 1);
+    String who = NodeListFormatter.joined(nodes) + " ";
+    String text = who + describer.describe(group.best(), nodes.size() > 1);
     long time = group.first().time();
     return new Story.Step(
         time,
         group.handlers().map(Handler::event).sorted().toList(),
         MergedSentence.ended(text, time, lastTime(group)),
-        taken.stream().anyMatch(each -> each.priority() == Priority.CULPRIT));
+        taken.stream().anyMatch(each -> each.priority() == Priority.CULPRIT),
+        who + new BriefActionDescriber(describer).describe(group.best(), nodes.size() > 1),
+        taken.isEmpty() ? rank(group) : 0);
+  }
+
+  /** The slice has the most important groups first; a restart that lost state explains more. */
+  private int rank(ActionGroup group) {
+    if (group.handlers().anyMatch(handler -> context.novelty().regression(handler) > 0)) {
+      return 0;
+    }
+    long event = group.first().event();
+    return 1
+        + (int)
+            slice.groups().stream()
+                .takeWhile(other -> other.handlers().noneMatch(each -> each.event() == event))
+                .count();
   }
 
   /** Returns whether a sentence has a fact's words among others, such as how often it recurs. */

@@ -1,5 +1,6 @@
 package dev.faultline.reports.story;
 
+import java.util.Comparator;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.values.NodeId;
@@ -44,10 +45,20 @@ public record Story(
         reason,
         stack,
         steps.stream()
-            .map(
-                step -> new Step(step.time(), step.events(), names.in(step.text()), step.culprit()))
+            .map(step -> step.named(names))
             .toList(),
         picture);
+  }
+
+  /** Returns the steps that are needed, and the best of the others up to a total. */
+  public List<Step> mainSteps(int total) {
+    long needed = steps.stream().filter(step -> step.rank() == 0).count();
+    List<Step> best =
+        steps.stream()
+            .sorted(Comparator.comparingInt(Step::rank))
+            .limit(Math.max(needed, total))
+            .toList();
+    return steps.stream().filter(best::contains).toList();
   }
 
   /** The kind of problem that is explained, which decides what the report shows first. */
@@ -72,10 +83,21 @@ public record Story(
    * @param time virtual nanoseconds
    * @param events the events that it describes, ascending
    * @param culprit whether the violation shows in this step
+   * @param brief the same in about one line, without the fields of messages and states
+   * @param rank 0 if the explanation needs it; otherwise, the greater the less it adds
    */
-  public record Step(long time, List<Long> events, String text, boolean culprit) {
+  public record Step(long time, List<Long> events, String text, boolean culprit, String brief, int rank) {
     public Step {
       events = List.copyOf(events);
+    }
+
+    /** Creates a step that is needed, and has only one wording. */
+    public Step(long time, List<Long> events, String text, boolean culprit) {
+      this(time, events, text, culprit, text, 0);
+    }
+
+    private Step named(NodeNames names) {
+      return new Step(time, events, names.in(text), culprit, names.in(brief), rank);
     }
   }
 

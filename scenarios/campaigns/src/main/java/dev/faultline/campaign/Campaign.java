@@ -144,7 +144,8 @@ public final class Campaign {
         clientBusy,
         recoveryNanos,
         List.copyOf(coveredBlocks),
-        tally.undecided());
+        tally.undecided(),
+ tally.faults());
   }
 
   private void runGeneration(long[] seeds) {

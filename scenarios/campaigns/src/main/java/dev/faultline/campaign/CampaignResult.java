@@ -1,5 +1,7 @@
 package dev.faultline.campaign;
 
+import java.util.Collections;
+import java.util.SortedMap;
 import dev.faultline.execution.OutOfMemoryReserve;
 import java.util.List;
 
@@ -21,6 +23,7 @@ import java.util.List;
  *     with operations that succeeded
  * @param coveredBlocks the ids of the basic blocks that programs have run
  * @param undecided the first undecided seed for each of a few reasons
+ * @param faults how many faults of each kind were injected
  */
 public record CampaignResult(
     CampaignEnd end,
@@ -34,7 +37,8 @@ public record CampaignResult(
     long clientBusy,
     long recoveryNanos,
     List<Integer> coveredBlocks,
-    List<UndecidedSeed> undecided) {
+    List<UndecidedSeed> undecided,
+ SortedMap<String, Long> faults) {
   public CampaignResult {
     groups = List.copyOf(groups);
     sample = List.copyOf(sample);
@@ -71,7 +75,8 @@ public record CampaignResult(
         clientBusy,
         recoveryNanos,
         coveredBlocks,
-        undecided);
+        undecided,
+ faults);
   }
 
   /** Creates a result without recovery phases. */
@@ -97,7 +102,8 @@ public record CampaignResult(
         clientBusy,
         0,
         List.of(),
-        List.of());
+        List.of(),
+ Collections.emptySortedMap());
   }
 
   /** Creates a result in which no operation was left unstarted by a busy client. */

@@ -1,5 +1,8 @@
 package dev.faultline.campaign;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
 import java.util.ArrayList;
@@ -10,6 +13,7 @@ import java.util.List;
 public final class SeedOutcomeCounter {
   private final CoverageAccumulator coverage;
   private final List<UndecidedSeed> undecided = new ArrayList<>();
+  private final SortedMap<String, Long> faults = new TreeMap<>();
   private SeedCounts counts = SeedCounts.NONE;
 
   /** Starts at zero for each kind of fact that the system is known to report. */
@@ -20,6 +24,11 @@ public final class SeedOutcomeCounter {
   public void add(SeedRun run) {
     counts = counts.plus(run.outcome());
     coverage.add(run);
+    for (FaultSpan fault : run.result().faults()) {
+      if (fault.skipped().isEmpty()) {
+        faults.merge(fault.kind(), 1L, Long::sum);
+      }
+    }
     if (run.outcome() == SeedOutcome.UNDECIDED) {
       UndecidedSeed.of(run).addTo(undecided);
     }
@@ -28,6 +37,11 @@ public final class SeedOutcomeCounter {
   /** Returns the first undecided seed for each of a few reasons. */
   public List<UndecidedSeed> undecided() {
     return List.copyOf(undecided);
+  }
+
+  /** Returns how many faults of each kind were injected. */
+  SortedMap<String, Long> faults() {
+    return new TreeMap<>(faults);
   }
 
   public SeedCounts counts() {

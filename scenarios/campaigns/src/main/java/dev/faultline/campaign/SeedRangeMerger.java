@@ -1,5 +1,7 @@
 package dev.faultline.campaign;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
 import dev.faultline.campaign.SeedRangeResult.Abort;
 import dev.faultline.campaign.SeedRangeResult.End;
 import dev.faultline.campaign.run.SeedRun;
@@ -41,6 +43,7 @@ public final class SeedRangeMerger {
   private long events;
   private long simulatedNanos;
   private long recoveryNanos;
+  private final SortedMap<String, Long> faults = new TreeMap<>();
   private long clientBusy;
   private long wallNanos;
   private @Nullable Abort abort;
@@ -106,6 +109,7 @@ public final class SeedRangeMerger {
     simulatedNanos += range.simulatedNanos();
     recoveryNanos += range.recoveryNanos();
     clientBusy += range.clientBusy();
+    range.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
     wallNanos = Math.max(wallNanos, range.wallNanos());
     ends.add(range.end());
     abort = range.abort().orElse(null);
@@ -135,7 +139,8 @@ public final class SeedRangeMerger {
             clientBusy,
             recoveryNanos,
             List.copyOf(coveredBlocks),
-            List.copyOf(undecided));
+            List.copyOf(undecided),
+ new TreeMap<>(faults));
     return new Merged(result, span, List.copyOf(unreproduced), ignoredFailures);
   }
 

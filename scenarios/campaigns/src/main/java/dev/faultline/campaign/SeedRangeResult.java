@@ -1,5 +1,7 @@
 package dev.faultline.campaign;
 
+import java.util.Collections;
+import java.util.SortedMap;
 import dev.faultline.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Optional;
  *     seeds
  * @param sample the candidates for the determinism check
  * @param undecided the first undecided seed for each of a few reasons
+ * @param faults how many faults of each kind were injected
  */
 public record SeedRangeResult(
     Seeds seeds,
@@ -30,7 +33,8 @@ public record SeedRangeResult(
     long wallNanos,
     long recoveryNanos,
     List<Integer> coveredBlocks,
-    List<UndecidedSeed> undecided) {
+    List<UndecidedSeed> undecided,
+ SortedMap<String, Long> faults) {
 
   /** Why a range ended. */
   public enum End {
@@ -114,7 +118,8 @@ public record SeedRangeResult(
         0,
         0,
         List.of(),
-        List.of());
+        List.of(),
+ Collections.emptySortedMap());
   }
 
   /** Returns a copy with another end and another wall-clock time. */
@@ -133,6 +138,7 @@ public record SeedRangeResult(
         nanos,
         recoveryNanos,
         coveredBlocks,
-        undecided);
+        undecided,
+ faults);
   }
 }

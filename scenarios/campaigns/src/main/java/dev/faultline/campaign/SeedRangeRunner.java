@@ -119,6 +119,7 @@ public final class SeedRangeRunner {
         result.wallNanos(),
         result.recoveryNanos(),
         result.coveredBlocks(),
-        result.undecided());
+        result.undecided(),
+ result.faults());
   }
 }

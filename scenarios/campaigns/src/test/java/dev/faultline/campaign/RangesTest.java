@@ -2,6 +2,7 @@ package dev.faultline.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import dev.faultline.campaign.SeedRangeMerger.Merged;
 import dev.faultline.campaign.SeedRangeResult.Abort;
 import dev.faultline.campaign.SeedRangeResult.End;
@@ -117,6 +118,7 @@ class RangesTest {
         wallNanos,
         0,
         List.of(),
-        List.of());
+        List.of(),
+ Collections.emptySortedMap());
   }
 }

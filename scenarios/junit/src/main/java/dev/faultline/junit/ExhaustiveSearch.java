@@ -1,4 +1,6 @@
 package dev.faultline.junit;
+import dev.faultline.execution.Execution;
+import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.cli.terminal.ExplorationSummary;
 import dev.faultline.cli.terminal.Ink;
@@ -135,9 +137,14 @@ public final class ExhaustiveSearch {
             .and(exploration.diagnostics().all());
     diagnostics.lines().forEach(ScenarioUnderTest::remark);
     if (!exploration.asExpected() || diagnostics.hasErrors()) {
+      ExplorationSummary summary =
+          new ExplorationSummary(exploration, diagnostics, Optional.empty(), INK);
+      String text =
+          VerbosityOptions.isVerboseByDefault(System.getenv())
+              ? summary.verbose(System.nanoTime() - began)
+              : summary.concise(each -> new Execution(each, subject.protocols(), false)).head() + "\n";
       throw new AssertionFailedError(
-          ExplorationSummary.of(exploration, diagnostics, System.nanoTime() - began, INK)
-              + exploration.counterexample().map(ExhaustiveSearch::reproduction).orElse(""));
+          text + exploration.counterexample().map(ExhaustiveSearch::reproduction).orElse(""));
     }
     return new SearchReport(exploration);
   }

@@ -64,18 +64,18 @@ final class TestFailureFileWriter {
   /**
    * Records a run.
    *
-   * @param nondeterminism receives a message if the repeated run differed
+   * @param recorded receives the contents before they are written
    * @return its folder
    * @throws IOException when it cannot be written
    */
-  Path write(CompletedRun run, Execution execution, Consumer<String> nondeterminism)
+  Path write(CompletedRun run, Execution execution, Consumer<RunFolder.Contents> recorded)
       throws IOException {
     RunFolder folder = new RunFolder(out, run.scenario().name(), run.result().seed());
     String version = Version.current().toString();
     String replay = replay(folder.path());
     RunFolder.Contents contents =
         RunRecorder.record(run, execution, false, version, replay, Progress.NONE);
-    contents.nondeterminism().ifPresent(nondeterminism);
+    recorded.accept(contents);
     // Charts would double the time that a failure takes; a replay by `run` draws them.
     folder.write(contents, place -> {});
     writeArgumentFile();

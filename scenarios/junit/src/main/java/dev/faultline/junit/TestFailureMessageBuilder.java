@@ -1,4 +1,14 @@
 package dev.faultline.junit;
+import dev.faultline.reports.story.Account;
+import java.util.concurrent.atomic.AtomicReference;
+import dev.faultline.cli.terminal.ConciseRunSummary;
+import dev.faultline.cli.terminal.NextSteps;
+import java.util.Objects;
+import java.util.Optional;
+import dev.faultline.reports.page.PageRun;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.Hang;
@@ -38,16 +48,35 @@ final class TestFailureMessageBuilder {
     this.verifier = new FailureReplayVerifier(protocols, hangTimeout);
   }
 
-  /** Returns a headline, the output of {@code faultline run}, and the commands to reproduce it. */
+  /** Returns the output of {@code faultline run}, and the commands to reproduce it. */
   String of(SeedRun failed) {
     Execution execution = new Execution(failed.scenario(), protocols, false);
     CompletedRun run = execution.run(Progress.NONE);
-    return headline(failed)
-        + "\n\n"
-        + RunSummaryFormatter.of(run, INK)
-        + budget(failed)
-        + changedSettings(failed.scenario())
-        + reproduction(run, execution);
+    AtomicReference<Optional<Account>> account = new AtomicReference<>(Optional.empty());
+    Rows remarks = remarks(failed);
+    NextSteps next = new NextSteps(INK);
+    try {
+      Path folder =
+          files.write(
+              run,
+              execution,
+              contents -> {
+                account.set(contents.page().map(PageRun::account));
+                contents.nondeterminism().ifPresent(words -> remarks.row("differs", words));
+              });
+      reproduction(folder, run, next, remarks);
+    } catch (IOException e) {
+      remarks.row("files", "cannot be written: " + e);
+    }
+    next.add("this seed", SeedSystemProperties.option(run.result().seed()));
+    if (VerbosityOptions.isVerboseByDefault(System.getenv())) {
+      return RunSummaryFormatter.of(run, INK) + remarks + next.verbose();
+    }
+    SummaryLayout layout =
+        new ConciseRunSummary(run, INK, /* isAsWritten= */ false)
+            .withEvidence(Objects.requireNonNull(account.get()))
+            .evidence(rows -> remarks.toString().lines().forEach(line -> rows.line(0, line)));
+    return next.addTo(layout).format(Verbosity.NORMAL);
   }
 
   /** Describes and records a hang. */
@@ -55,7 +84,7 @@ final class TestFailureMessageBuilder {
     Rows rows = new Rows(INK);
     try {
       Path folder = files.writeUnended(hang, protocols);
-      page(folder, rows);
+      page(folder).ifPresent(page -> rows.whole("report", page));
       rows.whole("files", folder.toString());
       verifier
           .loadProblem(folder.resolve(RunFolder.SCENARIO))
@@ -71,13 +100,14 @@ final class TestFailureMessageBuilder {
         + rows;
   }
 
-  private String budget(SeedRun failed) {
+  private Rows remarks(SeedRun failed) {
     Rows rows = new Rows(INK);
     failed
         .violation()
         .flatMap(violation -> FaultBudgetExcess.of(failed.scenario(), failed.result(), protocols))
         .ifPresent(excess -> rows.row("budget", excess.describe()));
-    return rows.toString();
+    return rows.row(
+        ChangedSettings.LABEL, ChangedSettings.of(written, failed.scenario(), protocols).lines());
   }
 
   private String changedSettings(Scenario failed) {
@@ -85,40 +115,24 @@ final class TestFailureMessageBuilder {
     return new Rows(INK).row(ChangedSettings.LABEL, lines).toString();
   }
 
-  private static String headline(SeedRun failed) {
-    return failed
-        .violation()
-        .map(violation -> violation.check() + ": " + violation.headline())
-        .orElse("no check was violated, but the scenario expects a violation");
-  }
-
-  private String reproduction(CompletedRun run, Execution execution) {
-    Rows rows = new Rows(INK);
-    try {
-      Path folder = files.write(run, execution, words -> rows.row("differs", words));
-      page(folder, rows);
-      rows.whole("files", folder.toString());
-      verifier
-          .problem(folder.resolve(RunFolder.SCENARIO), run.result())
-          .ifPresentOrElse(
-              problem -> noReplay(problem, rows),
-              () ->
-                  rows.whole("replay", files.replay(folder)).whole("shrink", files.shrink(folder)));
-    } catch (IOException e) {
-      rows.row("files", "cannot be written: " + e);
-    }
-    return rows.whole("this seed", SeedSystemProperties.option(run.result().seed())).toString();
+  private void reproduction(Path folder, CompletedRun run, NextSteps next, Rows remarks) {
+    page(folder).ifPresent(page -> next.add("report", page));
+    next.verbose().whole("files", folder.toString());
+    verifier
+        .problem(folder.resolve(RunFolder.SCENARIO), run.result())
+        .ifPresentOrElse(
+            problem -> noReplay(problem, remarks),
+            () ->
+                next.replay(files.replay(folder), /* isNeeded= */ true)
+                    .add("shrink", files.shrink(folder)));
   }
 
   private static void noReplay(String problem, Rows rows) {
     rows.row("no replay", RunFolder.SCENARIO + " " + problem);
   }
 
-  /** Adds the report page, which is missing if memory ran out or the run had not started. */
-  private static void page(Path folder, Rows rows) {
-    Path page = folder.resolve(ReportPage.FILE);
-    if (Files.exists(page)) {
-      rows.whole("report", page.toString());
-    }
+  /** Returns the report page, which is missing if memory ran out or the run had not started. */
+  private static Optional<String> page(Path folder) {
+    return Optional.of(folder.resolve(ReportPage.FILE)).filter(Files::exists).map(Path::toString);
   }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.metrics;
 
+import dev.faultline.values.Rounding;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.ClassCounts;
@@ -24,7 +26,7 @@ import java.util.Optional;
  * @param of only operations of the kind with this name count
  */
 @About("The minimum share of operations that must succeed.")
-public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements Gate {
+public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements Gate, StatedLimit {
   public AvailabilityThreshold(Share atLeast) {
     this(atLeast, Optional.empty());
   }
@@ -70,7 +72,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     if (of.isEmpty() && reading.verdict() == Verdict.VIOLATION) {
       reading = reading.withText(reading.words() + longestOutage(traffic, ending));
     }
-    return reading.withUnstarted(stats, ending.readings()).judgement(name(), expected(), ending);
+    return reading.withUnstarted(stats, ending.readings()).judgement(name(), limitInWords(), ending);
   }
 
   @Override
@@ -100,7 +102,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
   /** Returns this limit in a form that can be evaluated on any time interval of a run. */
   SloGate gate(Readings readings, CoordinatedOmission omitted) {
     return new SloGate(
-        expected(),
+        limitInWords(),
         sample(),
         entry -> covers(entry, readings),
         stats ->
@@ -157,8 +159,16 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     return RequiredSampleSize.tolerating(tolerated());
   }
 
-  private String expected() {
+  @Override
+  public String limitInWords() {
     return "at least " + atLeast;
+  }
+
+  @Override
+  public Optional<String> figureInWords(Ending ending) {
+    return served(Traffic.of(ending))
+        .map(all -> NumberFormats.percent(all.share(), Rounding.DOWN))
+        .map(share -> "availability" + of.map(" of "::concat).orElse("") + " " + share);
   }
 
   private String ofKind() {

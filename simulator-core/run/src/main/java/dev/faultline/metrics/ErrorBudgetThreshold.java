@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** A gate on the share of the {@link ErrorBudget} that each fault uses. */
 @About("A limit on the share of the SLO's error budget that a fault uses; applies to each fault.")
-public record ErrorBudgetThreshold(Threshold threshold) implements Gate {
+public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedLimit.OfThreshold {
   public static final String KEY = "errorBudget";
 
   private record Measured(FaultImpact impact, Usage usage) {}

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A gate on one metric of {@link FaultImpact}; it is undecided if the metric is unavailable. */
-public sealed interface ImpactThreshold extends Gate {
+public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
+  @Override
   Threshold threshold();
 
   @Override

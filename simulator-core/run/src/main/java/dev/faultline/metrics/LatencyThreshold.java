@@ -1,5 +1,6 @@
 package dev.faultline.metrics;
 
+import dev.faultline.values.NumberFormats;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.ClassCounts;
@@ -21,7 +22,7 @@ import java.util.Optional;
  * @param threshold the limit, a duration
  */
 @About("A limit on a latency quantile or on the mean latency.")
-public record LatencyThreshold(Quantile quantile, Threshold threshold) implements Gate {
+public record LatencyThreshold(Quantile quantile, Threshold threshold) implements Gate, StatedLimit.OfThreshold {
   /** The latency statistics that can be gated: quantiles and the mean. */
   public enum Quantile {
     P50,
@@ -87,6 +88,13 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold) implement
         .orElseGet(() ->
             ThresholdResultBuilder.undecided(
                 "no operation succeeded" + ThresholdResultBuilder.afterWarmUp(ending)));
+  }
+
+  @Override
+  public Optional<String> figureInWords(Ending ending) {
+    return read(Traffic.of(ending).measured(), ending.readings())
+        .filter(reading -> !reading.isLowerBound())
+        .map(reading -> quantile.key() + " " + NumberFormats.duration((long) reading.figure()));
   }
 
   @Override

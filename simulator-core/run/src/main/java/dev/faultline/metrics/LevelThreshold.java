@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 @About("A limit on a gauge, a number that nodes report over time.")
 public record LevelThreshold(String level, Measure measure, Threshold threshold)
-    implements Validation {
+    implements Validation, StatedLimit.OfThreshold {
   /** A period that is open at the end is ordinary up to this multiple of the longest before it. */
   private static final int ORDINARY_FACTOR = 2;
 

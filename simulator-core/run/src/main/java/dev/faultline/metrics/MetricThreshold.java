@@ -29,7 +29,7 @@ public record MetricThreshold(
     List<String> subject,
     String key,
     List<MetricLimit> limits)
-    implements Gate {
+    implements Gate, StatedLimit {
   private static final MathContext SHORT = new MathContext(4);
 
   public MetricThreshold {
@@ -161,8 +161,6 @@ public record MetricThreshold(
     if (value.isLowerBound() && !holdsForLargerValues(limits, missed)) {
       return ThresholdResultBuilder.undecided(words);
     }
-    String expected =
-        limits.stream().map(MetricLimit::toString).collect(Collectors.joining(" and "));
     long evaluations =
         value.sample().filter(it -> it.noun().isPresent()).map(MetricValue.Sample::size).orElse(1L);
     Optional<String> why =
@@ -170,7 +168,16 @@ public record MetricThreshold(
     return why.isPresent()
         ? ThresholdResultBuilder.undecided(words + ", but " + why.get())
         : ThresholdResultBuilder.judgement(
-            check, missed.isEmpty(), evaluations, words, expected, ending);
+            check, missed.isEmpty(), evaluations, words, inWords(limits), ending);
+  }
+
+  @Override
+  public String limitInWords() {
+    return inWords(limits);
+  }
+
+  private static String inWords(List<MetricLimit> limits) {
+    return limits.stream().map(MetricLimit::toString).collect(Collectors.joining(" and "));
   }
 
   private static String statement(MetricValue value, List<MetricLimit> limits) {

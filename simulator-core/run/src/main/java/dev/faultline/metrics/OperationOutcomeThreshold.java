@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * timed out or compensated. An operation that never started may have ended in any way.
  */
 @About("Limits on the number or share of operations with each outcome.")
-public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
+public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, StatedLimit {
   /**
    * A limit on the operations that end in one way.
    *
@@ -152,8 +152,6 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
         shown.stream()
             .map(bound -> inWords(bound, counts, inStartUp(bound, ending)))
             .collect(Collectors.joining(", ", "of " + counts.total() + " operations: ", ""));
-    String expected =
-        shown.stream().map(bound -> bound.threshold().toString()).collect(Collectors.joining(", "));
     SloGateMeasurement reading =
         new SloGateMeasurement(
             missed.isEmpty() ? Verdict.PASS : Verdict.VIOLATION, counts.total(), measured);
@@ -175,7 +173,18 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate {
                 "the operations that never started might have counted as '" + bound.key() + "'");
       }
     }
-    return reading.judgement(name(), expected, ending);
+    return reading.judgement(name(), inWords(shown), ending);
+  }
+
+  @Override
+  public String limitInWords() {
+    return inWords(bounds);
+  }
+
+  private static String inWords(List<Bound> bounds) {
+    return bounds.stream()
+        .map(bound -> bound.threshold().toString())
+        .collect(Collectors.joining(", "));
   }
 
   private static String inWords(Bound bound, ClassCounts counts, long inStartUp) {

@@ -1,4 +1,5 @@
 package dev.faultline.family.maelstrom;
+import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
@@ -95,7 +96,7 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
     // Nodes have no disk, and their clocks are exact unless the user says otherwise.
     plan.remove("kept");
     Optional<String> judged = Optional.ofNullable(plan.remove("judged"));
-    plan.put("drawn", drawn(pinned));
+    plan.put(CampaignPlanDescriber.DRAWN, drawn(pinned));
     List<FaultKind> kinds = MaelstromFaultGenerator.kinds(pinned);
     plan.put("injected", injected(pinned, kinds));
     List<String> missing =

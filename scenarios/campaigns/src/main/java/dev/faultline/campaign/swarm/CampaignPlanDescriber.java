@@ -19,6 +19,9 @@ import java.util.stream.LongStream;
 
 /** Describes for users what a campaign keeps fixed, draws at random and checks. */
 public final class CampaignPlanDescriber {
+  /** The label of the parts that seeds draw at random. */
+  public static final String DRAWN = "drawn";
+
   private static final String AS_WRITTEN = "as written";
 
   private CampaignPlanDescriber() {}
@@ -39,7 +42,7 @@ public final class CampaignPlanDescriber {
     if (!kept.isEmpty()) {
       plan.put("kept", String.join(", ", kept));
     }
-    plan.put("drawn", describeDrawn(pinned, protocols));
+    plan.put(DRAWN, describeDrawn(pinned, protocols));
     plan.put("judged", describeChecks(pinned, protocols, first, count));
     pinned.generator().ifPresent(family -> family.describe(pinned, plan));
     return plan;

@@ -1,4 +1,5 @@
 package dev.faultline.cli.fuzz;
+import java.util.Optional;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.Coverage;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Formats the terminal summary of a campaign, the most important parts first. */
+/** Formats the verbose summary of a campaign, the most important parts first. */
 public final class CampaignSummary {
   private static final int SHOWN_FINDINGS = 5;
   private static final int SHOWN_BRIEFLY = 10;
@@ -51,11 +52,11 @@ public final class CampaignSummary {
   }
 
   private void write() {
-    rows.line(0, verdictText() + "  " + ink.strong(report.scenario()) + "  " + statistics());
+    rows.line(0, verdict(report, ink) + "  " + ink.strong(report.scenario()) + "  " + statistics());
     report.plan().forEach(rows::row);
     findings();
     rows.gap();
-    rows.row("seeds", seeds());
+    rows.row("seeds", seeds(report));
     // A run's summary also counts those that waited behind a failure, which campaigns cause on
     // purpose.
     ClientLoadDiagnostics.inAll(report.result().clientBusy())
@@ -70,34 +71,11 @@ public final class CampaignSummary {
     DiagnosticPrinter.writeAll(rows, report.diagnostics().except(report.printed()::contains));
     report.notes().forEach(note -> rows.row("note", note));
     report.scope().ifPresent(scope -> DiagnosticPrinter.write(rows, scope));
-    programRetests();
-    moved();
+    advice.write(rows);
     rows.whole("again", report.rerun());
   }
 
-  private void programRetests() {
-    List<String> commands = advice.programRetests();
-    rows.row("retest", commands.stream().limit(SHOWN_BRIEFLY).toList());
-    if (commands.size() > SHOWN_BRIEFLY) {
-      rows.row("", "and " + NumberFormats.count(commands.size() - SHOWN_BRIEFLY) + " more");
-    }
-  }
-
-  /** Commands that the previous campaign printed now name no file, or another failure. */
-  private void moved() {
-    List<Path> moved = advice.moved();
-    if (!moved.isEmpty()) {
-      rows.row(
-          "moved",
-          List.of(
-              "the previous campaign's report is deleted, and its "
-                  + (moved.size() == 1 ? "failure is" : moved.size() + " failures are")
-                  + " now in",
-              String.valueOf(moved.size() == 1 ? moved.getFirst() : moved.getFirst().getParent())));
-    }
-  }
-
-  private String verdictText() {
+  static String verdict(CampaignReport report, Ink ink) {
     Verdict verdict = report.verdict().verdict();
     String verdictText = verdict.name();
     if (report.asExpected()) {
@@ -132,11 +110,7 @@ public final class CampaignSummary {
     shown.removeIf(finding -> finding.kind() == Finding.Kind.GRAVEYARD);
     shown.subList(Math.min(shown.size(), SHOWN_FINDINGS), shown.size()).clear();
     shown.forEach(this::finding);
-    shown.stream()
-        .map(finding -> finding.folder().resolveSibling(ReportPage.FILE))
-        .filter(Files::exists)
-        .findFirst()
-        .ifPresent(page -> rows.gap().whole("report", page.toString()));
+    page(report).ifPresent(page -> rows.gap().whole("report", page.toString()));
     List<Finding> others = new ArrayList<>(report.findings());
     others.removeAll(shown);
     if (!others.isEmpty()) {
@@ -146,6 +120,15 @@ public final class CampaignSummary {
     if (others.size() > SHOWN_BRIEFLY) {
       rows.row("", "and " + NumberFormats.count(others.size() - SHOWN_BRIEFLY) + " more");
     }
+  }
+
+  /** Returns the page of the campaign's failures, if it has written one. */
+  public static Optional<Path> page(CampaignReport report) {
+    return report.findings().stream()
+        .filter(finding -> finding.kind() != Finding.Kind.GRAVEYARD)
+        .map(finding -> finding.folder().resolveSibling(ReportPage.FILE))
+        .filter(Files::exists)
+        .findFirst();
   }
 
   private void finding(Finding finding) {
@@ -176,15 +159,10 @@ public final class CampaignSummary {
     String label = finding.kind() == Finding.Kind.GRAVEYARD ? "still fails" : "also";
     rows.row(label, finding.check() + ": " + finding.headline());
     rows.whole("", finding.replay());
-    String retest = advice.overrideRetests().get(finding.folder());
-    if (retest != null) {
-      rows.row("", "it ran with its stored settings, which differ from this campaign's --set");
-      rows.whole("retest", retest);
-      rows.row("", "other settings also change the timing, so a pass does not prove a fix");
-    }
+    advice.writeRetest(rows, finding);
   }
 
-  private String seeds() {
+  static String seeds(CampaignReport report) {
     SeedCounts counts = report.result().counts();
     List<String> parts = new ArrayList<>();
     parts.add(NumberFormats.count(counts.passed()) + " passed");
@@ -195,10 +173,10 @@ public final class CampaignSummary {
     if (counts.idle() > 0) {
       parts.add(NumberFormats.count(counts.idle()) + " without a successful operation");
     }
-    return String.join(" · ", parts) + end();
+    return String.join(" · ", parts) + end(report);
   }
 
-  private String end() {
+  private static String end(CampaignReport report) {
     return switch (report.result().end()) {
       case CampaignEnd.AllSeeds all -> "";
       case CampaignEnd.TimeUp up -> "; time limit reached";

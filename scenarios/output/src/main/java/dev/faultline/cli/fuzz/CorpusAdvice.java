@@ -1,5 +1,8 @@
 package dev.faultline.cli.fuzz;
+import dev.faultline.cli.terminal.AbbreviatedLists;
+import dev.faultline.cli.terminal.Rows;
 
+import dev.faultline.campaign.publish.Finding;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,4 +18,30 @@ import java.util.Map;
 public record CorpusAdvice(
     List<Path> moved, Map<Path, String> overrideRetests, List<String> programRetests) {
   static final CorpusAdvice NONE = new CorpusAdvice(List.of(), Map.of(), List.of());
+
+  private static final int SHOWN_RETESTS = 10;
+
+  /** Adds the retests of other programs, and says that earlier commands now name other files. */
+  void write(Rows rows) {
+    rows.row("retest", AbbreviatedLists.lines(programRetests, SHOWN_RETESTS, command -> command));
+    if (!moved.isEmpty()) {
+      rows.row(
+          "moved",
+          List.of(
+              "the previous campaign's report is deleted, and its "
+                  + (moved.size() == 1 ? "failure is" : moved.size() + " failures are")
+                  + " now in",
+              String.valueOf(moved.size() == 1 ? moved.getFirst() : moved.getFirst().getParent())));
+    }
+  }
+
+  /** Adds the command that runs a stored failure with this campaign's settings, if they differ. */
+  void writeRetest(Rows rows, Finding finding) {
+    String retest = overrideRetests.get(finding.folder());
+    if (retest != null) {
+      rows.row("", "it ran with its stored settings, which differ from this campaign's --set");
+      rows.whole("retest", retest);
+      rows.row("", "other settings also change the timing, so a pass does not prove a fix");
+    }
+  }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.cli.support;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -24,6 +26,15 @@ public final class BrowserLauncher {
   /** Opens the address, or tells the user that no browser can be started. */
   public static void show(URI page, CliEnvironment environment) {
     show(page, "address yourself: " + page, environment);
+  }
+
+  /** Refuses {@code --open} beside {@code --no-files}. */
+  public static void requireFiles(boolean open, boolean noFiles, CommandSpec command) {
+    if (open && noFiles) {
+      throw new ParameterException(
+          command.commandLine(),
+          "--open cannot be combined with --no-files, because it opens a written file");
+    }
   }
 
   private static void show(URI page, String advice, CliEnvironment environment) {

@@ -1,4 +1,7 @@
 package dev.faultline.cli.support;
+import dev.faultline.reports.story.Account;
+import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.execution.RunRecording;
 
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.Trace;
@@ -30,6 +33,22 @@ public final class RunRecorder {
       Progress progress) {
     return record(
         new FirstRun(run, Optional.empty()), execution, traced, version, replay, progress);
+  }
+
+  /**
+   * Returns the recorded run for a command that writes no files. It is run again if necessary,
+   * unless it has programs, whose runs take long.
+   */
+  public static Optional<Account> account(
+      FirstRun first, Execution execution, CliEnvironment environment) {
+    if (first.recording().isPresent() || execution.scenario().system().hasExternalProcesses()) {
+      return first.recording().map(RunRecording::account);
+    }
+    try (DelayedProgressBar bar = environment.startTask("recording")) {
+      return RecordingRerunResult.of(first.run(), execution, Optional.empty(), new InterruptibleProgress(bar))
+          .recording()
+          .map(RunRecording::account);
+    }
   }
 
   /** Returns the contents of the folder of a run, which is run again unless it has a recording. */

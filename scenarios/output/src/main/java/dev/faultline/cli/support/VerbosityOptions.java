@@ -1,4 +1,5 @@
 package dev.faultline.cli.support;
+import java.util.Map;
 
 import dev.faultline.cli.terminal.Verbosity;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,9 +43,12 @@ public final class VerbosityOptions {
 
   /** Returns what the options state, or else the environment's default. */
   public Verbosity in(CliEnvironment environment) {
-    return stated == Verbosity.NORMAL
-            && !environment.variables().getOrDefault(VARIABLE, "").isEmpty()
+    return stated == Verbosity.NORMAL && isVerboseByDefault(environment.variables())
         ? Verbosity.VERBOSE
         : stated;
+  }
+
+  public static boolean isVerboseByDefault(Map<String, String> variables) {
+    return !variables.getOrDefault(VARIABLE, "").isEmpty();
   }
 }

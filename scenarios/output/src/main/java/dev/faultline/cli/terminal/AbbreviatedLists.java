@@ -1,4 +1,7 @@
 package dev.faultline.cli.terminal;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 import dev.faultline.values.NumberFormats;
 import java.util.Collection;
@@ -23,6 +26,22 @@ public final class AbbreviatedLists {
             items.stream().limit(shown).map(text),
             items.size() > shown ? Stream.of(more(items.size() - shown)) : Stream.empty())
         .toList();
+  }
+
+  /** Lists the names of checks, and counts those of a protocol if it has several. */
+  public static String checks(Collection<String> checks) {
+    Map<String, List<String>> byProtocol =
+        checks.stream()
+            .sorted(Comparator.comparing(name -> name.contains("/")))
+            .collect(
+                Collectors.groupingBy(
+                    name -> name.split("/", 2)[0], LinkedHashMap::new, Collectors.toList()));
+    return byProtocol.entrySet().stream()
+        .map(each ->
+            each.getValue().size() == 1
+                ? each.getValue().getFirst()
+                : each.getValue().size() + " invariants of " + each.getKey())
+        .collect(Collectors.joining(", "));
   }
 
   private static String more(int count) {

@@ -61,6 +61,28 @@ final class AvailabilityPrinter {
     totalOutages().ifPresent(items::add);
     resolution().ifPresent(items::add);
     rows.row("availability", String.join(" · ", items));
+    writeLosses(/* listsAll= */ false);
+  }
+
+  /** Adds the outages that are in no fault's figures, and where and why operations were lost. */
+  void writeBesideFaults() {
+    List<SubjectOutage> others =
+        outages.total().stream().filter(outage -> !isOfFault(outage)).toList();
+    if (!others.isEmpty()) {
+      rows.row("outage", AbbreviatedLists.inLine(others, SHOWN_OUTAGES, AvailabilityPrinter::span));
+    }
+    if (availability.due() > 0) {
+      writeLosses(/* listsAll= */ true);
+    }
+  }
+
+  private boolean isOfFault(SubjectOutage outage) {
+    return result.impacts().stream()
+        .flatMap(impact -> impact.outages().stream())
+        .anyMatch(own -> own.from() < outage.to() && outage.from() < own.to());
+  }
+
+  private void writeLosses(boolean listsAll) {
     texts.closedLoop().ifPresent(words -> rows.row("", words));
     kinds(result.traffic().byKind());
     List<String> regions = ClientRegionFormatter.of(levels, measuredFrom, availability.share());
@@ -73,7 +95,7 @@ final class AvailabilityPrinter {
             period.inWords(result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)))
         .or(() -> DominantDip.withOtherLosses(result))
         .ifPresent(words -> rows.row("degraded", words));
-    losses();
+    losses(listsAll);
     rows.sentences("estimated", texts.estimates());
   }
 
@@ -161,10 +183,10 @@ final class AvailabilityPrinter {
         > SIGNIFICANT_DEVIATIONS * Math.sqrt(ofAll * (1 - ofAll) / (double) operations);
   }
 
-  /** Lists the reasons, unless the row of operations already shows them. */
-  private void losses() {
+  /** Lists the reasons; unless it lists all, only if the row of operations does not show them. */
+  private void losses(boolean listsAll) {
     List<FailureReason.Count> all = levels.failures(measuredFrom, Long.MAX_VALUE);
-    if (all.stream()
+    if (listsAll ? all.isEmpty() : all.stream()
         .map(FailureReason.Count::reason)
         .allMatch(
             reason -> reason.error().isEmpty() && reason.type() != OperationClass.OPEN_AT_END)) {

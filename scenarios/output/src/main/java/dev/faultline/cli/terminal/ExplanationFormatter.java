@@ -1,4 +1,6 @@
 package dev.faultline.cli.terminal;
+import java.util.Optional;
+import dev.faultline.check.Verdict;
 
 import dev.faultline.check.Violation;
 import dev.faultline.reports.anomaly.HistoryReportView;
@@ -32,6 +34,23 @@ public final class ExplanationFormatter {
     Story story = ExplanationBuilder.of(account);
     return of(story, account.result(), names, ink)
         + ProgramOutputFormatter.logs(NodeLogExcerpt.of(account, story), ink);
+  }
+
+  /** Explains a violation with all its steps in brief; empty if the run has none, or no steps. */
+  public static Optional<SummaryLayout> concise(Account account, NodeNames names, Ink ink) {
+    return account
+        .violation()
+        .flatMap(violation -> {
+          FailureSummary failure = FailureSummary.of(account, names);
+          Story story = failure.story().orElseThrow();
+          SummaryLayout layout =
+              new SummaryLayout(
+                  ink, ink.bad(Verdict.VIOLATION.name()), FailureSummary.answer(violation, names));
+          failure.addTo(layout, Story.MAX_TOTAL_STEPS);
+          layout.evidence(
+              rows -> Rows.wrap(story.reason(), Rows.WIDTH - 2).forEach(line -> rows.line(2, line)));
+          return Optional.of(layout).filter(any -> !story.steps().isEmpty());
+        });
   }
 
   /** Returns the explanation, or the list of faults if nothing went wrong. */

@@ -1,4 +1,10 @@
 package dev.faultline.cli.terminal;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.RunRecording;
+import dev.faultline.scenario.Scenario;
+import java.util.function.Function;
+import dev.faultline.diagnostic.ModelScope;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
@@ -32,26 +38,59 @@ public final class ExplorationSummary {
 
   private final Exploration exploration;
   private final Diagnostics diagnostics;
+  private final Optional<ModelScope> scope;
   private final Ink ink;
-  private final Rows rows;
 
-  private ExplorationSummary(Exploration exploration, Diagnostics diagnostics, Ink ink) {
+  public ExplorationSummary(
+      Exploration exploration, Diagnostics diagnostics, Optional<ModelScope> scope, Ink ink) {
     this.diagnostics = diagnostics;
     this.exploration = exploration;
+    this.scope = scope;
     this.ink = ink;
-    this.rows = new Rows(ink);
   }
 
-  /** Returns the summary of a search that took {@code nanos}. */
-  public static String of(Exploration exploration, Diagnostics diagnostics, long nanos, Ink ink) {
-    ExplorationSummary summary = new ExplorationSummary(exploration, diagnostics, ink);
-    summary.headline(nanos);
-    exploration.counterexample().ifPresentOrElse(summary::violation, summary::coverage);
-    return summary.rows.toString();
+  /** Returns the verbose summary of a search that took {@code nanos}. */
+  public String verbose(long nanos) {
+    Rows rows = new Rows(ink);
+    headline(rows, nanos);
+    exploration
+        .counterexample()
+        .ifPresentOrElse(found -> violation(rows, found), () -> coverage(rows, Verbosity.VERBOSE));
+    scope.ifPresent(model -> DiagnosticPrinter.write(rows, model));
+    return rows.toString();
+  }
+
+  /** Returns the default summary, for which it runs a counterexample in an {@code execution}. */
+  public SummaryLayout concise(Function<Scenario, Execution> execution) {
+    String name = exploration.scenario().name();
+    String states = NumberFormats.count(exploration.search().states(), "state");
+    SummaryLayout layout;
+    if (exploration.counterexample().isPresent()) {
+      Counterexample found = exploration.counterexample().get();
+      RunRecording recorded = execution.apply(found.scenario()).record(Progress.NONE);
+      FailureSummary summary = FailureSummary.of(recorded.account(), recorded.run().names());
+      layout =
+          new SummaryLayout(ink, verdict(), FailureSummary.answer(found.violation(), summary.names()))
+              .context(
+                  name
+                      + ": a shortest counterexample, of "
+                      + NumberFormats.count(found.steps().size(), "step")
+                      + ", after "
+                      + states);
+      summary.addTo(layout);
+      layout.evidence(this::expectation).evidence(this::diagnosticsOfSearch);
+    } else {
+      boolean isComplete = exploration.search().end() == SearchResult.End.EXHAUSTED;
+      String extent = isComplete ? "all " + states + " within the bounds" : "the first " + states;
+      layout =
+          new SummaryLayout(ink, verdict(), name + ": no violation in " + extent)
+              .evidence(rows -> coverage(rows, Verbosity.NORMAL));
+    }
+    return layout.evidence(rows -> scope.ifPresent(model -> DiagnosticPrinter.write(rows, model)));
   }
 
   /** A counterexample's steps are not counted as the depth is, so a violation shows no depth. */
-  private void headline(long nanos) {
+  private void headline(Rows rows, long nanos) {
     SearchResult search = exploration.search();
     rows.line(
         0,
@@ -83,7 +122,7 @@ public final class ExplorationSummary {
     return verdict == Verdict.UNDECIDED ? ink.doubtful(word) : ink.bad(word);
   }
 
-  private void violation(Counterexample found) {
+  private void violation(Rows rows, Counterexample found) {
     List<Counterexample.Step> steps = found.steps();
     Violation violation = found.violation();
     // The last step before a deadlock or quiescence can be a loss, which is no event.
@@ -113,8 +152,8 @@ public final class ExplorationSummary {
     if (!steps.isEmpty()) {
       rows.gap();
     }
-    expectation();
-    bounds();
+    expectation(rows);
+    bounds(rows);
   }
 
   private static Optional<String> place(List<Counterexample.Step> steps, long event) {
@@ -124,18 +163,18 @@ public final class ExplorationSummary {
         .findFirst();
   }
 
-  private void coverage() {
+  private void coverage(Rows rows, Verbosity verbosity) {
     rows.gap();
     rows.sentences("undecided", exploration.doubts());
     rows.sentences("next", advice());
-    expectation();
+    expectation(rows);
     Iterator<String> words = exploration.operations().iterator();
-    items(
+    items(rows, 
         "operations",
         exploration.searchedOperations().stream()
             .map(each -> each.client() + " " + words.next())
             .toList());
-    bounds();
+    bounds(rows);
     rows.sentences("assumes", exploration.assumptions());
     String where = exploration.prefixSteps() > 0 ? " after its beginning" : "";
     rows.row(
@@ -144,13 +183,15 @@ public final class ExplorationSummary {
             + where
             + "; liveness and times are not checked");
     boolean isComplete = exploration.search().end() == SearchResult.End.EXHAUSTED;
-    items(isComplete ? "held" : "held so far", abbreviated(exploration.evaluated()));
-    items("not evaluated", exploration.neverEvaluated(), "no state had anything to check");
-    items("not checked", exploration.skipped(), "only run and fuzz can");
-    items("not selected", abbreviated(exploration.unselected()));
-    items("reachable", exploration.reachedGoals());
-    items(isComplete ? "unreachable" : "not reached", exploration.missedGoals());
-    if (isComplete) {
+    items(rows, isComplete ? "held" : "held so far", abbreviated(exploration.evaluated()));
+    items(rows, "not evaluated", exploration.neverEvaluated(), "no state had anything to check");
+    items(rows, "not checked", exploration.skipped(), "only run and fuzz can");
+    items(rows, "not selected", abbreviated(exploration.unselected()));
+    if (verbosity == Verbosity.VERBOSE) {
+      items(rows, "reachable", exploration.reachedGoals());
+    }
+    items(rows, isComplete ? "unreachable" : "not reached", exploration.missedGoals());
+    if (isComplete && verbosity == Verbosity.VERBOSE) {
       rows.row(
           "collision",
           String.format(
@@ -205,7 +246,7 @@ public final class ExplorationSummary {
         && exploration.search().end() != SearchResult.End.INTERRUPTED;
   }
 
-  private void expectation() {
+  private void expectation(Rows rows) {
     if (showsExpectation() && !exploration.asExpected()) {
       rows.row("expected", exploration.scenario().expect().inWords() + otherCheckHint());
     }
@@ -224,7 +265,7 @@ public final class ExplorationSummary {
         : "";
   }
 
-  private void bounds() {
+  private void bounds(Rows rows) {
     SearchBounds bounds = exploration.bounds();
     List<String> all = new ArrayList<>();
     all.add(NumberFormats.count(exploration.scenario().system().nodes().size(), "server"));
@@ -256,6 +297,10 @@ public final class ExplorationSummary {
               + NumberFormats.count(exploration.prefixSteps(), "step")
               + " of the schedule");
     }
+    diagnosticsOfSearch(rows);
+  }
+
+  private void diagnosticsOfSearch(Rows rows) {
     List<Diagnostic> ofSearch = exploration.diagnostics().all();
     DiagnosticPrinter.writeAll(rows, diagnostics.except(each -> !ofSearch.contains(each)));
   }
@@ -272,13 +317,13 @@ public final class ExplorationSummary {
     return nodes.stream().map(NodeId::name).collect(Collectors.joining(separator));
   }
 
-  private void items(String label, List<String> items) {
+  private void items(Rows rows, String label, List<String> items) {
     if (!items.isEmpty()) {
       rows.items(label, items);
     }
   }
 
-  private void items(String label, List<String> items, String reason) {
+  private void items(Rows rows, String label, List<String> items, String reason) {
     if (!items.isEmpty()) {
       rows.row(label, String.join(", ", abbreviated(items)) + " (" + reason + ")");
     }

@@ -33,8 +33,7 @@ public final class FaultImpactTable {
 
   /** Adds the table, unless no fault has operations or a time to show. */
   static void write(Rows rows, RunResult result, NodeNames nodes, Ink ink) {
-    var report = result.impactReport();
-    List<FaultImpact> impacts = report.faults();
+    List<FaultImpact> impacts = result.impacts();
     boolean measuresOutages = result.traffic().serviceLevels().measuresOutages();
     if (impacts.stream()
         .allMatch(impact ->
@@ -43,7 +42,7 @@ public final class FaultImpactTable {
                 && (measuresOutages || impact.detect().measured().isEmpty()))) {
       return;
     }
-    List<FaultImpact> shown = worst(impacts);
+    List<FaultImpact> shown = worst(impacts, SHOWN);
     String lost = result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
     table(shown, lost, result).write(rows, ink, "impact", impact -> nodes.in(name(impact)));
     List<String> notes = new ArrayList<>();
@@ -53,36 +52,43 @@ public final class FaultImpactTable {
     if (shown.stream().anyMatch(FaultImpact::overlaps)) {
       notes.add("* overlaps another fault");
     }
-    shown.stream().flatMap(impact -> lateOutage(impact).stream()).distinct().forEach(notes::add);
-    List<UnexplainedLoss> unexplained = report.unexplained();
-    if (!unexplained.isEmpty()) {
-      notes.add(
-          NumberFormats.count(unexplained.stream().mapToLong(UnexplainedLoss::lost).sum())
-              + " more "
-              + lost
-              + " from "
-              + NumberFormats.since(unexplained.getFirst().from())
-              + " on, attributed to no fault");
-    }
+    shown.stream().filter(FaultImpactTable::hasLateOutage).map(FaultImpactTable::lateOutage).distinct().forEach(notes::add);
+    unexplained(result).ifPresent(notes::add);
     if (!notes.isEmpty()) {
       rows.items("", notes);
     }
     LatencyPhaseFormatter.of(shown, result).ifPresent(words -> rows.row("phases", words));
   }
 
-  /** A row has the fault's start, so readers would look for its outage at that time. */
-  private static Optional<String> lateOutage(FaultImpact impact) {
-    FaultSpan fault = impact.fault();
-    return impact.outages().stream()
+  /** Describes the losses in dips that no fault is charged with. */
+  static Optional<String> unexplained(RunResult result) {
+    List<UnexplainedLoss> all = result.impactReport().unexplained();
+    return all.stream()
         .findFirst()
-        .filter(first -> first.from() >= Math.max(fault.settled(), fault.from() + LATE_NANOS))
         .map(first ->
-            FaultLabels.phrase(fault, NumberFormats::since)
-                + " was over when the outage began, at "
-                + NumberFormats.since(first.from()));
+            NumberFormats.count(all.stream().mapToLong(UnexplainedLoss::lost).sum())
+                + " more "
+                + result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)
+                + " from "
+                + NumberFormats.since(first.from())
+                + " on, attributed to no fault");
   }
 
-  private static List<FaultImpact> worst(List<FaultImpact> impacts) {
+  /** A row has the fault's start, so readers would look for its outage at that time. */
+  static boolean hasLateOutage(FaultImpact impact) {
+    FaultSpan fault = impact.fault();
+    return !impact.outages().isEmpty()
+        && impact.outages().getFirst().from() >= Math.max(fault.settled(), fault.from() + LATE_NANOS);
+  }
+
+  private static String lateOutage(FaultImpact impact) {
+    return FaultLabels.phrase(impact.fault(), NumberFormats::since)
+        + " was over when the outage began, at "
+        + NumberFormats.since(impact.outages().getFirst().from());
+  }
+
+  /** Returns at most so many, in their order. */
+  static List<FaultImpact> worst(List<FaultImpact> impacts, int count) {
     List<FaultImpact> worst =
         impacts.stream()
             .sorted(
@@ -90,7 +96,7 @@ public final class FaultImpactTable {
                     .thenComparingLong(FaultImpact::lost)
                     .thenComparingLong(impact -> impact.recover().nanos())
                     .reversed())
-            .limit(SHOWN)
+            .limit(count)
             .toList();
     return impacts.stream().filter(worst::contains).toList();
   }
@@ -135,7 +141,7 @@ public final class FaultImpactTable {
             "writes lost", impact -> impact.writesLost().map(NumberFormats::count).orElse(NONE));
   }
 
-  private static String recover(FaultImpact impact, ServiceLevels levels) {
+  static String recover(FaultImpact impact, ServiceLevels levels) {
     return ServiceLevelFormatter.unknownRecovery(impact, levels)
         .or(() -> impact.recoveryRange(levels).map(RecoveryRange::inWords))
         .orElseGet(() -> impact.recover().inWords(NumberFormats::duration));

@@ -14,6 +14,10 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
 
   void write() {
     writeInjected();
+    writeIdle();
+  }
+
+  void writeIdle() {
     if (!result.idleFaults().isEmpty()) {
       idle(result.idleFaults());
     }
@@ -21,12 +25,16 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
 
   /** Adds the row of the faults that had an effect, with only the last if there are many. */
   public void writeInjected() {
-    List<FaultSpan> faults = result.faults().stream().filter(fault -> !isIdle(fault)).toList();
+    List<FaultSpan> faults = faults();
     if (faults.isEmpty()) {
       rows.row("faults", "none");
     } else {
       injected(faults);
     }
+  }
+
+  List<FaultSpan> faults() {
+    return result.faults().stream().filter(fault -> !isIdle(fault)).toList();
   }
 
   private boolean isIdle(FaultSpan fault) {
@@ -56,7 +64,7 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
    * Formats a fault's time range, which has no end if the run stopped first, or if an admin command
    * such as a rollout was still in progress at the end of the fault phase.
    */
-  private String when(FaultSpan fault) {
+  String when(FaultSpan fault) {
     if (!fault.skipped().isEmpty()
         || (result.schedule().isPresent() && fault.to() == fault.from())) {
       return "at " + NumberFormats.since(fault.from());
@@ -66,7 +74,7 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
         : NumberFormats.stretch(fault.from(), fault.to());
   }
 
-  private static String what(FaultSpan fault) {
+  static String what(FaultSpan fault) {
     return fault.skipped().isEmpty() ? fault.title() : fault.label() + ": " + fault.skipped();
   }
 }

@@ -82,7 +82,8 @@ final class MetricsPrinter {
             Optional.of("the first " + SHOWN_SUBJECTS + " of " + count + "; --json has all"));
   }
 
-  static void write(Rows rows, Measurements all, Ink ink) {
+  /** Prints the figures of a run, with those that are zero or unmeasured only if it is verbose. */
+  static void write(Rows rows, Measurements all, Ink ink, Verbosity verbosity) {
     List<MetricValue> values = all.withoutInapplicable().values();
     Measurements measured =
         new Measurements(
@@ -97,10 +98,14 @@ final class MetricsPrinter {
     if (!items.isEmpty()) {
       rows.items("figures", items);
     }
-    zeros(rows, "zero", List.of(measured));
+    if (verbosity == Verbosity.VERBOSE) {
+      zeros(rows, "zero", List.of(measured));
+    }
     FormattedMetricTable.bySubject(values).forEach(table -> table(rows, abridged(table), ink));
     rows.sentences("lower bounds", caveats(values, MetricValue::isLowerBound));
-    rows.sentences("not measured", caveats(values, value -> !value.isMeasured()));
+    if (verbosity == Verbosity.VERBOSE) {
+      rows.sentences("not measured", caveats(values, value -> !value.isMeasured()));
+    }
   }
 
   /** Returns a table with a row per figure and a column per run; "" if no run has figures. */

@@ -1,4 +1,6 @@
 package dev.faultline.cli.terminal;
+import dev.faultline.recording.NodeLog;
+import dev.faultline.values.NodeNames;
 
 import dev.faultline.recording.OutputSanitizer;
 import dev.faultline.reports.story.NodeLogExcerpt;
@@ -31,6 +33,18 @@ public final class ProgramOutputFormatter {
         rows,
         indent,
         text.lines().map(ProgramOutputFormatter::shortened).collect(Collectors.joining("\n")));
+  }
+
+  /** Adds the one line of an excerpt. */
+  static void error(Rows rows, NodeLogExcerpt excerpt, NodeNames names) {
+    NodeLog.Line line = excerpt.entries().getFirst().line();
+    rows.line(
+        2,
+        names.in(excerpt.node().name())
+            + " logged at "
+            + NumberFormats.moment(line.time())
+            + ": "
+            + shortened(line.signed()));
   }
 
   /** Returns a paragraph for each node. */

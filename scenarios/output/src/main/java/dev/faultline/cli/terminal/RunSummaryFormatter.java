@@ -36,7 +36,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Formats the terminal summary of a run, the most important parts first. */
+/** Formats the verbose summary of a run, the most important parts first. */
 public final class RunSummaryFormatter {
   private static final int SHOWN_MESSAGES = 5;
 
@@ -141,17 +141,10 @@ public final class RunSummaryFormatter {
     }
     MetricsPrinter.sections(rows, result.measurements(), MetricReportSection.Position.SERVERS, ink);
     MetricsPrinter.sections(rows, result.measurements(), MetricReportSection.Position.SYSTEM, ink);
-    MetricsPrinter.write(rows, result.measurements(), ink);
+    MetricsPrinter.write(rows, result.measurements(), ink, Verbosity.VERBOSE);
     checks();
     DiagnosticPrinter.write(rows, diagnostics, Severity.NOTE);
-    if (run.scenario().semantics() != Semantics.CURRENT) {
-      rows.row(
-          "semantics",
-          run.scenario().semantics().number()
-              + ", as in an earlier version; --set semantics="
-              + Semantics.CURRENT.number()
-              + " has the current behaviour");
-    }
+    earlierSemantics(run).ifPresent(words -> rows.row("semantics", words));
     rows.row("places", FailureDomainPrinter.of(run));
     rows.row("network", NetworkLossFormatter.of(run));
     new InjectedFaultPrinter(rows, result, run.names()).write();
@@ -161,6 +154,16 @@ public final class RunSummaryFormatter {
     familyRows(Position.AFTER_IMPACT);
     run.scope().ifPresent(scope -> DiagnosticPrinter.write(rows, scope));
     rows.row("fingerprint", FingerprintFormat.text(result.fingerprint()));
+  }
+
+  static Optional<String> earlierSemantics(CompletedRun run) {
+    return Optional.of(run.scenario().semantics())
+        .filter(version -> version != Semantics.CURRENT)
+        .map(version ->
+            version.number()
+                + ", as in an earlier version; --set semantics="
+                + Semantics.CURRENT.number()
+                + " has the current behaviour");
   }
 
   private void familyRows(Position position) {
@@ -202,51 +205,20 @@ public final class RunSummaryFormatter {
     }
     ResponseCountFormatter.of(result.traffic().answers())
         .ifPresent(answers -> rows.row("answers", answers));
-    Symptoms symptoms = result.readings().symptoms();
-    total("duplicates", symptoms.executedTwice(), "request", " executed twice");
-    result
-        .readings()
-        .figures()
-        .flatMap(LazyMeasurements::writes)
-        .ifPresent(writes -> total("data loss", symptoms.writesLost(), writes.noun(), " lost"));
+    OperationSummaryPrinter clients = new OperationSummaryPrinter(rows, run);
+    clients.writeDuplicatesAndDataLoss();
     ClientLoadDiagnostics.mostSessions(result)
         .ifPresent(
             most -> rows.row("sessions", "up to " + NumberFormats.count(most) + " per client"));
     WarmUpFormatter.of(result).ifPresent(words -> highlight("warm-up", words));
     new ServiceLevelFormatter(result).startUp().ifPresent(words -> rows.row("start-up", words));
-    result
-        .latency()
-        .ifPresent(latency -> rows.row("latency", mean() + latency(latency) + ofSuccesses()));
+    String scope = clients.countsOnlySuccesses() ? " · successes only" : "";
+    result.latency().ifPresent(latency -> rows.row("latency", mean() + latency(latency) + scope));
     if (!result.endedInWarmUp()) {
       new AvailabilityPrinter(rows, result).write();
     }
     MetricsPrinter.sections(
         rows, result.measurements(), MetricReportSection.Position.OPERATIONS, ink);
-  }
-
-  /**
-   * Returns "successes only" for the latency row if unanswered operations would change its p99, or
-   * a latency gate counts them, so that its figure can be far above the row's.
-   */
-  private String ofSuccesses() {
-    boolean hasGate =
-        run.scenario().thresholds().stream()
-            .anyMatch(check -> WindowedThreshold.unscoped(check) instanceof LatencyThreshold);
-    boolean hidesLosses =
-        PluginLoader.providers(RunSummaryPlugin.class).stream()
-            .anyMatch(plugin -> plugin.latencyHidesLosses(run));
-    long unanswered = result.traffic().measured().unanswered().count();
-    return hidesLosses
-            || (unanswered > 0 && (hasGate || 100 * unanswered >= result.availability().due()))
-        ? " · successes only"
-        : "";
-  }
-
-  private void total(String name, Optional<Symptoms.Counts> counts, String thing, String fate) {
-    counts
-        .map(Symptoms.Counts::total)
-        .filter(total -> total > 0)
-        .ifPresent(total -> rows.row(name, NumberFormats.count(total, thing) + fate));
   }
 
   private String mean() {

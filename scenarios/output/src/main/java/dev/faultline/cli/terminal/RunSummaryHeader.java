@@ -22,7 +22,7 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
   void write(Rows rows) {
     String word = word();
     String verdict = ComparisonTable.coloured(run, problems, word, ink) + GAP;
-    Optional<String> headline = errors().or(this::undecidedChecks).or(this::uncheckedProblems);
+    Optional<String> headline = headline();
     if (headline.isEmpty()) {
       identify(rows, verdict, word.length() + GAP.length());
       return;
@@ -33,6 +33,11 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
         .skip(1)
         .forEach(line -> rows.line(word.length() + GAP.length(), ink.doubtful(line)));
     identify(rows, GAP, GAP.length());
+  }
+
+  /** Returns what qualifies the verdict, if anything does. */
+  Optional<String> headline() {
+    return errors().or(this::undecidedChecks).or(this::uncheckedProblems);
   }
 
   /**
@@ -68,7 +73,7 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
     return DiagnosticPrinter.withErrors(run.errors()).map(conjunction::concat);
   }
 
-  private Optional<String> uncheckedProblems() {
+  Optional<String> uncheckedProblems() {
     String conjunction = run.result().verdict() == Verdict.PASS ? "but " : "";
     return problems.isEmpty() ? Optional.empty() : Optional.of(conjunction + problems.headline());
   }
@@ -87,7 +92,7 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
     }
   }
 
-  private String word() {
+  String word() {
     String word = run.result().verdict().name();
     if (run.scenario().expect() instanceof Expectation.Pass) {
       return word;

@@ -1,4 +1,5 @@
 package dev.faultline.cli.terminal;
+import java.util.stream.Collectors;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -78,15 +79,27 @@ public final class SummaryLayout {
 
   /** Returns all but the next steps, which a command may know only after it has written files. */
   public String head() {
+    return answer() + evidence();
+  }
+
+  /** Returns the answer with its context, which a command may print before it has the evidence. */
+  public String answer() {
     Rows rows = new Rows(ink);
     int indent = Ink.width(verdict) + GAP.length();
     List<String> lines = Rows.wrap(answer, Rows.WIDTH - indent);
     rows.line(0, verdict + GAP + ink.strong(lines.getFirst()));
     lines.stream().skip(1).forEach(line -> rows.line(indent, ink.strong(line)));
     context.forEach(line -> rows.line(0, line));
-    StringBuilder text = new StringBuilder(rows.toString());
-    blocks.forEach(block -> text.append('\n').append(block));
-    return text.toString();
+    return rows.toString();
+  }
+
+  /** Returns what follows the {@link #answer} in the {@link #head}. */
+  public String evidence() {
+    return blocks.stream().map("\n"::concat).collect(Collectors.joining());
+  }
+
+  Ink ink() {
+    return ink;
   }
 
   /** Returns what follows the {@link #head}. */

@@ -29,6 +29,23 @@ public final class UncheckedProblemPrinter {
         .gap();
   }
 
+  /** Adds only what the headline does not say, and the gates that would cover the problems. */
+  static void writeBesideHeadline(Rows rows, UncheckedProblems problems, boolean hasHeadline) {
+    List<UncheckedProblem> all = problems.all();
+    int named = hasHeadline ? UncheckedProblems.IN_HEADLINE : 0;
+    rows.sentences(
+        LABEL,
+        all.stream()
+            .filter(each -> each.gate().isPresent() || each.kind().equals(UncheckedProblem.LONG_START_UP))
+            .filter(each -> all.indexOf(each) >= named || each.cause().isPresent())
+            .map(UncheckedProblem::sentence)
+            .toList());
+    if (!problems.yaml().isEmpty()) {
+      rows.line(2, problems.instruction());
+      problems.yaml().forEach(line -> rows.line(2, line));
+    }
+  }
+
   /** Adds problems of several runs, which are already worded, and each of their gates once. */
   public static void write(Rows rows, List<String> sentences, List<UncheckedProblem> problems) {
     rows.sentences(LABEL, sentences);

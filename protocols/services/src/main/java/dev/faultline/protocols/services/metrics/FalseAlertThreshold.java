@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.metrics;
 
+import dev.faultline.metrics.StatedLimit;
 import dev.faultline.callgraph.Alert;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
@@ -11,7 +12,7 @@ import java.util.List;
 
 /** A gate on the number of pages that belong to no fault. */
 @About("A limit on the number of pages that no fault explains.")
-public record FalseAlertThreshold(Threshold threshold) implements Validation {
+public record FalseAlertThreshold(Threshold threshold) implements Validation, StatedLimit.OfThreshold {
 
   public FalseAlertThreshold {
     threshold.require(Threshold.Unit.NUMBER);

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.services.metrics;
 
+import dev.faultline.metrics.StatedLimit;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.FaultRule;
@@ -22,7 +23,7 @@ import java.util.Optional;
  */
 @About("A limit on the time from the start of a fault until monitoring pages.")
 public record TimeToPageThreshold(Optional<String> fault, Threshold threshold)
-    implements Validation {
+    implements Validation, StatedLimit.OfThreshold {
 
   public TimeToPageThreshold {
     threshold.require(Threshold.Unit.DURATION);

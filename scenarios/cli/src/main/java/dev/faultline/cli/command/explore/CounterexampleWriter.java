@@ -1,4 +1,7 @@
 package dev.faultline.cli.command.explore;
+import dev.faultline.cli.terminal.NextSteps;
+import dev.faultline.cli.terminal.FailureSummary;
+import dev.faultline.execution.RunRecording;
 
 import dev.faultline.cli.command.run.RunOutputFiles;
 import dev.faultline.cli.record.ChecksumComment;
@@ -48,11 +51,11 @@ record CounterexampleWriter(
   }
 
   /** Writes the files of its run, lists them with the commands, and returns an exit code. */
-  int writeRun(Counterexample found, Rows rows) {
+  int writeRun(Counterexample found, NextSteps next, boolean opensPage) {
     Execution execution = classPath.execution(found.scenario(), protocols, false);
     CompletedRun run = execution.run(Progress.NONE);
     String replay = command("run", found);
-    rows.whole("scenario", file(found).toString());
+    next.verbose().whole("scenario", file(found).toString());
     int code;
     Path page;
     try (ParallelTasks tasks = new ParallelTasks()) {
@@ -60,17 +63,17 @@ record CounterexampleWriter(
       RunFolder.Contents contents =
           RunRecorder.record(run, execution, false, environment.version(), replay, Progress.NONE);
       // Its list is not shown: the steps that it counts are the lines of a trace.
-      Rows unlisted = new Rows(environment.ink());
-      RunOutputFiles files = new RunOutputFiles(environment, unlisted, false);
+      NextSteps unlisted = new NextSteps(environment.ink());
+      RunOutputFiles files = new RunOutputFiles(environment, unlisted, opensPage);
       page = files.folder(contents, out).path().resolve(ReportPage.FILE);
       code = files.write(contents, charts, out);
     }
     if (code == ExitCode.AS_EXPECTED && Files.exists(page)) {
-      rows.whole("report", page.toString());
+      next.add("report", page.toString());
     }
-    rows.whole("replay", replay);
-    rows.whole("explain", command("explain", found));
-    rows.whole("debug", command("debug", found));
+    next.replay(replay, /* isNeeded= */ true);
+    next.verbose().whole("explain", command("explain", found));
+    next.verbose().whole("debug", command("debug", found));
     return code;
   }
 }

@@ -1,5 +1,12 @@
 package dev.faultline.cli.command.explore;
+import dev.faultline.cli.terminal.NextSteps;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.support.BrowserLauncher;
+import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.cli.support.VerbosityOptions;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ExplorationJson;
@@ -84,6 +91,13 @@ public final class ExploreCommand implements Callable<Integer> {
   @Option(names = "--no-files", description = "writes nothing")
   private boolean noFiles;
 
+  @Option(names = "--open", description = "opens the report of a counterexample in the browser")
+  private boolean open;
+
+  @Mixin private VerbosityOptions verbosity;
+
+  @Spec private CommandSpec spec;
+
   @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
 
@@ -93,6 +107,7 @@ public final class ExploreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    BrowserLauncher.requireFiles(open, noFiles, spec);
     SearchLimits limits = limitOptions.limits();
     SelectedScenario selected =
         new SelectedScenario(environment, start.options(), hangTimeout.duration());
@@ -136,32 +151,34 @@ public final class ExploreCommand implements Callable<Integer> {
     List<Integer> codes =
         new ArrayList<>(
             List.of(diagnostics.hasErrors() ? ExitCode.NOT_AS_EXPECTED : code(exploration)));
-    if (!json) {
-      environment.print(ExplorationSummary.of(exploration, diagnostics, nanos, environment.ink()));
+    Verbosity detail = verbosity.in(environment);
+    Optional<ModelScope> scope = ModelScopes.of(exploration.scenario(), protocols);
+    ExplorationSummary summary = new ExplorationSummary(exploration, diagnostics, scope, environment.ink());
+    if (!json && detail == Verbosity.VERBOSE) {
+      environment.print(summary.verbose(nanos));
     }
     CounterexampleWriter writer =
         new CounterexampleWriter(environment, start.options().classPath(), protocols, out);
-    Rows rows = new Rows(environment.ink());
-    Optional<ModelScope> scope = ModelScopes.of(exploration.scenario(), protocols);
-    scope.ifPresent(model -> DiagnosticPrinter.write(rows, model));
+    NextSteps next = new NextSteps(environment.ink());
     Optional<Counterexample> written = exploration.counterexample().filter(any -> !noFiles);
     if (written.isPresent() && writer.writeScenario(written.get())) {
-      codes.add(writer.writeRun(written.get(), rows));
+      codes.add(writer.writeRun(written.get(), next, open));
     } else if (written.isPresent()) {
       codes.add(ExitCode.INTERNAL_ERROR);
       written = Optional.empty();
     }
-    environment.print(
-        json
-            ? ExplorationJson.of(
-                exploration,
-                diagnostics,
-                scope,
-                nanos,
-                environment.version(),
-                written.map(found ->
-                    new ExplorationJson.Stored(writer.file(found), writer.command("run", found))))
-            : rows.toString());
+    if (json) {
+      Optional<ExplorationJson.Stored> stored =
+          written.map(found -> new ExplorationJson.Stored(writer.file(found), writer.command("run", found)));
+      environment.print(
+          ExplorationJson.of(exploration, diagnostics, scope, nanos, environment.version(), stored));
+    } else if (detail == Verbosity.VERBOSE) {
+      environment.print(next.verbose().toString());
+    } else {
+      SummaryLayout layout =
+ summary.concise(each -> start.options().classPath().execution(each, protocols, false));
+      environment.print(next.addTo(layout).format(detail));
+    }
     return ExitCode.mostSevere(codes);
   }
 

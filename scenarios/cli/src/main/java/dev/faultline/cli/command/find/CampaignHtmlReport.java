@@ -1,4 +1,7 @@
 package dev.faultline.cli.command.find;
+import dev.faultline.cli.terminal.FailureSummary;
+import java.util.HashMap;
+import java.util.Map;
 
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.fuzz.FaultBudgetExcess;
@@ -33,6 +36,7 @@ final class CampaignHtmlReport {
   private final int shown;
   private final List<PackedRun> runs = new ArrayList<>();
   private final List<String> diverged = new ArrayList<>();
+  private final Map<String, FailureSummary> summaries = new HashMap<>();
   private boolean isCutShort;
 
   /** Creates an empty report; {@code failures} is the number that will be added. */
@@ -65,6 +69,7 @@ final class CampaignHtmlReport {
       if (OutOfMemoryReserve.isNeededAfter(failure.result())
           || isSame(failure.result(), run.result())) {
         PageRun page = ReportPageDataAssembler.of(recorded, version, replay);
+        summaries.put(name, FailureSummary.of(page.account(), run.names()));
         PackedRun packed = PackedRun.ofFinding(page.labelled(name + mark(failure)), shown);
         runs.addAll(
             OutOfMemoryReserve.isNeededAfter(failure.result())
@@ -107,6 +112,11 @@ final class CampaignHtmlReport {
   /** Returns the findings that were omitted because the rerun differed from the original run. */
   List<String> diverged() {
     return List.copyOf(diverged);
+  }
+
+  /** Returns the summary of a failure that was recorded for the page. */
+  Optional<FailureSummary> summary(String name) {
+    return Optional.ofNullable(summaries.get(name));
   }
 
   /** Returns whether Ctrl-C has kept a failure out of the report. */

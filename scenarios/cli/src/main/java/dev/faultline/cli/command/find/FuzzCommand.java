@@ -1,4 +1,8 @@
 package dev.faultline.cli.command.find;
+import dev.faultline.cli.support.BrowserLauncher;
+import dev.faultline.cli.fuzz.ConciseCampaignSummary;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignSettings;
@@ -405,7 +409,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       budget.spend(report.result().counts().failed() + done.fatal().size());
       codes.add(reporter.exitCode(report));
       done.fatal().forEach(fatal -> codes.add(fatal.exitCode()));
-      report(report, advice(moved, stored, plan, report));
+      CorpusAdvice advice = advice(moved, stored, plan, report);
+      report(report, summary(report, scenario, reporter, advice));
       String prefix = scenarios.size() == 1 ? "" : scenario.name() + ": ";
       environment.listener().onFigures(() -> MainFigures.of(report, prefix));
       environment.listener().onFolder(folder.path());
@@ -491,13 +496,30 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     }
   }
 
-  private void report(CampaignReport report, CorpusAdvice advice) throws IOException {
+  private String summary(
+      CampaignReport report, Scenario scenario, FuzzReporter reporter, CorpusAdvice advice) {
+    Verbosity verbosity = options.verbosity.in(environment);
+    if (verbosity == Verbosity.VERBOSE) {
+      return CampaignSummary.of(report, advice, environment.ink());
+    }
+    SummaryLayout layout =
+        new ConciseCampaignSummary(report, scenario, reporter.explained(), advice, environment.ink())
+            .layout();
+    boolean followsAnother = !reports.isEmpty() && verbosity == Verbosity.NORMAL;
+    return (followsAnother ? "\n" : "")
+        + options.classPath.protocols().secrets().redacted(layout.format(verbosity));
+  }
+
+  private void report(CampaignReport report, String summary) throws IOException {
     reports.add(report);
     if (options.junitXml != null) {
       writeJUnitXml(options.junitXml, JUnitXml.of(reports));
     }
     if (!options.json) {
-      environment.print(CampaignSummary.of(report, advice, environment.ink()));
+      environment.print(summary);
+    }
+    if (options.open && !options.watch.isSet()) {
+      CampaignSummary.page(report).ifPresent(page -> BrowserLauncher.show(page, environment));
     }
     if (report.result().end() instanceof CampaignEnd.Broke broke
         && report.result().hasInternalError()) {

@@ -1,4 +1,7 @@
 package dev.faultline.cli.command.find;
+import dev.faultline.cli.fuzz.ExplainedFinding;
+import dev.faultline.cli.terminal.FailureSummary;
+import dev.faultline.values.NodeNames;
 
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.FailureReplayVerifier;
@@ -165,6 +168,15 @@ record FuzzFailureWriter(
             .filter(Minimal::isCutShort)
             .map(small -> command("shrink", file(name, CampaignFolder.MINIMAL))),
         violation.headline() + mark + changed.mark());
+  }
+
+  /** Describes a failure; without the summary of a recorded run, by its faults and evidence. */
+  ExplainedFinding explain(FuzzFailure failure, Optional<FailureSummary> recorded) {
+    return new ExplainedFinding(
+        recorded.orElseGet(() -> FailureSummary.of(failure.result(), NodeNames.NONE)),
+        failure.minimal().map(Minimal::after),
+        FaultBudgetExcess.of(failure, protocols),
+        changedSettings(failure.group(), failure.minimal()));
   }
 
   private ChangedSettings changedSettings(FailureGroup group, Optional<Minimal> minimal) {

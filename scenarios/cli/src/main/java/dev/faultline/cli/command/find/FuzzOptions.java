@@ -1,4 +1,5 @@
 package dev.faultline.cli.command.find;
+import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.Seeds;
@@ -49,7 +50,7 @@ final class FuzzOptions {
       paramLabel = "N|A..B",
       description =
           "the number of seeds per scenario, or an inclusive range (default: 1000;"
-              + " 100 for programs; see --bin for its own; unlimited with --time)")
+              + " 100 for programs; 300 with --bin; unlimited with --time)")
   private @Nullable String seeds;
 
   @Option(names = "--test-count", paramLabel = "N", description = "the same as --seeds N")
@@ -144,6 +145,11 @@ final class FuzzOptions {
 
   @Option(names = "--json", description = "prints the results as one JSON object")
   boolean json;
+
+  @Option(names = "--open", description = "opens the report of the failures in the browser")
+  boolean open;
+
+  @Mixin VerbosityOptions verbosity;
 
   @Mixin ShardOption shardOption;
 

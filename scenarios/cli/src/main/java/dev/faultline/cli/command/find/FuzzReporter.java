@@ -1,4 +1,8 @@
 package dev.faultline.cli.command.find;
+import dev.faultline.cli.fuzz.ExplainedFinding;
+import dev.faultline.cli.terminal.FailureSummary;
+import java.util.HashMap;
+import java.util.Map;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignResult;
@@ -53,6 +57,7 @@ final class FuzzReporter extends TerminalFuzzListener {
   private final SequencedMap<String, String> description = new LinkedHashMap<>();
   private final List<Diagnostic> beforeSearch = new ArrayList<>();
   private final List<Diagnostic> afterSearch = new ArrayList<>();
+  private final Map<String, ExplainedFinding> explained = new HashMap<>();
   private Optional<String> firstFailure = Optional.empty();
   private boolean hasOwnSeedFailed;
 
@@ -197,7 +202,10 @@ final class FuzzReporter extends TerminalFuzzListener {
         OwnSeedRun.name(plan.scenario()) + " runs first; it fails, so no other seed ran");
     String replay = options.runCommand(environment.command(), argument);
     Path file = environment.findScenario(argument);
-    own.groups().forEach(group -> findings.add(writer.finding(group, file, replay)));
+    for (FailureGroup group : own.groups()) {
+      findings.add(writer.finding(group, file, replay));
+      explain(new FuzzFailure(group, Optional.empty()), Optional.empty());
+    }
     reportEnd(own);
   }
 
@@ -216,6 +224,7 @@ final class FuzzReporter extends TerminalFuzzListener {
     for (FuzzFailure failure : failures) {
       reported.add(
           new Reported(mayWrite ? write(failure) : writer.finding(failure.group()), failure));
+      explain(failure, Optional.empty());
     }
     // The sort is stable, and the groups arrive with the smallest run first.
     reported.sort(
@@ -225,6 +234,15 @@ final class FuzzReporter extends TerminalFuzzListener {
       writePage(reported);
     }
     reportEnd(search);
+  }
+
+  private void explain(FuzzFailure failure, Optional<FailureSummary> recorded) {
+    explained.put(failure.group().fileName(), writer.explain(failure, recorded));
+  }
+
+  /** Returns what the default summary says about each failure, by the name of its finding. */
+  Map<String, ExplainedFinding> explained() {
+    return explained;
   }
 
   private void reportEnd(CampaignResult search) {
@@ -264,6 +282,7 @@ final class FuzzReporter extends TerminalFuzzListener {
     try {
       for (Reported each : reported) {
         page.add(each.finding().name(), each.failure(), each.finding().replay());
+        explain(each.failure(), page.summary(each.finding().name()));
       }
       page.diverged().forEach(this::reportDivergence);
       if (page.isCutShort()) {

@@ -1,4 +1,10 @@
 package dev.faultline.cli.command.inspect;
+import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.cli.terminal.Ink;
+import java.util.Optional;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.HungRunRecorder;
@@ -24,7 +30,8 @@ import picocli.CommandLine.Mixin;
     name = "explain",
     description = {
       "Explains in a few sentences what led to a violation.",
-      "It reruns the scenario. A run's report.html has the same explanation with a diagram."
+      "It reruns the scenario. --verbose adds the fields of messages and states; a run's",
+      "report.html has them with a diagram."
     },
     exitCodeList = {
       "0:the run was explained, whatever its verdict",
@@ -43,6 +50,8 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Mixin private ScenarioOptions options;
 
+  @Mixin private VerbosityOptions verbosity;
+
   @Mixin private HangTimeoutOption hangTimeout;
 
   public ExplainCommand(CliEnvironment environment) {
@@ -56,21 +65,36 @@ public final class ExplainCommand implements Callable<Integer> {
 
     String replay =
         ShellCommand.run(environment.command(), options, selected.scenario().seed(), false);
-    String explanation;
+    Account account;
+    NodeNames names = NodeNames.NONE;
     try {
       Execution execution = new Execution(selected.scenario(), selected.protocols(), false);
       RunRecording recorded =
           new ForegroundRunner(environment).record(execution, hangTimeout.duration());
-      explanation =
-          ExplanationFormatter.of(recorded.account(), recorded.run().names(), environment.ink());
+      account = recorded.account();
+      names = recorded.run().names();
     } catch (HangException hung) {
-      Account upTo =
+      account =
           HungRunRecorder.record(hung.hang(), selected.protocols())
               .orElseThrow(() -> hung)
               .account();
-      explanation = ExplanationFormatter.of(upTo, NodeNames.NONE, environment.ink());
     }
-    environment.print(explanation + new Rows(environment.ink()).gap().whole("replay", replay));
+    environment.print(text(account, names, replay));
     return ExitCode.AS_EXPECTED;
+  }
+
+  private String text(Account account, NodeNames names, String replay) {
+    Ink ink = environment.ink();
+    Verbosity detail = verbosity.in(environment);
+    Optional<SummaryLayout> concise =
+        detail == Verbosity.VERBOSE
+            ? Optional.empty()
+            : ExplanationFormatter.concise(account, names, ink);
+    if (concise.isPresent()) {
+      return concise.get().next("Reproduce", replay).format(detail);
+    }
+    return detail == Verbosity.QUIET
+        ? new Rows(ink).line(0, names.in(ExplanationBuilder.of(account).headline())).toString()
+        : ExplanationFormatter.of(account, names, ink) + new Rows(ink).gap().whole("replay", replay);
   }
 }

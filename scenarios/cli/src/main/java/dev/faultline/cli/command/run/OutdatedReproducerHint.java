@@ -1,4 +1,5 @@
 package dev.faultline.cli.command.run;
+import dev.faultline.cli.terminal.NextSteps;
 
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
@@ -10,15 +11,15 @@ import dev.faultline.simulation.RunResult;
 final class OutdatedReproducerHint {
   private OutdatedReproducerHint() {}
 
-  /** Adds a row with the {@code shrink} command if the run missed the facts that led to the bug. */
-  static void row(
+  /** Adds the {@code shrink} command if the run missed the facts that led to the bug. */
+  static void add(
       RunResult result,
       CliEnvironment environment,
       String scenario,
       ClassPathOption classPath,
-      Rows rows) {
+      NextSteps next) {
     if (Found.isMissedBy(result)) {
-      rows.whole("shrink again", environment.commandLine(classPath, "shrink", scenario));
+      next.add("shrink again", environment.commandLine(classPath, "shrink", scenario));
     }
   }
 }

@@ -1,4 +1,8 @@
 package dev.faultline.cli.command.run;
+import dev.faultline.cli.terminal.NextSteps;
+import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.cli.record.RecordedRun;
 import dev.faultline.cli.record.ResultJson;
@@ -63,6 +67,8 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Mixin private WhatIfOptions whatIf;
 
+  @Mixin private VerbosityOptions verbosity;
+
   @Mixin private HangTimeoutOption hangTimeout;
 
   @Mixin private ClassPathOption classPath;
@@ -106,7 +112,7 @@ public final class ReplayCommand implements Callable<Integer> {
     if (!same) {
       rows.row("differs", where(recorded, replayed, execution));
     }
-    print(replayed, same, rows);
+    print(first, replayed, execution, same, rows, new NextSteps(environment.ink()));
     int code = same || !sameVersion ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
     return ExitCode.mostSevere(List.of(code, ExitCode.of(replayed)));
   }
@@ -142,29 +148,34 @@ public final class ReplayCommand implements Callable<Integer> {
     Rows rows = new Rows(environment.ink());
     rows.row(
         "replayed", found.check() + (broken ? " is broken, as it was found" : " is not broken"));
-    OutdatedReproducerHint.row(run.result(), environment, this.run, classPath, rows);
-    print(run, broken, rows);
+    NextSteps next = new NextSteps(environment.ink());
+    OutdatedReproducerHint.add(run.result(), environment, this.run, classPath, next);
+    print(first, run, execution, broken, rows, next);
     return ExitCode.of(run);
   }
 
   /** Replays a counterexample, whose schedule fixes the run without a fingerprint. */
   private int replaySchedule(Scenario scenario, Protocols protocols) {
-    CompletedRun run = replay(classPath.execution(scenario, protocols, false)).run();
-    print(run, true, new Rows(environment.ink()));
-    return ExitCode.of(run);
+    Execution execution = classPath.execution(scenario, protocols, false);
+    FirstRun first = replay(execution);
+    print(first, first.run(), execution, true, new Rows(environment.ink()), new NextSteps(environment.ink()));
+    return ExitCode.of(first.run());
   }
 
-  /** Prints the result. With {@code --json}, warnings and a mismatch go to stderr. */
-  private void print(CompletedRun replayed, boolean asRecorded, Rows rows) {
+  /** Prints the result. What {@code --json} or {@code --quiet} would hide goes to stderr. */
+  private void print(FirstRun first, CompletedRun replayed, Execution execution, boolean asRecorded, Rows rows, NextSteps next) {
+    Verbosity detail = verbosity.in(environment);
     if (whatIf.json) {
       String command = environment.commandLine(classPath, "replay", this.run);
       environment.out().print(ResultJson.of(replayed, environment.version(), command));
       environment.report(replayed.diagnosticsBesideJson());
-      if (!asRecorded) {
-        environment.complain(rows.toString().stripTrailing());
-      }
     } else {
-      environment.out().print(RunSummaryFormatter.of(replayed, environment.ink()) + rows);
+      RunResultPrinter printer = new RunResultPrinter(environment, detail, /* isAsWritten= */ false);
+      printer.evidence(replayed, () -> RunRecorder.account(first, execution, environment));
+      printer.finish(replayed, rows, next);
+    }
+    if (!asRecorded && (whatIf.json || detail == Verbosity.QUIET)) {
+      environment.complain((rows.toString() + next.verbose()).stripTrailing());
     }
   }
 

@@ -1,4 +1,7 @@
 package dev.faultline.cli.command.run;
+import dev.faultline.cli.support.BrowserLauncher;
+import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -41,9 +44,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
     footer = {
       "",
       "Examples:",
-      "  faultline run scenarios/library/raft/minority-partition.yaml",
+      "  faultline run raft/minority-partition",
+      "  faultline run my-scenario.yaml --verbose",
       "  faultline run raft/minority-partition --seed 7 --set network.loss=2%% --no-files",
-      "  faultline run raft/minority-partition --seed 7 --swarm",
       "  faultline run --bin ./my-node --workload broadcast --time-limit 20"
     })
 public sealed class RunCommand implements Callable<Integer> permits TestCommand {
@@ -110,6 +113,8 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
           "runs a scenario of kafka on the release of Kafka in DIR, and compares it with the model")
   private @Nullable Path real;
 
+  @Mixin private VerbosityOptions verbosity;
+
   @Mixin private WatchOption watch;
 
   @Spec private CommandSpec spec;
@@ -171,11 +176,12 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
                 open && !watch.isSet(),
                 json,
                 verify,
-                keepGoing));
+                keepGoing,
+ verbosity.in(environment)));
     int code = runner.run(options, first);
     for (long i = 1; i < testCount && code == ExitCode.AS_EXPECTED; i++) {
       ScenarioOptions next = options.withSeed(first.scenario().seed() + i);
-      environment.print("\n");
+      environment.print(verbosity.in(environment) == Verbosity.QUIET ? "" : "\n");
       code = runner.run(next, new SelectedScenario(environment, next, hangTimeout.duration()));
     }
     return code;
@@ -235,10 +241,6 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
           spec.commandLine(),
           "--trace cannot be combined with --no-files, because it writes a file");
     }
-    if (open && noFiles) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--open cannot be combined with --no-files, because it opens a written file");
-    }
+    BrowserLauncher.requireFiles(open, noFiles, spec);
   }
 }

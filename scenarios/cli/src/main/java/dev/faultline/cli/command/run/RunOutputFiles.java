@@ -1,4 +1,5 @@
 package dev.faultline.cli.command.run;
+import dev.faultline.cli.terminal.NextSteps;
 
 import dev.faultline.cli.record.NodeLogFileWriter;
 import dev.faultline.cli.record.RunFolder;
@@ -25,10 +26,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Writes and lists the files of a run. Errors here do not change the verdict.
  *
- * @param rows receives the list of files
+ * @param next receives the list of files
  * @param openPage whether to open the report in the browser
  */
-public record RunOutputFiles(CliEnvironment environment, Rows rows, boolean openPage) {
+public record RunOutputFiles(CliEnvironment environment, NextSteps next, boolean openPage) {
 
   /** Starts drawing the charts, unless the run has exhausted the memory or measured nothing. */
   public static Optional<ChartFiles> startCharts(CompletedRun run, ParallelTasks tasks) {
@@ -75,7 +76,7 @@ public record RunOutputFiles(CliEnvironment environment, Rows rows, boolean open
     Path page = folder.path().resolve(ReportPage.FILE);
     boolean hasPage = pageWritten.get();
     if (hasPage) {
-      rows.whole("report", page.toString());
+      next.add("report", page.toString());
     } else if (!diverged) {
       environment.complain(
           "faultline: no "
@@ -83,8 +84,9 @@ public record RunOutputFiles(CliEnvironment environment, Rows rows, boolean open
               + ": out of memory; raise the limit with FAULTLINE_JAVA_OPTS=-Xmx4g");
     }
     if (!contents.logs().isEmpty()) {
-      rows.whole("logs", folder.path().resolve(NodeLogFileWriter.FOLDER).toString());
+      next.add("logs", folder.path().resolve(NodeLogFileWriter.FOLDER).toString());
     }
+    Rows rows = next.verbose();
     rows.whole("files", folder.path().toString());
     contents.trace().ifPresent(kept -> rows.row("", RunFolder.TRACE + " has " + kept.about()));
     if (!run.result().hasHistory()) {

@@ -1,4 +1,9 @@
 package dev.faultline.cli.command.run;
+import dev.faultline.cli.terminal.NextSteps;
+import java.util.function.Consumer;
+import dev.faultline.values.Lazy;
+import dev.faultline.reports.page.PageRun;
+import dev.faultline.cli.terminal.Verbosity;
 
 import dev.faultline.campaign.HangException;
 import dev.faultline.check.Verdict;
@@ -43,7 +48,8 @@ final class SingleSeedRunner {
       boolean opensReport,
       boolean json,
       boolean verify,
-      boolean keepGoing) {}
+      boolean keepGoing,
+      Verbosity verbosity) {}
 
   private final CliEnvironment environment;
   private final ForegroundRunner runner;
@@ -68,9 +74,12 @@ final class SingleSeedRunner {
   private int run(ScenarioOptions options, SelectedScenario selected, ParallelTasks tasks) {
     Execution execution = selected.execution(settings.keepGoing());
     Optional<PartialLogWriter> logs = partialLogs(selected.scenario());
+    RunResultPrinter printer =
+        new RunResultPrinter(
+            environment, settings.verbosity(), options.overrides().isEmpty() && !options.swarm());
     FirstRun first;
     try {
-      first = execute(execution, logs);
+      first = execute(execution, logs, run -> printVerdict(run, printer));
     } catch (HangException stuck) {
       environment.report(selected.diagnostics());
       return new HungRunReporter(environment, execution.protocols(), options.classPath())
@@ -79,40 +88,52 @@ final class SingleSeedRunner {
     CompletedRun run = first.run();
     String replay =
         ShellCommand.run(environment.command(), options, run.result().seed(), settings.keepGoing());
-    printResult(run, replay);
+    Lazy<RunFolder.Contents> contents = new Lazy<>(() -> record(first, execution, replay));
+    if (settings.json()) {
+      environment.print(ResultJson.of(run, environment.version(), replay));
+      environment.report(run.diagnosticsBesideJson());
+    } else {
+      printer.evidence(
+          run,
+          () ->
+              settings.noFiles()
+                  ? RunRecorder.account(first, execution, environment)
+                  : contents.get().page().map(PageRun::account));
+    }
     environment.listener().onFigures(() -> MainFigures.of(run));
     List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(run)));
-    Rows rows = new Rows(environment.ink());
+    Rows findings = new Rows(environment.ink());
     if (settings.verify()) {
       codes.add(
-          new RunDeterminismVerifier(environment, rows)
+          new RunDeterminismVerifier(environment, findings)
               .verify(execution, selected.file(), options, settings.keepGoing()));
     }
+    NextSteps next = new NextSteps(environment.ink());
     if (!settings.noFiles()) {
       Optional<ChartFiles> charts = RunOutputFiles.startCharts(run, tasks);
-      RunFolder.Contents contents = record(first, execution, replay);
       int code =
-          new RunOutputFiles(environment, rows, settings.opensReport())
-              .write(contents, charts, settings.out());
+          new RunOutputFiles(environment, next, settings.opensReport())
+              .write(contents.get(), charts, settings.out());
       codes.add(code);
-      if (code == ExitCode.AS_EXPECTED && !contents.logs().isEmpty()) {
+      if (code == ExitCode.AS_EXPECTED && !contents.get().logs().isEmpty()) {
         logs.ifPresent(PartialLogWriter::delete);
       }
       if (code == ExitCode.AS_EXPECTED) {
-        options.translated().ifPresent(scenario -> codes.add(write(scenario, rows)));
+        options.translated().ifPresent(scenario -> codes.add(write(scenario, next)));
       }
     }
     if (!settings.json()) {
-      OutdatedReproducerHint.row(
-          run.result(), environment, options.scenario(), options.classPath(), rows);
-      environment.print(rows.whole("replay", replay).toString());
+      OutdatedReproducerHint.add(
+          run.result(), environment, options.scenario(), options.classPath(), next);
+      next.replay(replay, /* isNeeded= */ run.result().verdict() != Verdict.PASS || !run.asExpected());
+      printer.finish(run, findings, next);
     }
     return ExitCode.mostSevere(codes);
   }
 
-  private int write(TranslatedScenario scenario, Rows rows) {
+  private int write(TranslatedScenario scenario, NextSteps next) {
     try {
-      rows.whole("scenario", scenario.writeTo(settings.out(), environment.files()).toString());
+      next.add("scenario", scenario.writeTo(settings.out(), environment.files()).toString());
       return ExitCode.AS_EXPECTED;
     } catch (IOException e) {
       environment.complain("faultline: " + FileErrors.explain(e));
@@ -131,17 +152,17 @@ final class SingleSeedRunner {
                 environment.warn("cannot write the logs during the run: " + FileErrors.reason(e))));
   }
 
-  private FirstRun execute(Execution execution, Optional<PartialLogWriter> logs) {
+  private FirstRun execute(Execution execution, Optional<PartialLogWriter> logs, Consumer<CompletedRun> onVerdict) {
     if (!execution.scenario().system().hasExternalProcesses()) {
       return runner.runProtocol(
           "running",
           execution,
           settings.hangTimeout(),
           FirstRun.runner(!settings.noFiles(), 1),
-          this::printVerdict);
+          onVerdict);
     }
     try {
-      return runner.runPrograms(execution, settings.hangTimeout(), logs, this::printVerdict);
+      return runner.runPrograms(execution, settings.hangTimeout(), logs, onVerdict);
     } catch (RuntimeException e) {
       logs.map(PartialLogWriter::folder)
           .filter(Files::exists)
@@ -150,34 +171,19 @@ final class SingleSeedRunner {
     }
   }
 
-  private void printVerdict(CompletedRun run) {
-    if (printsVerdictEarly(run)) {
-      environment.print(RunSummaryFormatter.verdict(run, environment.ink()));
+  /** The first line of any other verdict also says how the run compares with one without faults. */
+  private void printVerdict(CompletedRun run, RunResultPrinter printer) {
+    if (!settings.json() && run.result().verdict() == Verdict.VIOLATION) {
+      printer.verdict(run);
     } else {
       runner.announce(run);
     }
-  }
-
-  /** The first line of any other verdict also says how the run compares with one without faults. */
-  private boolean printsVerdictEarly(CompletedRun run) {
-    return !settings.json() && run.result().verdict() == Verdict.VIOLATION;
   }
 
   private RunFolder.Contents record(FirstRun run, Execution execution, String replay) {
     try (DelayedProgressBar bar = environment.startTask("recording")) {
       return RunRecorder.record(
           run, execution, settings.trace(), environment.version(), replay, bar);
-    }
-  }
-
-  private void printResult(CompletedRun run, String replay) {
-    if (settings.json()) {
-      environment.print(ResultJson.of(run, environment.version(), replay));
-      environment.report(run.diagnosticsBesideJson());
-    } else if (printsVerdictEarly(run)) {
-      environment.print(RunSummaryFormatter.details(run, environment.ink()));
-    } else {
-      environment.print(RunSummaryFormatter.of(run, environment.ink()));
     }
   }
 }

@@ -1,0 +1,82 @@
+package dev.faultline.cli.command.run;
+import dev.faultline.cli.terminal.NextSteps;
+import dev.faultline.cli.terminal.ConciseRunSummary;
+import dev.faultline.reports.story.Account;
+import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.execution.CompletedRun;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.cli.terminal.SummaryLayout;
+import java.util.function.Supplier;
+import dev.faultline.cli.terminal.Verbosity;
+
+/** Prints the result of one run in its parts, each as soon as it is known. */
+final class RunResultPrinter {
+  private final CliEnvironment environment;
+  private final Verbosity verbosity;
+  private final boolean isAsWritten;
+  private boolean hasPrintedVerdict;
+  private @Nullable ConciseRunSummary concise;
+
+  /** See {@link ConciseRunSummary} for {@code isAsWritten}. */
+  RunResultPrinter(CliEnvironment environment, Verbosity verbosity, boolean isAsWritten) {
+    this.environment = environment;
+    this.verbosity = verbosity;
+    this.isAsWritten = isAsWritten;
+  }
+
+  private ConciseRunSummary concise(CompletedRun run) {
+    if (concise == null) {
+      concise = new ConciseRunSummary(run, environment.ink(), isAsWritten);
+    }
+    return concise;
+  }
+
+  /** Prints the first lines, unless it has done so already. */
+  void verdict(CompletedRun run) {
+    if (!hasPrintedVerdict) {
+      hasPrintedVerdict = true;
+      environment.print(
+          switch (verbosity) {
+            case QUIET -> concise(run).layout().format(verbosity);
+            case NORMAL -> concise(run).layout().answer();
+            case VERBOSE -> RunSummaryFormatter.verdict(run, environment.ink());
+          });
+    }
+  }
+
+  /**
+   * Prints the verdict and its evidence.
+   *
+   * @param account records the run, if the evidence needs that
+   */
+  void evidence(CompletedRun run, Supplier<Optional<Account>> account) {
+    verdict(run);
+    if (verbosity == Verbosity.VERBOSE) {
+      environment.print(RunSummaryFormatter.details(run, environment.ink()));
+    } else if (verbosity == Verbosity.NORMAL) {
+      // The run of an early verdict lacks the diagnostics that were found since.
+      ConciseRunSummary summary = new ConciseRunSummary(run, environment.ink(), isAsWritten);
+      concise = summary;
+      environment.print(
+          summary.withEvidence(summary.showsSteps() ? account.get() : Optional.empty()).evidence());
+    }
+  }
+
+  /**
+   * Prints the end.
+   *
+   * @param findings what the command found besides the run's result
+   */
+  void finish(CompletedRun run, Rows findings, NextSteps next) {
+    if (verbosity == Verbosity.VERBOSE) {
+      environment.print(findings.toString() + next.verbose());
+    } else if (verbosity == Verbosity.NORMAL) {
+      SummaryLayout layout = next.addTo(concise(run).layout());
+      environment.print((findings.isEmpty() ? "" : "\n" + findings) + layout.tail());
+    }
+  }
+}

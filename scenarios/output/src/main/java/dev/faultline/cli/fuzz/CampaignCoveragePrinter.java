@@ -1,0 +1,75 @@
+package dev.faultline.cli.fuzz;
+import dev.faultline.cli.terminal.AbbreviatedLists;
+import dev.faultline.campaign.swarm.CampaignPlanDescriber;
+import dev.faultline.campaign.publish.CampaignReport;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import dev.faultline.values.NumberFormats;
+import java.util.Optional;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.scenario.Scenario;
+import java.util.stream.Stream;
+import dev.faultline.check.Validation;
+
+import dev.faultline.campaign.Coverage;
+
+/** Prints what a campaign injected, varied and checked, and what it never reached. */
+record CampaignCoveragePrinter(Rows rows, CampaignReport report, Scenario scenario) {
+  private static final int SHOWN_GAPS = 8;
+
+  void write() {
+    Coverage coverage = report.result().coverage();
+    rows.row("injected", injected());
+    Optional.ofNullable(report.plan().get(CampaignPlanDescriber.DRAWN))
+        .ifPresent(parts -> rows.row("varied", parts));
+    List<String> checked =
+        coverage.checks().entrySet().stream()
+            .filter(check -> check.getValue() > 0)
+            .map(Map.Entry::getKey)
+            .toList();
+    rows.row("checked", checked.isEmpty() ? "nothing" : AbbreviatedLists.checks(checked));
+    List<String> gates =
+        scenario.thresholds().stream()
+            .map(Validation::name)
+            .filter(name -> !coverage.checks().containsKey(name))
+            .distinct()
+            .toList();
+    if (!gates.isEmpty()) {
+      rows.row("not checked", String.join(", ", gates) + " (sweep --seeds checks gates)");
+    }
+    List<String> gaps = neverSeen(coverage);
+    if (!gaps.isEmpty()) {
+      rows.row("never seen", AbbreviatedLists.inLine(gaps, SHOWN_GAPS, gap -> gap));
+    }
+    report.code().ifPresent(code -> rows.row("code", CodeCoverageFormatter.totals(code)));
+  }
+
+  private String injected() {
+    Map<String, Long> faults = report.result().faults();
+    if (faults.isEmpty()) {
+      return "no faults";
+    }
+    return faults.entrySet().stream()
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .map(kind -> NumberFormats.count(kind.getValue()) + " " + kind.getKey())
+        .collect(
+            Collectors.joining(
+                ", ",
+                NumberFormats.count(faults.values().stream().mapToLong(count -> count).sum(), "fault") + ": ",
+                ""));
+  }
+
+  /** A goal and a fact often name the same situation, so both are put in plain words. */
+  private static List<String> neverSeen(Coverage coverage) {
+    Stream<String> goals =
+        coverage.signsNeverSeen(false).stream()
+            .map(goal -> goal.contains(" ") ? goal : goal.replaceFirst(".*/", "").replace('-', ' '));
+    Stream<String> facts =
+        coverage.factsNeverSeen().stream()
+            .filter(fact -> !coverage.signs().containsKey(fact))
+            .map(fact -> fact.replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT));
+    return Stream.concat(goals, facts).distinct().toList();
+  }
+}

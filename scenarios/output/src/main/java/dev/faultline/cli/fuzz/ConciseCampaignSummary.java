@@ -1,0 +1,143 @@
+package dev.faultline.cli.fuzz;
+import dev.faultline.campaign.CampaignEnd;
+import dev.faultline.campaign.publish.CampaignReport;
+import dev.faultline.campaign.fuzz.ChangedSettings;
+import dev.faultline.cli.terminal.DiagnosticPrinter;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.cli.terminal.FailureSummary;
+import dev.faultline.cli.terminal.Ink;
+import java.util.List;
+import java.util.Map;
+import dev.faultline.values.NumberFormats;
+import java.util.Optional;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.campaign.SeedCounts;
+import dev.faultline.diagnostic.Severity;
+import dev.faultline.cli.terminal.SummaryLayout;
+
+import dev.faultline.campaign.publish.Finding;
+import dev.faultline.campaign.shrink.Size;
+
+/**
+ * The default summary of a campaign. {@link CampaignSummary} has the verbose one.
+ *
+ * @param explained by the names of their findings
+ */
+public record ConciseCampaignSummary(
+    CampaignReport report,
+    Scenario scenario,
+    Map<String, ExplainedFinding> explained,
+    CorpusAdvice advice,
+    Ink ink) {
+  private static final int SHOWN_FINDINGS = 5;
+
+  public SummaryLayout layout() {
+    List<Finding> findings = report.findings();
+    SummaryLayout layout = findings.isEmpty() ? withoutFailure() : withFailure(findings.getFirst());
+    layout.evidence(this::otherFindings).evidence(this::remarks);
+    if (findings.isEmpty() && !report.asExpected()) {
+      layout.next("Run again", report.rerun());
+    }
+    findings.stream().findFirst().ifPresent(first -> nextSteps(layout, first));
+    return layout;
+  }
+
+  private SummaryLayout withoutFailure() {
+    SeedCounts counts = report.result().counts();
+    String answer =
+        report.scenario()
+            + ": no violation in "
+            + NumberFormats.count(counts.total(), "seed")
+            + DiagnosticPrinter.withErrors(report.diagnostics().with(Severity.ERROR))
+                .map(", but "::concat)
+                .orElse("")
+            + report.verdict().doubts().stream().findFirst().map(", but "::concat).orElse("");
+    SummaryLayout layout = new SummaryLayout(ink, CampaignSummary.verdict(report, ink), answer);
+    if (counts.passed() < counts.total() || !(report.result().end() instanceof CampaignEnd.AllSeeds)) {
+      layout.context(CampaignSummary.seeds(report));
+    }
+    if (!(scenario.expect() instanceof Expectation.Pass)) {
+      layout.context("Expected " + scenario.expect().inWords());
+    }
+    return counts.total() == 0
+        ? layout
+        : layout.evidence(rows -> new CampaignCoveragePrinter(rows, report, scenario).write());
+  }
+
+  private SummaryLayout withFailure(Finding finding) {
+    Optional<ExplainedFinding> more = Optional.ofNullable(explained.get(finding.name()));
+    SummaryLayout layout =
+        new SummaryLayout(ink, CampaignSummary.verdict(report, ink), answer(finding))
+            .context(
+                report.scenario()
+                    + ": "
+                    + origin(finding)
+                    + more.flatMap(ExplainedFinding::shrunk)
+                        .map(size -> "; shrunk to " + inWords(size))
+                        .orElse(""));
+    if (more.isEmpty()) {
+      return layout.evidence(rows -> finding.details().lines().forEach(line -> rows.line(0, line)));
+    }
+    more.get().failure().addTo(layout);
+    return layout.evidence(rows -> {
+      more.get().excess().ifPresent(excess -> rows.row("budget", excess.describe()));
+      rows.row(ChangedSettings.LABEL, more.get().settings().lines());
+    });
+  }
+
+  private static String answer(Finding finding) {
+    return FailureSummary.answer(finding.headline(), finding.check());
+  }
+
+  private String origin(Finding finding) {
+    SeedCounts counts = report.result().counts();
+    String seeds =
+        NumberFormats.count(counts.failed())
+            + " of "
+            + NumberFormats.count(counts.total(), "seed")
+            + " failed"
+            + (counts.undecided() > 0 ? ", " + NumberFormats.count(counts.undecided()) + " undecided" : "");
+    if (finding.seeds().isEmpty()) {
+      return "a stored failure still fails; " + seeds;
+    }
+    return (finding.kind() == Finding.Kind.FAILURE ? seeds + "; " : "")
+        + "found at seed "
+        + finding.seeds().getFirst();
+  }
+
+  private static String inWords(Size size) {
+    return NumberFormats.count(size.servers(), "server")
+        + ", "
+        + NumberFormats.count(size.faults(), "fault")
+        + (size.operations() > 0 ? ", " + NumberFormats.count(size.operations(), "operation") : "");
+  }
+
+  private void otherFindings(Rows rows) {
+    List<Finding> all = report.findings();
+    all.stream().findFirst().ifPresent(first -> advice.writeRetest(rows, first));
+    for (Finding finding : all.stream().skip(1).limit(SHOWN_FINDINGS - 1).toList()) {
+      rows.row(finding.kind() == Finding.Kind.GRAVEYARD ? "still fails" : "also", answer(finding));
+      rows.whole("", finding.replay());
+      advice.writeRetest(rows, finding);
+    }
+    if (all.size() > SHOWN_FINDINGS) {
+      rows.row("", "and " + NumberFormats.count(all.size() - SHOWN_FINDINGS, "more failure"));
+    }
+  }
+
+  private void remarks(Rows rows) {
+    int inAnswer = report.findings().isEmpty() ? 1 : 0;
+    rows.sentences("undecided", report.verdict().doubts().stream().skip(inAnswer).toList());
+    DiagnosticPrinter.writeAll(rows, report.diagnostics().except(report.printed()::contains));
+    rows.sentences("note", report.notes());
+    report.scope().ifPresent(scope -> DiagnosticPrinter.write(rows, scope));
+    advice.write(rows);
+  }
+
+  private void nextSteps(SummaryLayout layout, Finding first) {
+    layout.next("Reproduce", first.replay());
+    first.goOn().ifPresent(command -> layout.next("Shrink more", command));
+    CampaignSummary.page(report).ifPresent(page -> layout.next("Report", page.toString()));
+  }
+}

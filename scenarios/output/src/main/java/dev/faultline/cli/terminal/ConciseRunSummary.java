@@ -1,0 +1,126 @@
+package dev.faultline.cli.terminal;
+import dev.faultline.reports.story.Account;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.figures.MetricReportSection;
+import dev.faultline.campaign.shrink.MissedGate;
+import java.util.Optional;
+import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.RunResult;
+import java.util.stream.Stream;
+import dev.faultline.reports.problems.UncheckedProblems;
+
+import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
+
+/** The default summary of a run. {@link RunSummaryFormatter} has the verbose one. */
+public final class ConciseRunSummary {
+  private final CompletedRun run;
+  private final RunResult result;
+  private final Ink ink;
+  private final RunSummaryHeader header;
+  private final SummaryLayout layout;
+
+  /**
+   * Starts with the answer, which for a violation does not need the run without faults.
+   *
+   * @param isAsWritten whether the scenario is unchanged, so that its {@code about} describes it
+   */
+  public ConciseRunSummary(CompletedRun run, Ink ink, boolean isAsWritten) {
+    this.run = run;
+    this.result = run.result();
+    this.ink = ink;
+    UncheckedProblems problems = run.uncheckedProblems();
+    this.header = new RunSummaryHeader(run, problems, ink);
+    String name = run.scenario().name() + ", seed " + result.seed();
+    Optional<String> answer = answer();
+    this.layout =
+        new SummaryLayout(
+            ink, ComparisonTable.coloured(run, problems, header.word(), ink), answer.orElse(name));
+    answer.ifPresent(any -> layout.context(name + expectation()));
+    if (answer.isEmpty()) {
+      layout.context(expectation().isEmpty() ? "" : "Expected " + run.scenario().expect().inWords());
+    }
+    if (isAsWritten && run.asExpected()) {
+      layout.context(run.scenario().about());
+    }
+  }
+
+  private Optional<String> answer() {
+    return result.violations().stream()
+        .findFirst()
+        .map(first -> FailureSummary.answer(first, run.names()))
+        .or(() -> result.undecided().stream().findFirst())
+        .or(header::headline);
+  }
+
+  private String expectation() {
+    Expectation expected = run.scenario().expect();
+    return expected instanceof Expectation.Pass || expected.metBy(result)
+        ? ""
+        : "; expected " + expected.inWords();
+  }
+
+  /** Returns whether the evidence is the steps that led to a violation, and not figures. */
+  public boolean showsSteps() {
+    return !result.violations().isEmpty() && !MissedGate.in(run.scenario(), result);
+  }
+
+  /** Returns the layout, which so far has only the answer. */
+  public SummaryLayout layout() {
+    return layout;
+  }
+
+  /**
+   * Adds the evidence, and returns the layout.
+   *
+   * @param account the recorded run, if it is available and {@link #showsSteps}
+   */
+  public SummaryLayout withEvidence(Optional<Account> account) {
+    if (showsSteps()) {
+      account
+          .map(recorded -> FailureSummary.of(recorded, run.names()))
+          .orElseGet(() -> FailureSummary.of(result, run.names()))
+          .addTo(layout);
+    } else {
+      layout.evidence(this::checks);
+      if (result.schedule().isEmpty()) {
+        layout.evidence(this::faults).evidence(this::figures);
+      }
+    }
+    return layout.evidence(this::diagnostics);
+  }
+
+  private void checks(Rows rows) {
+    new CheckListPrinter(rows, run, ink).write();
+    rows.sentences(
+        "undecided", result.undecided().stream().skip(result.violations().isEmpty() ? 1 : 0).toList());
+    ProgramOutputFormatter.diagnosis(rows, 4, result.diagnosis());
+  }
+
+  private void faults(Rows rows) {
+    new FaultEffectPrinter(rows, result, run.names()).write();
+  }
+
+  private void figures(Rows rows) {
+    new OperationSummaryPrinter(rows, run).write();
+    rows.row("network", NetworkLossFormatter.of(run));
+    for (MetricReportSection.Position position : MetricReportSection.Position.values()) {
+      MetricsPrinter.sections(rows, result.measurements(), position, ink);
+    }
+    MetricsPrinter.write(rows, result.measurements(), ink, Verbosity.NORMAL);
+    ErrorBudgetPrinter.write(rows, result);
+    for (RunSummaryPlugin plugin : PluginLoader.providers(RunSummaryPlugin.class)) {
+      Stream.of(Position.values()).forEach(position -> plugin.write(position, rows, run, ink));
+    }
+  }
+
+  private void diagnostics(Rows rows) {
+    if (!showsSteps()) {
+      boolean hasHeadline = answer().equals(header.uncheckedProblems());
+      UncheckedProblemPrinter.writeBesideHeadline(rows, run.uncheckedProblems(), hasHeadline);
+    }
+    DiagnosticPrinter.writeAll(rows, run.diagnosticsBesideProblems());
+    RunSummaryFormatter.earlierSemantics(run).ifPresent(words -> rows.row("semantics", words));
+    run.scope().ifPresent(scope -> DiagnosticPrinter.write(rows, scope));
+  }
+}

@@ -1,0 +1,153 @@
+package dev.faultline.cli.terminal;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.FaultImpactAnalysis;
+import dev.faultline.fault.FaultSpan;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import dev.faultline.figures.MetricReportSection;
+import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import java.util.Optional;
+import dev.faultline.metrics.OutageExtent;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.servicelevel.ServiceLevels;
+import java.util.stream.Stream;
+import dev.faultline.metrics.TimeTo;
+
+/** Prints a line for each fault, with what the system did about it and what clients noticed. */
+final class FaultEffectPrinter {
+  private static final int SHOWN = 6;
+
+  /** Effects are aligned unless a fault's name is longer than this. */
+  private static final int MAX_NAME_WIDTH = 32;
+
+  /** A recovery is named if it took this many times as long as the outage. */
+  private static final int SLOW_RECOVERY_FACTOR = 2;
+
+  private final Rows rows;
+  private final RunResult result;
+  private final NodeNames names;
+  private final ServiceLevels levels;
+  private final InjectedFaultPrinter injected;
+  private final LeaderChanges leaders;
+
+  FaultEffectPrinter(Rows rows, RunResult result, NodeNames names) {
+    this.rows = rows;
+    this.result = result;
+    this.names = names;
+    this.levels = result.traffic().serviceLevels();
+    this.injected = new InjectedFaultPrinter(rows, result, names);
+    this.leaders = new LeaderChanges(result.leaders());
+  }
+
+  void write() {
+    Map<FaultSpan, FaultImpact> impacts = new HashMap<>();
+    result.impacts().forEach(impact -> impacts.put(impact.fault(), impact));
+    List<FaultSpan> all = injected.faults();
+    List<FaultSpan> shown =
+        all.size() <= SHOWN || impacts.isEmpty()
+            ? all.stream().limit(SHOWN).toList()
+            : FaultImpactTable.worst(result.impacts(), SHOWN - 1).stream()
+                .map(FaultImpact::fault)
+                .toList();
+    int timeWidth = shown.stream().mapToInt(each -> injected.when(each).length()).max().orElse(0);
+    int nameWidth =
+        shown.stream()
+            .mapToInt(each -> name(each).length())
+            .filter(length -> length <= MAX_NAME_WIDTH)
+            .max()
+            .orElse(0);
+    for (FaultSpan fault : shown) {
+      String effect = Optional.ofNullable(impacts.get(fault)).map(this::effect).orElse("");
+      line(Rows.pad(injected.when(fault), timeWidth + 2), name(fault), nameWidth + 2, effect);
+    }
+    if (shown.size() < all.size()) {
+      rows.line(2, (impacts.isEmpty() ? "the first " : "the worst ") + shown.size() + " of " + NumberFormats.count(all.size(), "fault"));
+    }
+    LatencyPhaseFormatter.of(FaultImpactTable.worst(result.impacts(), SHOWN), result)
+        .ifPresent(words -> rows.row("latency", words));
+    FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));
+    injected.writeIdle();
+  }
+
+  private void line(String time, String name, int nameWidth, String effect) {
+    int indent = 2 + time.length() + nameWidth;
+    List<String> lines = effect.isEmpty() ? List.of() : Rows.wrap(effect, Rows.WIDTH - indent);
+    boolean shares = !lines.isEmpty() && name.length() < nameWidth;
+    rows.line(2, time + (shares ? Rows.pad(name, nameWidth) + lines.getFirst() : name));
+    lines.stream().skip(shares ? 1 : 0).forEach(line -> rows.line(indent, line));
+  }
+
+  private String name(FaultSpan fault) {
+    return names.in(InjectedFaultPrinter.what(fault)) + (leaders.isOfLeader(fault) ? " (leader)" : "");
+  }
+
+  private String effect(FaultImpact impact) {
+    Optional<String> cause = leaders.after(impact).map(names::in).or(() -> detection(impact));
+    List<String> effects = effects(impact);
+    if (effects.isEmpty() && impact.recover().equals(TimeTo.NO_DIP)) {
+      effects = List.of("no effect on clients");
+    }
+    return Stream.concat(cause.stream(), Stream.of(String.join(", ", effects)))
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining("; "));
+  }
+
+  private static Optional<String> detection(FaultImpact impact) {
+    return impact.neededToDetect().kind() == TimeTo.Kind.UNNOTICED
+        ? Optional.of("not detected")
+        : impact.detect().measured().map(time -> "detected after " + NumberFormats.duration(time));
+  }
+
+  private List<String> effects(FaultImpact impact) {
+    List<String> effects = new ArrayList<>();
+    outage(impact).ifPresent(effects::add);
+    count(effects, impact.lost(), result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS));
+    count(effects, FaultImpactAnalysis.slow(impact, result.ending()), "slow");
+    count(effects, impact.executedTwice().orElse(0L), "executed twice");
+    impact
+        .writesLost()
+        .filter(count -> count > 0)
+        .ifPresent(count -> effects.add(NumberFormats.count(count, "write") + " lost"));
+    recovery(impact).ifPresent(effects::add);
+    return effects;
+  }
+
+  private static void count(List<String> effects, long count, String words) {
+    if (count > 0) {
+      effects.add(NumberFormats.count(count) + " " + words);
+    }
+  }
+
+  private Optional<String> outage(FaultImpact impact) {
+    if (impact.outages().isEmpty()) {
+      return Optional.empty();
+    }
+    OutageExtent extent = OutageExtent.of(impact.outages(), levels);
+    return Optional.of(
+        NumberFormats.duration(extent.nanos())
+            + " outage"
+            + (extent.isPartial() ? " of " + extent.shareInWords() + " of the load" : "")
+            + (FaultImpactTable.hasLateOutage(impact) ? " after it ended" : ""));
+  }
+
+  private Optional<String> recovery(FaultImpact impact) {
+    TimeTo time = impact.recover();
+    if (ServiceLevelFormatter.unknownRecovery(impact, levels).isPresent()) {
+      return Optional.of("no operation followed to show a recovery");
+    }
+    return switch (time.kind()) {
+      case NEVER -> Optional.of("not recovered at the end");
+      case CUT_SHORT -> Optional.of("not recovered after " + NumberFormats.duration(time.nanos()));
+      case MEASURED ->
+          Optional.of(FaultImpactTable.recover(impact, levels))
+              .filter(any -> time.nanos() > SLOW_RECOVERY_FACTOR * impact.outageNanos())
+              .map("recovered after "::concat);
+      case UNTOLD, NO_DIP, UNNOTICED -> Optional.empty();
+    };
+  }
+}

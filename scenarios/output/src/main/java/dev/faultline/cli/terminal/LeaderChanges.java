@@ -1,0 +1,53 @@
+package dev.faultline.cli.terminal;
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.fault.FaultSpan;
+import java.util.stream.IntStream;
+import dev.faultline.history.LeaderSpan;
+import java.util.List;
+import dev.faultline.values.NumberFormats;
+import java.util.Optional;
+import dev.faultline.metrics.TimeTo;
+
+/** Relates the faults of a run to its changes of leader. */
+final class LeaderChanges {
+  private final List<LeaderSpan> spans;
+
+  /** A system with a fixed coordinator, or with a leader for each group, has none to report. */
+  LeaderChanges(List<LeaderSpan> all) {
+    boolean changes = all.stream().map(LeaderSpan::node).distinct().count() > 1;
+    boolean overlap =
+        IntStream.range(1, all.size()).anyMatch(i -> all.get(i).from() < all.get(i - 1).to());
+    this.spans = changes && !overlap ? all : List.of();
+  }
+
+  /** Returns whether the fault hit only the node that led when it began. */
+  boolean isOfLeader(FaultSpan fault) {
+    return fault.effectKind().haltsNodes() && fault.nodes().size() == 1 && hitsLeader(fault);
+  }
+
+  private boolean hitsLeader(FaultSpan fault) {
+    return spans.stream()
+        .filter(span -> span.from() <= fault.from() && fault.from() <= span.to())
+        .anyMatch(span -> fault.nodes().contains(span.node()));
+  }
+
+  /** Describes the changes in the impact period of a fault, unless it cannot have caused them. */
+  Optional<String> after(FaultImpact impact) {
+    FaultSpan fault = impact.fault();
+    boolean isSuspect =
+        !impact.recover().equals(TimeTo.NO_DIP) || fault.isOrder() || (hitsLeader(fault) && !impact.overlaps());
+    List<LeaderSpan> elected =
+        spans.stream()
+            .skip(1)
+            .filter(span -> isSuspect && span.from() > fault.from() && span.from() <= impact.until())
+            .toList();
+    if (elected.size() != 1) {
+      return elected.isEmpty() ? Optional.empty() : Optional.of(elected.size() + " elections");
+    }
+    LeaderSpan next = elected.getFirst();
+    return Optional.of(
+        next.node()
+            + " elected after "
+            + NumberFormats.duration(next.from() - fault.from()));
+  }
+}

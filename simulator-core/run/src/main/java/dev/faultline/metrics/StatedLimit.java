@@ -1,0 +1,25 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import java.util.Optional;
+
+/** A check that can state its limit, so that a summary shows it beside the measured value. */
+public interface StatedLimit {
+  /** Returns the limit as it follows "expected": {@code < 800ms}, {@code at least 95%}. */
+  String limitInWords();
+
+  /** Returns the figure with its name, {@code p99 122 ms}, if it needs no sentence. */
+  default Optional<String> figureInWords(Ending ending) {
+    return Optional.empty();
+  }
+
+  /** A check whose limit is one comparison. */
+  interface OfThreshold extends StatedLimit {
+    Threshold threshold();
+
+    @Override
+    default String limitInWords() {
+      return threshold().toString();
+    }
+  }
+}
