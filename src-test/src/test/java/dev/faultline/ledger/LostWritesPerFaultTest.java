@@ -1,6 +1,7 @@
 package dev.faultline.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -57,6 +58,33 @@ class LostWritesPerFaultTest {
 
     assertThat(total(result)).isPositive();
     assertThat(perFault(result)).containsExactly(0L, total(result));
+  }
+
+  /** The broker's queue for the absent subscriber overflows only after 10 s. */
+  @Test
+  void manyHarmlessFaultsDoNotTakeOverTheLossesOfAnother() {
+    String queue =
+        """
+        duration: 30s
+        system: { protocol: mqtt, config: { qos: 1, cleanSession: false } }
+        network: { latency: 5ms, tcp: true }
+        workload: { clients: 2, rate: 100/s }
+        """;
+
+    RunResult result =
+        run(
+            queue,
+            "{ at: 5s, for: 15s, kill: { target: s1 } },"
+                + " { every: 2s, for: 100ms, slow: { target: b1, factor: 1.001x } }");
+
+    assertThat(result.impacts()).hasSizeGreaterThan(10);
+    assertThat(result.impacts())
+        .filteredOn(impact -> impact.writesLost().orElseThrow() > 0)
+        .singleElement()
+        .satisfies(impact -> {
+          assertThat(impact.fault().kind()).isEqualTo("kill");
+          assertThat(impact.writesLost().orElseThrow()).isCloseTo(total(result), within(5L));
+        });
   }
 
   private static RunResult run(String scenario, String faults) {

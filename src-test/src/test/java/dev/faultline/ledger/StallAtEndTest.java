@@ -36,6 +36,7 @@ class StallAtEndTest {
         PAUSE,
         PAUSE + ", " + HARMLESS,
         "{ at: 24s, for: 5500ms, pause: { target: s1 } }",
+        "{ at: 22s, for: 5s, pause: { target: s1 } }, { at: 24s, for: 5900ms, pause: { target: s2 } }",
         "{ at: 20s, for: 8s, pause: { target: servers } }, " + PAUSE
       })
   void nothingIsLostIfTheSystemStillServes(String faults) {
@@ -72,6 +73,36 @@ class StallAtEndTest {
         """;
 
     assertThat(Run.of(scenario.formatted(fault)).availability()).isBetween(0.90, 0.93);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aQueueBehindAResponseOfTheUsualTailIsNotLost(int seed) {
+    String flawless =
+        """
+        duration: 5s
+        system: { protocol: raft, nodes: 3 }
+        network: { latency: { lognormal: { median: 2ms, p99: 40ms } } }
+        workload: { clients: 10, open: 1, rate: 300/s }
+        """;
+
+    assertThat(Run.of(flawless, "seed=" + (20 + seed)).availability()).isEqualTo(1);
+  }
+
+  /** No election timer fires until the recovery phase corrects the clocks. */
+  @Test
+  void slowClocksCanStallASystem() {
+    String stalled =
+        """
+        duration: 10s
+        system: { protocol: raft, nodes: 3, config: { electionTimeout: 500ms..600ms } }
+        workload: { clients: 4, rate: 50/s, open: unlimited, timeout: 30s }
+        faults:
+          - { at: 6s, clock: { target: servers, drift: -90% } }
+          - { at: 7s, for: 100ms, crash: { target: leader } }
+        """;
+
+    assertThat(Run.of(stalled).availability()).isBetween(0.68, 0.77);
   }
 
   @Test

@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
  */
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
-  static final int MAX_RUNS = 5;
+  private static final int MAX_RUNS = 5;
 
   /** Service that is normal for less than this has not shown that it recovered. */
   static final long BRIEF = 1_000_000_000;

@@ -22,7 +22,8 @@ import org.apiguardian.api.API;
  *     those that the same seed loses without it and later faults
  * @param outages the outages, clipped to the impact period
  * @param executedTwice duplicate executions, likewise; empty if the system does not report them
- * @param writesLost lost writes until the next fault; empty if the system does not report them
+ * @param writesLost the lost writes that it adds to earlier faults; empty if the system does not
+ *     report them
  */
 @API(status = API.Status.STABLE)
 public record FaultImpact(

@@ -189,7 +189,7 @@ final class FaultFreeRuns {
    * count them as lost.
    */
   private void drain(Simulation run, Workload workload, long limit) {
-    workload.endFaultPhase(run.metrics().faultPhaseEnd(run.cluster(), run.faults().spans()));
+    workload.endFaultPhase(run.metrics().faultPhaseEnd(run.cluster(), run.faults()));
     Ledger ledger = workload.ledger();
     Recovery recovery = deployment.recovery(settings.semantics());
     if (!run.faults().spans().isEmpty()) {

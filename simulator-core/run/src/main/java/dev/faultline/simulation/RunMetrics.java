@@ -2,6 +2,8 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.Validation;
 import dev.faultline.fault.Cluster;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.DiagnosticCollectorAdapter;
@@ -46,9 +48,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the measurements of a run while it executes. */
@@ -192,11 +196,23 @@ final class RunMetrics {
   }
 
   /** A closed loop saturates servers and fills their queues by design, which is no overload. */
-  FaultPhaseEnd faultPhaseEnd(Cluster cluster, List<FaultSpan> faults) {
+  FaultPhaseEnd faultPhaseEnd(Cluster cluster, FaultInjector injector) {
+    Set<String> smallJumps =
+        injector.recording().stream()
+            .filter(action -> isSmallJump(action.effect()))
+            .map(FaultAction::id)
+            .collect(Collectors.toSet());
+    List<FaultSpan> faults =
+        injector.spans().stream().filter(span -> !smallJumps.contains(span.id())).toList();
     long queued = cluster.servers().stream().mapToLong(server -> server.waiting()).sum();
     return closedLoops == 0
         ? new FaultPhaseEnd(saturation(cluster).isPresent(), queued, faults)
         : new FaultPhaseEnd(false, 0, faults);
+  }
+
+  /** It cannot hold an operation until that is overdue, which takes at least a second. */
+  private static boolean isSmallJump(Effect effect) {
+    return effect instanceof Effect.ClockJump jump && jump.by().abs().toSeconds() == 0;
   }
 
   private static Optional<Saturation> saturation(Cluster cluster) {

@@ -43,7 +43,7 @@ final class RunPhaseDriver {
         && simulation.schedule().isEmpty()
         && workload != null) {
       workload.endFaultPhase(
-          simulation.metrics().faultPhaseEnd(simulation.cluster(), simulation.faults().spans()));
+          simulation.metrics().faultPhaseEnd(simulation.cluster(), simulation.faults()));
       RecoveryPhase recovery = new RecoveryPhase(simulation);
       checks.addAll(recovery.run(workload));
       convergence = recovery.convergence();

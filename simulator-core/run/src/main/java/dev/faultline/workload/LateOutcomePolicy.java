@@ -1,6 +1,5 @@
 package dev.faultline.workload;
 
-import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
@@ -64,11 +63,8 @@ final class LateOutcomePolicy {
    */
   void endFaultPhase(long[] scheduledTimes, FaultPhaseEnd state) {
     boolean saturated = state.saturated();
-    // A wrong clock holds up no message or node, so that healing it releases no operation.
     List<FaultSpan> faults =
-        state.faults().stream()
-            .filter(fault -> fault.skipped().isEmpty() && fault.effectKind() != EffectKind.CLOCK)
-            .toList();
+        state.faults().stream().filter(fault -> fault.skipped().isEmpty()).toList();
     long healed = faults.stream().mapToLong(FaultSpan::spent).max().orElse(0);
     long limit = overdueAge(saturated);
     healsOnlyOldFaults =
@@ -84,7 +80,8 @@ final class LateOutcomePolicy {
     if (age >= limit && (saturated || !longWaits.areSteady(age, scheduledTimes, state.queued()))) {
       // With nothing to heal, operations that were just released succeed without a recovery phase.
       long responseTime = Math.max(ages.overdue(), ages.backlog());
-      stalledFrom = saturated || healed >= end ? 0 : longWaits.resumedAt(age) + responseTime;
+      stalledFrom =
+          saturated || healed >= end ? 0 : longWaits.resumedAt(age, responseTime) + responseTime;
     }
   }
 

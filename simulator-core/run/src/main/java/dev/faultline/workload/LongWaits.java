@@ -91,15 +91,22 @@ final class LongWaits {
   }
 
   /**
-   * Returns when the first operation succeeded that waited about this long, since open ones of that
-   * age began; without any, the end of the fault phase.
+   * Returns since when operations that waited about this long have kept succeeding, until the end;
+   * the end of the fault phase if they have not.
+   *
+   * @param maxGap a longer time without such a success separates two stalls
    */
-  long resumedAt(long age) {
-    return successes.tailMap(end - age).entrySet().stream()
-        .filter(slot -> isAboutAsLong(slot.getValue(), age))
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElse(end);
+  long resumedAt(long age, long maxGap) {
+    long since = end;
+    for (Map.Entry<Long, LongSummaryStatistics> slot : successes.descendingMap().entrySet()) {
+      if (slot.getKey() < since - maxGap) {
+        break;
+      }
+      if (isAboutAsLong(slot.getValue(), age)) {
+        since = slot.getKey();
+      }
+    }
+    return since;
   }
 
   private static boolean isAboutAsLong(LongSummaryStatistics waits, long age) {

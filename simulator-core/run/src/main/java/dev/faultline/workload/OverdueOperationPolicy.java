@@ -31,6 +31,10 @@ final class OverdueOperationPolicy {
   private long firstTenth;
   private double firstTenthNanos;
   private long fastest = Long.MAX_VALUE;
+  private long firstSuccess = Long.MAX_VALUE;
+
+  /** The longest response time between the start-up and the first fault. */
+  private long slowest;
 
   OverdueOperationPolicy(long end) {
     this.end = end;
@@ -42,6 +46,8 @@ final class OverdueOperationPolicy {
     long took = now - success.invoked();
     if (now < end && now < firstFault) {
       fastest = Math.min(fastest, took);
+      firstSuccess = Math.min(firstSuccess, now);
+      slowest = success.invoked() < firstSuccess ? slowest : Math.max(slowest, took);
     }
     if (now < end / 4 && now < firstFault) {
       // Only a p99 above half of LONG_WAIT matters; storing 0 for the rest keeps them in cache.
@@ -67,7 +73,8 @@ final class OverdueOperationPolicy {
    */
   long queueGrace(long responseTime) {
     long typical = typicalLimit();
-    return Math.max(typical, Math.min(LONG_WAIT, end / (responseTime < typical ? 10 : 100)));
+    boolean isUsual = responseTime < Math.max(typical, 2 * slowest);
+    return Math.max(typical, Math.min(LONG_WAIT, end / (isUsual ? 10 : 100)));
   }
 
   /** Returns the age of a client's oldest operation from which its queue counts as a backlog. */
