@@ -199,7 +199,7 @@ faultline_train() {
 # Succeeds when the command $1 runs no simulation.
 faultline_only_reads() {
   case $1 in
-    '' | -* | validate | show | list | new | schema | generate-completion) ;;
+    '' | -* | validate | show | list | new | schema | generate-completion | help) ;;
     *) return 1 ;;
   esac
 }

@@ -33,7 +33,7 @@ final class CommandsPage {
 
       <!-- Generated from the commands by CommandsPageTest. -->
 
-      `./faultline COMMAND --help` prints the same descriptions, with examples. `--version` prints the version.
+      `./faultline help COMMAND` and `./faultline COMMAND --help` print examples and the same descriptions, with the common options first. `--version` prints the version.
       Every command exits with 64 after bad usage or bad input, and with 70 after an internal error or if it cannot write its results.
       """;
 
@@ -44,7 +44,7 @@ final class CommandsPage {
       <!-- Generated from the commands by CommandsPageTest. -->
 
       [`run`](commands.md#run), [`test`](commands.md#test) and [`fuzz`](commands.md#fuzz) take these options in place of a scenario,
-      to [test a node for Maelstrom](../guides/maelstrom.md).
+      to [test a node for Maelstrom](../guides/maelstrom.md). Only `./faultline test --help` lists them.
 
       """;
 

@@ -16,6 +16,8 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 class CommandsPageTest {
   private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]+");
+  private static final Pattern LISTED_OPTION =
+      Pattern.compile("(?m)^ {2,6}(?:-\\w+, )?(--[a-z-]+)");
 
   @Test
   void thePagesAreUpToDate() throws IOException {
@@ -26,7 +28,7 @@ class CommandsPageTest {
   }
 
   @Test
-  void eachSectionNamesEveryOptionInTheUsageOfItsCommand() {
+  void eachSectionNamesEveryOptionInTheHelpOfItsCommand() {
     String page = CommandsPage.text();
     assertThat(CommandsPage.commands()).map(CommandsPage::name).contains("run", "import traces");
     for (CommandSpec command : CommandsPage.commands()) {
@@ -35,8 +37,9 @@ class CommandsPageTest {
       if (section.contains("(maelstrom-options.md)")) {
         section += CommandsPage.maelstromOptions();
       }
-      String usage = InProcess.run((name + " --help").split(" ")).output().split("\n(?! )", 2)[0];
-      assertThat(options(section)).as(name).containsAll(options(usage));
+      String help = InProcess.run((name + " --help").split(" ")).output();
+      List<String> listed = LISTED_OPTION.matcher(help).results().map(row -> row.group(1)).toList();
+      assertThat(options(section + " --help --version")).as(name).containsAll(listed);
     }
   }
 

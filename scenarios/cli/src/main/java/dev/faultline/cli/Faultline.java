@@ -19,6 +19,7 @@ import dev.faultline.cli.command.inspect.ShowCommand;
 import dev.faultline.cli.command.inspect.TraceCommand;
 import dev.faultline.cli.command.inspect.ValidateCommand;
 import dev.faultline.cli.command.reference.CompletionCommand;
+import dev.faultline.cli.command.reference.HelpCommand;
 import dev.faultline.cli.command.reference.NewCommand;
 import dev.faultline.cli.command.reference.SchemaCommand;
 import dev.faultline.cli.command.run.CompareCommand;
@@ -135,6 +136,7 @@ public final class Faultline {
       all.add(plugin.create(environment));
     }
     all.add(new CompletionCommand(environment));
+    all.add(new HelpCommand());
     return all;
   }
 

@@ -1,21 +1,34 @@
 package dev.faultline.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_DESCRIPTION;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST_HEADING;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_PARAMETER_LIST;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_SYNOPSIS;
+
 import dev.faultline.cli.support.ExitCode;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The layout of {@code --help}: grouped commands, then examples, then the exit codes. */
+/**
+ * The order of the sections of {@code --help}. A command states its examples as the paragraph of
+ * its footer that begins with "Example", and they are printed before everything that it lists.
+ */
 final class HelpLayout {
   private static final int WIDTH = 96;
-  private static final int COMMAND_WIDTH = 22;
   private static final String NEWLINE = System.lineSeparator();
 
   /** The commands that run no simulation. */
@@ -28,24 +41,10 @@ final class HelpLayout {
           "kubernetes",
           "traces",
           "schema",
-          "generate-completion");
+          "generate-completion",
+          "help");
 
   private HelpLayout() {}
-
-  private static Map<String, List<String>> groups() {
-    Map<String, List<String>> groups = new LinkedHashMap<>();
-    groups.put("Run", List.of("run", "test", "replay", "compare", "sweep"));
-    groups.put(
-        "Find",
-        List.of("fuzz", "explore", "merge", "shrink", "bisect", "tolerates", "score", "check"));
-    groups.put(
-        "Understand",
-        List.of("explain", "likelihood", "debug", "trace", "show", "validate", "list"));
-    groups.put("Set up", List.of("new", "import", "schema", "generate-completion"));
-    // The subcommands of import; a group is shown only under the command that has its members.
-    groups.put("Sources", List.of("kubernetes", "traces"));
-    return groups;
-  }
 
   static String versionLine(String version) {
     return "faultline " + version;
@@ -67,41 +66,32 @@ final class HelpLayout {
                   "0:done", ExitCode.BAD_INPUT_HELP, ExitCode.INTERNAL_ERROR_HELP)
               : ExitCode.list());
     }
-    usage.commandListHeading("");
-    usage.parameterListHeading("%n");
-    usage.optionListHeading("%nOptions:%n");
-    List<String> sections = new ArrayList<>(usage.sectionKeys());
-    sections.remove(UsageMessageSpec.SECTION_KEY_FOOTER);
-    sections.add(
-        sections.indexOf(UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST_HEADING),
-        UsageMessageSpec.SECTION_KEY_FOOTER);
-    usage.sectionKeys(sections);
-    usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpLayout::commands);
+    Map<String, IHelpSectionRenderer> sections = sections();
+    usage.sectionKeys(List.copyOf(sections.keySet()));
+    usage.sectionMap(sections);
     command.getSubcommands().values().forEach(each -> apply(each, version));
   }
 
-  private static String commands(Help help) {
-    StringBuilder text = new StringBuilder();
-    groups()
-        .forEach((group, names) -> {
-          List<Help> shown =
-              names.stream().map(help.subcommands()::get).filter(Objects::nonNull).toList();
-          if (!shown.isEmpty()) {
-            text.append(NEWLINE).append(help.colorScheme().text("@|bold " + group + "|@"));
-            text.append(NEWLINE);
-            shown.forEach(each -> text.append(command(help, each)));
-          }
-        });
-    return text.toString();
+  private static Map<String, IHelpSectionRenderer> sections() {
+    Predicate<String> isExample = paragraph -> paragraph.startsWith("Example");
+    Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>();
+    sections.put(SECTION_KEY_SYNOPSIS, ArgumentHelp::synopsis);
+    sections.put(SECTION_KEY_DESCRIPTION, Help::description);
+    sections.put("examples", help -> footer(help, isExample));
+    sections.put(SECTION_KEY_COMMAND_LIST, CommandListHelp::commands);
+    sections.put(SECTION_KEY_PARAMETER_LIST, ArgumentHelp::parameters);
+    sections.put(SECTION_KEY_OPTION_LIST, ArgumentHelp::options);
+    sections.put(SECTION_KEY_FOOTER, help -> footer(help, isExample.negate()));
+    sections.put(SECTION_KEY_EXIT_CODE_LIST_HEADING, Help::exitCodeListHeading);
+    sections.put(SECTION_KEY_EXIT_CODE_LIST, Help::exitCodeList);
+    return sections;
   }
 
-  private static String command(Help help, Help subcommand) {
-    CommandSpec spec = subcommand.commandSpec();
-    String name = spec.name();
-    return "  "
-        + help.colorScheme().commandText(name)
-        + " ".repeat(Math.max(1, COMMAND_WIDTH - name.length()))
-        + spec.usageMessage().description()[0]
-        + NEWLINE;
+  private static String footer(Help help, Predicate<String> wanted) {
+    return Arrays.stream(help.footer().split(NEWLINE + NEWLINE, -1))
+        .map(String::strip)
+        .filter(paragraph -> !paragraph.isEmpty() && wanted.test(paragraph))
+        .map(paragraph -> NEWLINE + paragraph + NEWLINE)
+        .collect(Collectors.joining());
   }
 }

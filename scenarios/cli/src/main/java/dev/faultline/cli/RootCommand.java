@@ -8,7 +8,6 @@ import picocli.CommandLine.Spec;
 /** The top-level command, which only provides help and requires a subcommand. */
 @Command(
     name = "faultline",
-    synopsisSubcommandLabel = "COMMAND",
     description =
         "Simulates distributed systems. The same scenario and seed always give the same run.",
     footer = {
@@ -16,9 +15,10 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  faultline list scenarios",
       "  faultline run raft/minority-partition",
+      "  faultline fuzz raft/chaotic-network --seeds 100",
       "  faultline new scenario my-partition",
       "",
-      "'faultline COMMAND --help' explains a command."
+      "'faultline help COMMAND' or 'faultline COMMAND --help' explains a command."
     })
 final class RootCommand implements Runnable {
   @Spec private CommandSpec spec;

@@ -25,20 +25,6 @@ class UsageTest {
     shell = Shell.in(folder);
   }
 
-  @Test
-  void helpGroupsTheCommands() {
-    Answer answer = shell.run("--help");
-
-    assertThat(answer.code()).isZero();
-    assertThat(answer.err()).isEmpty();
-    assertThat(answer.out().lines().filter(line -> line.matches("Run|Find|Understand|Set up")))
-        .containsExactly("Run", "Find", "Understand", "Set up");
-    assertThat(answer.out())
-        .containsSubsequence("\nRun\n  run ", "\n  replay ", "\nUnderstand\n  explain ")
-        .doesNotContain("twin")
-        .doesNotContain("canary");
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {"", "run", "fuzz", "explore", "merge", "replay", "compare", "sweep", "tolerates"})
