@@ -32,6 +32,11 @@ public record SearchConcept(
 
   /** Returns the command that runs the example, without the name of the program. */
   public String command() {
-    return "run " + scenarios.getFirst() + options.map(" "::concat).orElse("");
+    return "run " + arguments();
+  }
+
+  /** Returns the example's scenario, followed by its options. */
+  public String arguments() {
+    return scenarios.getFirst() + options.map(" "::concat).orElse("");
   }
 }

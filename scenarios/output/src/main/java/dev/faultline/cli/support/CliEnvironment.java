@@ -183,7 +183,7 @@ public record CliEnvironment(
   public Path findScenario(String argument) {
     Path file;
     try {
-      file = new ScenarioFinder(library).find(argument);
+      file = new ScenarioFinder(library, quotedCommand()).find(argument);
     } catch (ScenarioException e) {
       listener.onMissingScenario(argument);
       throw e;

@@ -38,10 +38,17 @@ public final class ScenarioFinder {
       List.of(RunFolder.SCENARIO, CampaignFolder.MINIMAL, CampaignFolder.FOUND);
 
   private final Optional<Path> library;
+  private final String program;
 
   /** Creates a finder, given the folder of the scenario library if it is installed. */
   public ScenarioFinder(Optional<Path> library) {
+    this(library, "faultline");
+  }
+
+  /** Creates a finder whose messages suggest commands that begin with {@code program}. */
+  ScenarioFinder(Optional<Path> library, String program) {
     this.library = library;
+    this.program = program;
   }
 
   /**
@@ -141,6 +148,10 @@ public final class ScenarioFinder {
           argument
               + ": there is no such file; the next campaign moves each failure to its regression corpus, so try "
               + moved.get());
+    }
+    Optional<String> start = new ScenarioSuggestion(files.keySet(), program).forArgument(argument);
+    if (start.isPresent()) {
+      throw new ScenarioException(start.get());
     }
     throw new ScenarioException(
         argument

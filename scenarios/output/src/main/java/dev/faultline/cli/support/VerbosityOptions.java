@@ -42,9 +42,13 @@ public final class VerbosityOptions {
 
   /** Returns what the options state, or else the environment's default. */
   public Verbosity in(CliEnvironment environment) {
-    return stated == Verbosity.NORMAL
-            && !environment.variables().getOrDefault(VARIABLE, "").isEmpty()
+    return stated == Verbosity.NORMAL && isVerboseByDefault(environment)
         ? Verbosity.VERBOSE
         : stated;
+  }
+
+  /** Returns whether {@link #VARIABLE} is set. */
+  public static boolean isVerboseByDefault(CliEnvironment environment) {
+    return !environment.variables().getOrDefault(VARIABLE, "").isEmpty();
   }
 }

@@ -5,12 +5,14 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioFinder;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.ModelScopes;
 import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.search.ProtocolScenarios;
 import dev.faultline.scenario.search.ScenarioSearch;
 import dev.faultline.scenario.search.SearchConcept;
 import dev.faultline.scenario.search.SearchConceptGroup;
@@ -24,11 +26,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -46,9 +50,11 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Examples:",
+      "  faultline list scenarios",
+      "  faultline list scenarios raft",
+      "  faultline list scenarios split brain",
       "  faultline list protocols",
-      "  faultline list protocols raft",
-      "  faultline list scenarios split brain"
+      "  faultline list protocols raft"
     })
 public final class ListCommand implements Callable<Integer> {
   private static final int MAX_QUERY_LENGTH = 200;
@@ -67,6 +73,12 @@ public final class ListCommand implements Callable<Integer> {
       description =
           "for protocols, the names of those whose settings, invariants and flaws to print; for scenarios, words to search for, or a term in English or Chinese, such as 2PC")
   private List<String> words = new ArrayList<>();
+
+  /** Not {@link VerbosityOptions}, because a list has no verdict for {@code --quiet} to print. */
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "describes every scenario, instead of printing a line for each protocol")
+  private boolean verbose;
 
   @Spec private CommandSpec spec;
 
@@ -95,6 +107,11 @@ public final class ListCommand implements Callable<Integer> {
       return search(query());
     }
     Protocols protocols = classPath.protocols();
+    if (category == Category.SCENARIOS
+        && !verbose
+        && !VerbosityOptions.isVerboseByDefault(environment)) {
+      return summarizeLibrary();
+    }
     Rows rows = new Rows(environment.ink());
     switch (category) {
       case PROTOCOLS -> reportProtocols(protocols, rows);
@@ -105,16 +122,30 @@ public final class ListCommand implements Callable<Integer> {
     }
     environment.out().print(rows);
     if (category == Category.PROTOCOLS && words.isEmpty()) {
-      environment.out().flush();
-      environment.err().println();
-      environment
-          .err()
-          .println(
-              "'"
-                  + environment.quotedCommand()
-                  + " list protocols NAME' prints settings, invariants and flaws.");
+      String details = environment.quotedCommand() + " list protocols NAME";
+      suggest(List.of("'" + details + "' prints settings, invariants and flaws."));
     }
     return rows.isEmpty() ? ExitCode.NOTHING_MATCHED : ExitCode.AS_EXPECTED;
+  }
+
+  private int summarizeLibrary() {
+    Set<String> names = new ScenarioFinder(environment.library()).files().keySet();
+    if (names.isEmpty()) {
+      return ExitCode.NOTHING_MATCHED;
+    }
+    Rows rows = new Rows(environment.ink());
+    LibraryListing.addSummaries(
+        ProtocolScenarios.of(names, SearchConceptGroup.builtInConcepts()), rows);
+    environment.out().print(rows);
+    suggest(LibraryListing.nextSteps(environment.quotedCommand()));
+    return ExitCode.AS_EXPECTED;
+  }
+
+  /** Prints to standard error, so that a pipe gets only the list. */
+  private void suggest(List<String> nextSteps) {
+    environment.out().flush();
+    environment.err().println();
+    nextSteps.forEach(environment.err()::println);
   }
 
   private String query() {
