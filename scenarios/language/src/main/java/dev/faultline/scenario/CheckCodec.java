@@ -29,6 +29,7 @@ final class CheckCodec implements Codec<Check> {
   CheckCodec(
       AvailableChecks available,
       List<Service> services,
+      Vocabulary vocabulary,
       LanguageExtensions language,
       Codecs codecs) {
     this.available = available;
@@ -39,7 +40,8 @@ final class CheckCodec implements Codec<Check> {
                 services.stream()
                     .flatMap(service -> service.kinds().stream())
                     .map(Service.Kind::name)
-                    .toList()),
+                    .toList(),
+                vocabulary),
             codecs);
   }
 

@@ -51,7 +51,7 @@ public final class Glossary {
     SequencedMap<String, String> checks = new LinkedHashMap<>();
     checks.put(
         AvailableChecks.LINEARIZABLE, "One copy of the service explains what all clients saw.");
-    checks.putAll(ThresholdCheckRegistry.codecs(List.of()).abouts());
+    checks.putAll(ThresholdCheckRegistry.codecs(List.of(), Vocabulary.ANY).abouts());
     LanguageExtensions.BUILT_IN.describeGates(checks);
     return checks;
   }

@@ -198,7 +198,8 @@ record ScenarioGrammar(
 
   Codec<List<Check>> checks() {
     return Codecs.list(
-        new CheckCodec(available, services, language, codecs), "a list of at least one check");
+        new CheckCodec(available, services, vocabulary, language, codecs),
+        "a list of at least one check");
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.AvailabilityThreshold;
+import dev.faultline.metrics.CountThreshold.Counted;
 import dev.faultline.metrics.ErrorBudgetThreshold;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.RequestsLost;
@@ -26,8 +27,14 @@ import java.util.Optional;
 final class ThresholdCheckRegistry {
   private ThresholdCheckRegistry() {}
 
-  /** Returns the codec that accepts only these operation kinds; any kind if the list is empty. */
-  static OneOfCodec<Validation> codecs(List<String> kinds) {
+  /**
+   * Returns the codec that accepts only these operation kinds, facts and messages; an empty list
+   * admits any name.
+   */
+  static OneOfCodec<Validation> codecs(List<String> kinds, Vocabulary vocabulary) {
+    CountThresholdCodec facts = new CountThresholdCodec(Counted.FACTS, vocabulary.factName());
+    CountThresholdCodec messages =
+        new CountThresholdCodec(Counted.MESSAGES, vocabulary.messageName());
     OneOfCodec<Validation> gates =
         OneOfCodec.<Validation>of("a limit such as { latency: { p99: \"< 800ms\" } }")
             .or(
@@ -42,6 +49,16 @@ final class ThresholdCheckRegistry {
                 new LatencyThresholdCodec())
             .or("outcomes", OperationOutcomeThreshold.class, new OutcomeThresholdCodec())
             .or("gauge", LevelThreshold.class, new GaugeThresholdCodec())
+            .or(
+                Counted.FACTS.key(),
+                "A limit on the number of facts of one type that nodes report.",
+                facts::writes,
+                facts)
+            .or(
+                Counted.MESSAGES.key(),
+                "A limit on the number of messages of one type that are sent.",
+                messages::writes,
+                messages)
             .or(
                 "messagesPerOperation",
                 MessagesPerOperation.class,

@@ -18,6 +18,13 @@ public final class ThresholdCodecs {
   public static final Codec<Threshold> NUMBER =
       threshold(Unit.NUMBER, "a number with a comparison such as \"< 9\"", "[0-9]*\\.?[0-9]+");
 
+  static final Codec<Threshold> COUNT =
+      Codecs.text(
+          "a whole number with a comparison such as \">= 1\"",
+          "^ *(<=|>=|<|>) *[0-9]+$",
+          ThresholdCodecs::count,
+          Threshold::toString);
+
   static final Codec<Threshold> NUMBER_OR_SHARE =
       Codecs.text(
           "a number or a share with a comparison such as \"<= 0\" or \"< 1%\"",
@@ -73,6 +80,14 @@ public final class ThresholdCodecs {
           "expected a whole number of operations, or a share such as '>= 99%', got '" + text + "'");
     }
     return Threshold.parse(text, isShare ? Unit.SHARE : Unit.NUMBER);
+  }
+
+  private static Threshold count(String text) {
+    if (!text.strip().matches("(<=|>=|<|>)\\s*[0-9]+")) {
+      throw new IllegalArgumentException(
+          "expected a whole number with a comparison such as '>= 1', got '" + text + "'");
+    }
+    return Threshold.parse(text, Unit.NUMBER);
   }
 
   private static Codec<Threshold> threshold(Unit unit, String what, String limit) {

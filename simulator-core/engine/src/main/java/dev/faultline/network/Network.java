@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,9 @@ public final class Network implements Receiver {
 
   /** Null unless lost messages are retransmitted one by one. */
   private @Nullable Retransmissions retransmissions;
+
+  /** Null unless a gate counts messages. */
+  private @Nullable ObjLongConsumer<Object> sendListener;
 
   private long sent;
   private long lastQueuedArrival;
@@ -279,7 +283,7 @@ public final class Network implements Receiver {
       sendAs(from, from.id(), to, message);
       return;
     }
-    sent++;
+    countSent(message);
     Tape tape = recorder.tape();
     if (tape != null) {
       tape.sent(recorder.current(), engine.now(), from.id(), to, type(message), message, sent);
@@ -295,6 +299,18 @@ public final class Network implements Receiver {
     } else {
       transmit(from, to, receiver, message);
     }
+  }
+
+  private void countSent(Object message) {
+    sent++;
+    if (sendListener != null) {
+      sendListener.accept(message, engine.now());
+    }
+  }
+
+  /** Passes each message that {@link #sent} counts to a listener, with the time. */
+  public void observeSends(ObjLongConsumer<Object> listener) {
+    sendListener = listener;
   }
 
   /** Returns when a message arrives that does not leave its machine. */
@@ -668,7 +684,7 @@ public final class Network implements Receiver {
 
   /** Counts and traces a message as sent, and as lost at once. */
   void discard(Endpoint from, Endpoint to, Object message, String why) {
-    sent++;
+    countSent(message);
     Tape tape = recorder.tape();
     if (tape != null) {
       tape.sent(recorder.current(), engine.now(), from.id(), to.id(), type(message), message, sent);

@@ -20,6 +20,7 @@ import dev.faultline.metrics.HistoryMetricCollector;
 import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.metrics.StreamingOperationStats;
 import dev.faultline.metrics.SymptomCollector;
+import dev.faultline.metrics.TypeCounter;
 import dev.faultline.metrics.Windows;
 import dev.faultline.network.Locality;
 import dev.faultline.network.Network;
@@ -63,6 +64,7 @@ final class RunMetrics {
   private final Deployment<?> system;
   private final Optional<String> service;
   private final List<MetricCollector> ownCollectors;
+  private final Optional<TypeCounter> typeCounter;
   private final MetricCollectorGroup collectors;
 
   /** The operations that have ended, and that the collectors have not received yet. */
@@ -92,6 +94,8 @@ final class RunMetrics {
     DiagnosticLookup.collectors(system, period.from(), end)
         .forEach(collector -> all.add(new DiagnosticCollectorAdapter(collector)));
     service.ifPresent(name -> all.addAll(serviceCollectors(system, name, period, gates)));
+    this.typeCounter = TypeCounter.neededBy(gates, end);
+    typeCounter.ifPresent(all::add);
     this.collectors = new MetricCollectorGroup(all);
     boolean keepsHistory =
         settings.history() == Retention.FULL
@@ -120,6 +124,13 @@ final class RunMetrics {
         keepsHistory ? Optional.empty() : Optional.of(new StreamingOperationStats(period, totals));
     this.ledger =
         new Ledger(end, Optional.of(new OperationCounter()), keepsHistory, faults.times());
+  }
+
+  /** Counts the messages of a network by type, if a gate needs that. */
+  void countMessagesOf(Network network) {
+    typeCounter
+        .filter(TypeCounter::countsMessages)
+        .ifPresent(counter -> network.observeSends(counter::onSent));
   }
 
   boolean keepsHistory() {
@@ -247,6 +258,7 @@ final class RunMetrics {
         each -> each.lossTimes().ifPresent(symptoms::useLossTimes));
     collectors.forEach(FaultAwareMetricCollector.class, "onFaults", each -> each.onFaults(faults));
     LazyMeasurements measurements = collectors.measure(end);
+    typeCounter.map(TypeCounter::counts).ifPresent(measurements::attach);
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
     if (ownCollectors.stream().noneMatch(MetricCollector::replacesServerLoad)) {
       cluster

@@ -180,6 +180,7 @@ final class SimulationAssembler {
                 new ScheduleRunner(
                     steps, settings.seed(), world, cluster, faults, invariantRunner));
     this.metrics = new RunMetrics(deployment, settings, options, faults, placement::locality);
+    metrics.countMessagesOf(network);
     this.observers =
         Stream.concat(observersOf(options), DefinedTrigger.observers(settings, faults))
             .toArray(FactObserver[]::new);

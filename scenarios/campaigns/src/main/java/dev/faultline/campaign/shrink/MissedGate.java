@@ -2,6 +2,7 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.check.Validation;
 import dev.faultline.figures.MetricUnit;
+import dev.faultline.metrics.CountThreshold;
 import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.MetricThreshold;
@@ -21,14 +22,15 @@ public final class MissedGate {
   }
 
   /**
-   * Returns whether a scenario has clients, and such a gate with this name.
+   * Returns whether a scenario has such a gate with this name. Only a count needs no clients: a run
+   * that is cut short misses any minimum.
    *
    * @param run has the units of the system's figures
    */
   static boolean is(String check, Scenario scenario, RunResult run) {
-    return scenario.workload().isPresent()
-        && scenario.thresholds().stream()
-            .anyMatch(gate -> gate.name().equals(check) && !countsAnomalies(gate, run));
+    return scenario.thresholds().stream()
+        .filter(gate -> scenario.workload().isPresent() || gate instanceof CountThreshold)
+        .anyMatch(gate -> gate.name().equals(check) && !countsAnomalies(gate, run));
   }
 
   /** A few operations explain a lost write or a duplicate, as they do a violated invariant. */
@@ -42,7 +44,8 @@ public final class MissedGate {
           .filter(unit -> figure.limits().stream().allMatch(limit -> allowsNone(limit, unit)))
           .isPresent();
     }
-    return gate instanceof ImpactThreshold.ExecutedTwice
+    return (gate instanceof CountThreshold count && count.allowsNone())
+        || gate instanceof ImpactThreshold.ExecutedTwice
         || gate instanceof ImpactThreshold.WritesLost;
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.Shape;
+import dev.faultline.metrics.CountThreshold;
 import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.scenario.Scenario;
@@ -36,9 +37,13 @@ record MissedGateShrinker(FailureToPreserve failure, ShrinkCandidateRunner runne
 
   private boolean isLowerLimit(Scenario scenario) {
     return scenario.thresholds().stream()
+        .filter(gate -> gate.name().equals(failure.check()))
         .anyMatch(gate ->
-            gate instanceof MetricThreshold figure
-                && figure.name().equals(failure.check())
-                && !figure.limits().stream().allMatch(MetricLimit::isUpper));
+            switch (gate) {
+              case MetricThreshold figure ->
+                  !figure.limits().stream().allMatch(MetricLimit::isUpper);
+              case CountThreshold count -> count.isLowerLimit();
+              default -> false;
+            });
   }
 }

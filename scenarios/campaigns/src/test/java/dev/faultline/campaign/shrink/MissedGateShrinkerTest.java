@@ -132,6 +132,39 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
         .containsExactly("crash");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "workload: { service: kv, clients: 2, rate: 20/s }"})
+  void aMissedMinimumOfFactsKeepsTheRunThatIsToReachIt(String workload) {
+    Scenario failing =
+        Failing.text(
+            """
+            duration: 4s
+            system: { protocol: raft, nodes: 3 }
+            faults: [{ at: 2s, for: 1s, crash: { target: follower } }]
+            checks: [{ facts: { BecameLeader: '>= 2' } }]
+            """
+                + workload);
+
+    String fixed = replayed(shrink(failing, 1000)).replace("target: follower", "target: leader");
+
+    assertThat(run(Failing.text(fixed)).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void aForbiddenMessageShrinksToAFewOperations() {
+    Minimal minimal =
+        shrink(
+            """
+            duration: 1s
+            system: { protocol: two-phase-commit }
+            workload: { service: txn, clients: 2, rate: 20/s }
+            checks: [{ messages: { Prepare: '<= 0' } }]
+            """,
+            300);
+
+    assertThat(minimal.scenario().operations()).hasSizeBetween(1, 3);
+  }
+
   @Test
   void aGateIsNoInvariantEvenIfItsNameHasASlash() {
     Check gate =
