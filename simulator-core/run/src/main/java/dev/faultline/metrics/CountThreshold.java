@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param threshold the limit, a number
  */
 public record CountThreshold(Counted counted, String type, Threshold threshold)
-    implements Validation {
+    implements Validation, StatedLimit.OfThreshold {
   /** What a gate counts. */
   public enum Counted {
     /** The facts that nodes reported. */

@@ -1,19 +1,19 @@
 package dev.faultline.cli.fuzz;
-import dev.faultline.cli.terminal.AbbreviatedLists;
-import dev.faultline.campaign.swarm.CampaignPlanDescriber;
+
+import dev.faultline.campaign.Coverage;
 import dev.faultline.campaign.publish.CampaignReport;
-import java.util.stream.Collectors;
+import dev.faultline.campaign.swarm.CampaignPlanDescriber;
+import dev.faultline.check.Validation;
+import dev.faultline.cli.terminal.AbbreviatedLists;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import dev.faultline.values.NumberFormats;
 import java.util.Optional;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.scenario.Scenario;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.faultline.check.Validation;
-
-import dev.faultline.campaign.Coverage;
 
 /** Prints what a campaign injected, varied and checked, and what it never reached. */
 record CampaignCoveragePrinter(Rows rows, CampaignReport report, Scenario scenario) {
@@ -57,7 +57,9 @@ record CampaignCoveragePrinter(Rows rows, CampaignReport report, Scenario scenar
         .collect(
             Collectors.joining(
                 ", ",
-                NumberFormats.count(faults.values().stream().mapToLong(count -> count).sum(), "fault") + ": ",
+                NumberFormats.count(
+                        faults.values().stream().mapToLong(count -> count).sum(), "fault")
+                    + ": ",
                 ""));
   }
 
@@ -65,7 +67,8 @@ record CampaignCoveragePrinter(Rows rows, CampaignReport report, Scenario scenar
   private static List<String> neverSeen(Coverage coverage) {
     Stream<String> goals =
         coverage.signsNeverSeen(false).stream()
-            .map(goal -> goal.contains(" ") ? goal : goal.replaceFirst(".*/", "").replace('-', ' '));
+            .map(
+                goal -> goal.contains(" ") ? goal : goal.replaceFirst(".*/", "").replace('-', ' '));
     Stream<String> facts =
         coverage.factsNeverSeen().stream()
             .filter(fact -> !coverage.signs().containsKey(fact))

@@ -1,5 +1,4 @@
 package dev.faultline.cli.fuzz;
-import java.util.Optional;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.Coverage;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Formats the verbose summary of a campaign, the most important parts first. */

@@ -1,23 +1,23 @@
 package dev.faultline.cli.fuzz;
-import dev.faultline.campaign.CampaignEnd;
-import dev.faultline.campaign.publish.CampaignReport;
-import dev.faultline.campaign.fuzz.ChangedSettings;
-import dev.faultline.cli.terminal.DiagnosticPrinter;
-import dev.faultline.scenario.Expectation;
-import dev.faultline.cli.terminal.FailureSummary;
-import dev.faultline.cli.terminal.Ink;
-import java.util.List;
-import java.util.Map;
-import dev.faultline.values.NumberFormats;
-import java.util.Optional;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.scenario.Scenario;
-import dev.faultline.campaign.SeedCounts;
-import dev.faultline.diagnostic.Severity;
-import dev.faultline.cli.terminal.SummaryLayout;
 
+import dev.faultline.campaign.CampaignEnd;
+import dev.faultline.campaign.SeedCounts;
+import dev.faultline.campaign.fuzz.ChangedSettings;
+import dev.faultline.campaign.publish.CampaignReport;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.shrink.Size;
+import dev.faultline.cli.terminal.DiagnosticPrinter;
+import dev.faultline.cli.terminal.FailureSummary;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.diagnostic.Severity;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.values.NumberFormats;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The default summary of a campaign. {@link CampaignSummary} has the verbose one.
@@ -54,7 +54,8 @@ public record ConciseCampaignSummary(
                 .orElse("")
             + report.verdict().doubts().stream().findFirst().map(", but "::concat).orElse("");
     SummaryLayout layout = new SummaryLayout(ink, CampaignSummary.verdict(report, ink), answer);
-    if (counts.passed() < counts.total() || !(report.result().end() instanceof CampaignEnd.AllSeeds)) {
+    if (counts.passed() < counts.total()
+        || !(report.result().end() instanceof CampaignEnd.AllSeeds)) {
       layout.context(CampaignSummary.seeds(report));
     }
     if (!(scenario.expect() instanceof Expectation.Pass)) {
@@ -97,7 +98,9 @@ public record ConciseCampaignSummary(
             + " of "
             + NumberFormats.count(counts.total(), "seed")
             + " failed"
-            + (counts.undecided() > 0 ? ", " + NumberFormats.count(counts.undecided()) + " undecided" : "");
+            + (counts.undecided() > 0
+                ? ", " + NumberFormats.count(counts.undecided()) + " undecided"
+                : "");
     if (finding.seeds().isEmpty()) {
       return "a stored failure still fails; " + seeds;
     }

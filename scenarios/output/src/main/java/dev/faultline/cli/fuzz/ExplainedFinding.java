@@ -1,10 +1,10 @@
 package dev.faultline.cli.fuzz;
-import dev.faultline.campaign.fuzz.ChangedSettings;
-import dev.faultline.cli.terminal.FailureSummary;
-import dev.faultline.campaign.fuzz.FaultBudgetExcess;
-import java.util.Optional;
 
+import dev.faultline.campaign.fuzz.ChangedSettings;
+import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.campaign.shrink.Size;
+import dev.faultline.cli.terminal.FailureSummary;
+import java.util.Optional;
 
 /**
  * What the default summary of a campaign says about a failure, beyond its finding.

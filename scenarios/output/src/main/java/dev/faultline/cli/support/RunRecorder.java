@@ -1,16 +1,16 @@
 package dev.faultline.cli.support;
-import dev.faultline.reports.story.Account;
-import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.execution.RunRecording;
 
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.Trace;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RecordingRerunResult;
+import dev.faultline.execution.RunRecording;
+import dev.faultline.reports.story.Account;
 import java.util.Optional;
 
 /** Reruns a completed run to record the data for its report and its trace. */
@@ -45,7 +45,8 @@ public final class RunRecorder {
       return first.recording().map(RunRecording::account);
     }
     try (DelayedProgressBar bar = environment.startTask("recording")) {
-      return RecordingRerunResult.of(first.run(), execution, Optional.empty(), new InterruptibleProgress(bar))
+      return RecordingRerunResult.of(
+              first.run(), execution, Optional.empty(), new InterruptibleProgress(bar))
           .recording()
           .map(RunRecording::account);
     }

@@ -1,7 +1,7 @@
 package dev.faultline.cli.support;
-import java.util.Map;
 
 import dev.faultline.cli.terminal.Verbosity;
+import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;

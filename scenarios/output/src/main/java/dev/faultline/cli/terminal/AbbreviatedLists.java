@@ -1,11 +1,11 @@
 package dev.faultline.cli.terminal;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 import dev.faultline.values.NumberFormats;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

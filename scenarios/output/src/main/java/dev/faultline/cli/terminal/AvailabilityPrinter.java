@@ -186,10 +186,12 @@ final class AvailabilityPrinter {
   /** Lists the reasons; unless it lists all, only if the row of operations does not show them. */
   private void losses(boolean listsAll) {
     List<FailureReason.Count> all = levels.failures(measuredFrom, Long.MAX_VALUE);
-    if (listsAll ? all.isEmpty() : all.stream()
-        .map(FailureReason.Count::reason)
-        .allMatch(
-            reason -> reason.error().isEmpty() && reason.type() != OperationClass.OPEN_AT_END)) {
+    if (listsAll
+        ? all.isEmpty()
+        : all.stream()
+            .map(FailureReason.Count::reason)
+            .allMatch(reason ->
+                reason.error().isEmpty() && reason.type() != OperationClass.OPEN_AT_END)) {
       return;
     }
     List<String> items = new ArrayList<>(ServiceLevelFormatter.losses(all, SHOWN_REASONS));

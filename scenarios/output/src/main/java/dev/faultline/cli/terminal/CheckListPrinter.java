@@ -1,18 +1,14 @@
 package dev.faultline.cli.terminal;
-import java.util.ArrayList;
+
 import dev.faultline.check.CheckResult;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.faultline.execution.CompletedRun;
 import dev.faultline.check.ConsistencyRemarks;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import dev.faultline.metrics.StatedLimit;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.metrics.StatedLimit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Prints a line for each gate, with its value and limit, and one for the checks that held. */
 record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
@@ -43,7 +39,8 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
     }
     run.result().violations().stream()
         .skip(1)
-        .forEach(each -> lines.add(line(Verdict.VIOLATION, FailureSummary.answer(each, run.names()))));
+        .forEach(
+            each -> lines.add(line(Verdict.VIOLATION, FailureSummary.answer(each, run.names()))));
     if (!held.isEmpty()) {
       lines.add(line(Verdict.PASS, AbbreviatedLists.checks(held)));
     }

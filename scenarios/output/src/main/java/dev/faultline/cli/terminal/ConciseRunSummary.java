@@ -1,16 +1,16 @@
 package dev.faultline.cli.terminal;
-import dev.faultline.reports.story.Account;
-import dev.faultline.execution.CompletedRun;
-import dev.faultline.scenario.Expectation;
-import dev.faultline.figures.MetricReportSection;
+
 import dev.faultline.campaign.shrink.MissedGate;
-import java.util.Optional;
+import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.figures.MetricReportSection;
+import dev.faultline.reports.problems.UncheckedProblems;
+import dev.faultline.reports.story.Account;
+import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
+import java.util.Optional;
 import java.util.stream.Stream;
-import dev.faultline.reports.problems.UncheckedProblems;
-
-import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
 
 /** The default summary of a run. {@link RunSummaryFormatter} has the verbose one. */
 public final class ConciseRunSummary {
@@ -38,7 +38,8 @@ public final class ConciseRunSummary {
             ink, ComparisonTable.coloured(run, problems, header.word(), ink), answer.orElse(name));
     answer.ifPresent(any -> layout.context(name + expectation()));
     if (answer.isEmpty()) {
-      layout.context(expectation().isEmpty() ? "" : "Expected " + run.scenario().expect().inWords());
+      layout.context(
+          expectation().isEmpty() ? "" : "Expected " + run.scenario().expect().inWords());
     }
     if (isAsWritten && run.asExpected()) {
       layout.context(run.scenario().about());
@@ -93,7 +94,8 @@ public final class ConciseRunSummary {
   private void checks(Rows rows) {
     new CheckListPrinter(rows, run, ink).write();
     rows.sentences(
-        "undecided", result.undecided().stream().skip(result.violations().isEmpty() ? 1 : 0).toList());
+        "undecided",
+        result.undecided().stream().skip(result.violations().isEmpty() ? 1 : 0).toList());
     ProgramOutputFormatter.diagnosis(rows, 4, result.diagnosis());
   }
 

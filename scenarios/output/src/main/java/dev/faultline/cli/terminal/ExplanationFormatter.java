@@ -1,7 +1,6 @@
 package dev.faultline.cli.terminal;
-import java.util.Optional;
-import dev.faultline.check.Verdict;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.reports.anomaly.HistoryReportView;
 import dev.faultline.reports.story.Account;
@@ -13,6 +12,7 @@ import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
+import java.util.Optional;
 
 /** Formats the explanation of a run for the terminal. */
 public final class ExplanationFormatter {
@@ -47,8 +47,8 @@ public final class ExplanationFormatter {
               new SummaryLayout(
                   ink, ink.bad(Verdict.VIOLATION.name()), FailureSummary.answer(violation, names));
           failure.addTo(layout, Story.MAX_TOTAL_STEPS);
-          layout.evidence(
-              rows -> Rows.wrap(story.reason(), Rows.WIDTH - 2).forEach(line -> rows.line(2, line)));
+          layout.evidence(rows ->
+              Rows.wrap(story.reason(), Rows.WIDTH - 2).forEach(line -> rows.line(2, line)));
           return Optional.of(layout).filter(any -> !story.steps().isEmpty());
         });
   }

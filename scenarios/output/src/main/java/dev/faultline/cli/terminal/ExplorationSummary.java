@@ -1,20 +1,19 @@
 package dev.faultline.cli.terminal;
-import dev.faultline.execution.Execution;
-import dev.faultline.execution.Progress;
-import dev.faultline.execution.RunRecording;
-import dev.faultline.scenario.Scenario;
-import java.util.function.Function;
-import dev.faultline.diagnostic.ModelScope;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.ModelScope;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.Progress;
+import dev.faultline.execution.RunRecording;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.explore.Exploration;
 import dev.faultline.explore.search.SearchBounds;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.schedule.ScheduleRunner;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
@@ -24,6 +23,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,7 +70,8 @@ public final class ExplorationSummary {
       RunRecording recorded = execution.apply(found.scenario()).record(Progress.NONE);
       FailureSummary summary = FailureSummary.of(recorded.account(), recorded.run().names());
       layout =
-          new SummaryLayout(ink, verdict(), FailureSummary.answer(found.violation(), summary.names()))
+          new SummaryLayout(
+                  ink, verdict(), FailureSummary.answer(found.violation(), summary.names()))
               .context(
                   name
                       + ": a shortest counterexample, of "
@@ -169,7 +170,8 @@ public final class ExplorationSummary {
     rows.sentences("next", advice());
     expectation(rows);
     Iterator<String> words = exploration.operations().iterator();
-    items(rows, 
+    items(
+        rows,
         "operations",
         exploration.searchedOperations().stream()
             .map(each -> each.client() + " " + words.next())

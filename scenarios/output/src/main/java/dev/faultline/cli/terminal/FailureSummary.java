@@ -1,25 +1,25 @@
 package dev.faultline.cli.terminal;
-import dev.faultline.reports.story.Account;
-import java.util.Comparator;
-import dev.faultline.reports.story.ExplanationBuilder;
+
+import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.recording.OutputSanitizer;
 import dev.faultline.reports.anomaly.HistoryReportView;
-import java.util.List;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.NodeLogExcerpt;
+import dev.faultline.reports.story.Story;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import dev.faultline.recording.OutputSanitizer;
-import dev.faultline.simulation.RunResult;
-import java.util.stream.Stream;
 import java.util.function.UnaryOperator;
-import dev.faultline.check.Violation;
-
-import dev.faultline.reports.story.Story;
+import java.util.stream.Stream;
 
 /**
- * What broke in a run, and the few steps that led to it. Every command words a failure through
- * this class.
+ * What broke in a run, and the few steps that led to it. Every command words a failure through this
+ * class.
  *
  * @param result has a violation
  * @param story empty if the run was not recorded

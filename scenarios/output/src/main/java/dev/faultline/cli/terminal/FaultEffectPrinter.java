@@ -1,22 +1,23 @@
 package dev.faultline.cli.terminal;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
-import dev.faultline.fault.FaultSpan;
+import dev.faultline.metrics.OutageExtent;
+import dev.faultline.metrics.TimeTo;
+import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.faultline.figures.MetricReportSection;
-import dev.faultline.values.NodeNames;
-import dev.faultline.values.NumberFormats;
 import java.util.Optional;
-import dev.faultline.metrics.OutageExtent;
-import dev.faultline.simulation.RunResult;
-import dev.faultline.reports.ServiceLevelFormatter;
-import dev.faultline.servicelevel.ServiceLevels;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.faultline.metrics.TimeTo;
 
 /** Prints a line for each fault, with what the system did about it and what clients noticed. */
 final class FaultEffectPrinter {
@@ -66,7 +67,12 @@ final class FaultEffectPrinter {
       line(Rows.pad(injected.when(fault), timeWidth + 2), name(fault), nameWidth + 2, effect);
     }
     if (shown.size() < all.size()) {
-      rows.line(2, (impacts.isEmpty() ? "the first " : "the worst ") + shown.size() + " of " + NumberFormats.count(all.size(), "fault"));
+      rows.line(
+          2,
+          (impacts.isEmpty() ? "the first " : "the worst ")
+              + shown.size()
+              + " of "
+              + NumberFormats.count(all.size(), "fault"));
     }
     LatencyPhaseFormatter.of(FaultImpactTable.worst(result.impacts(), SHOWN), result)
         .ifPresent(words -> rows.row("latency", words));
@@ -83,7 +89,8 @@ final class FaultEffectPrinter {
   }
 
   private String name(FaultSpan fault) {
-    return names.in(InjectedFaultPrinter.what(fault)) + (leaders.isOfLeader(fault) ? " (leader)" : "");
+    return names.in(InjectedFaultPrinter.what(fault))
+        + (leaders.isOfLeader(fault) ? " (leader)" : "");
   }
 
   private String effect(FaultImpact impact) {
@@ -106,7 +113,10 @@ final class FaultEffectPrinter {
   private List<String> effects(FaultImpact impact) {
     List<String> effects = new ArrayList<>();
     outage(impact).ifPresent(effects::add);
-    count(effects, impact.lost(), result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS));
+    count(
+        effects,
+        impact.lost(),
+        result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS));
     count(effects, FaultImpactAnalysis.slow(impact, result.ending()), "slow");
     count(effects, impact.executedTwice().orElse(0L), "executed twice");
     impact

@@ -52,7 +52,11 @@ public final class FaultImpactTable {
     if (shown.stream().anyMatch(FaultImpact::overlaps)) {
       notes.add("* overlaps another fault");
     }
-    shown.stream().filter(FaultImpactTable::hasLateOutage).map(FaultImpactTable::lateOutage).distinct().forEach(notes::add);
+    shown.stream()
+        .filter(FaultImpactTable::hasLateOutage)
+        .map(FaultImpactTable::lateOutage)
+        .distinct()
+        .forEach(notes::add);
     unexplained(result).ifPresent(notes::add);
     if (!notes.isEmpty()) {
       rows.items("", notes);
@@ -78,7 +82,8 @@ public final class FaultImpactTable {
   static boolean hasLateOutage(FaultImpact impact) {
     FaultSpan fault = impact.fault();
     return !impact.outages().isEmpty()
-        && impact.outages().getFirst().from() >= Math.max(fault.settled(), fault.from() + LATE_NANOS);
+        && impact.outages().getFirst().from()
+            >= Math.max(fault.settled(), fault.from() + LATE_NANOS);
   }
 
   private static String lateOutage(FaultImpact impact) {

@@ -1,12 +1,13 @@
 package dev.faultline.cli.terminal;
-import dev.faultline.metrics.FaultImpact;
+
 import dev.faultline.fault.FaultSpan;
-import java.util.stream.IntStream;
 import dev.faultline.history.LeaderSpan;
-import java.util.List;
-import dev.faultline.values.NumberFormats;
-import java.util.Optional;
+import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.values.NumberFormats;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Relates the faults of a run to its changes of leader. */
 final class LeaderChanges {
@@ -35,19 +36,20 @@ final class LeaderChanges {
   Optional<String> after(FaultImpact impact) {
     FaultSpan fault = impact.fault();
     boolean isSuspect =
-        !impact.recover().equals(TimeTo.NO_DIP) || fault.isOrder() || (hitsLeader(fault) && !impact.overlaps());
+        !impact.recover().equals(TimeTo.NO_DIP)
+            || fault.isOrder()
+            || (hitsLeader(fault) && !impact.overlaps());
     List<LeaderSpan> elected =
         spans.stream()
             .skip(1)
-            .filter(span -> isSuspect && span.from() > fault.from() && span.from() <= impact.until())
+            .filter(
+                span -> isSuspect && span.from() > fault.from() && span.from() <= impact.until())
             .toList();
     if (elected.size() != 1) {
       return elected.isEmpty() ? Optional.empty() : Optional.of(elected.size() + " elections");
     }
     LeaderSpan next = elected.getFirst();
     return Optional.of(
-        next.node()
-            + " elected after "
-            + NumberFormats.duration(next.from() - fault.from()));
+        next.node() + " elected after " + NumberFormats.duration(next.from() - fault.from()));
   }
 }

@@ -1,4 +1,5 @@
 package dev.faultline.cli.terminal;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

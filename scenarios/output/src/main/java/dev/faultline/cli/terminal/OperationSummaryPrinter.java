@@ -1,18 +1,19 @@
 package dev.faultline.cli.terminal;
-import java.util.ArrayList;
-import dev.faultline.history.ClassCounts;
+
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.figures.LazyMeasurements;
-import java.util.List;
-import dev.faultline.values.NumberFormats;
-import java.util.Optional;
+import dev.faultline.history.ClassCounts;
+import dev.faultline.history.Symptoms;
+import dev.faultline.metrics.LatencyThreshold;
+import dev.faultline.metrics.WindowedThreshold;
+import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.reports.ThroughputFormatter;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.reports.ServiceLevelFormatter;
-import dev.faultline.history.Symptoms;
-import dev.faultline.reports.ThroughputFormatter;
-import dev.faultline.metrics.WindowedThreshold;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Prints what the clients of a run saw, without the figures that its gates show. */
 record OperationSummaryPrinter(Rows rows, CompletedRun run) {

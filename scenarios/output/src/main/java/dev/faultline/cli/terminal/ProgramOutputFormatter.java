@@ -1,9 +1,9 @@
 package dev.faultline.cli.terminal;
-import dev.faultline.recording.NodeLog;
-import dev.faultline.values.NodeNames;
 
+import dev.faultline.recording.NodeLog;
 import dev.faultline.recording.OutputSanitizer;
 import dev.faultline.reports.story.NodeLogExcerpt;
+import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.stream.Collectors;

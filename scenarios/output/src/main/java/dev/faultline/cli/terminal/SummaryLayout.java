@@ -1,9 +1,9 @@
 package dev.faultline.cli.terminal;
-import java.util.stream.Collectors;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The layout of every command's result: the answer, its evidence, and the next step.

@@ -36,7 +36,8 @@ public final class UncheckedProblemPrinter {
     rows.sentences(
         LABEL,
         all.stream()
-            .filter(each -> each.gate().isPresent() || each.kind().equals(UncheckedProblem.LONG_START_UP))
+            .filter(each ->
+                each.gate().isPresent() || each.kind().equals(UncheckedProblem.LONG_START_UP))
             .filter(each -> all.indexOf(each) >= named || each.cause().isPresent())
             .map(UncheckedProblem::sentence)
             .toList());
