@@ -2,22 +2,12 @@ package dev.faultline.reports.story;
 
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
-import dev.faultline.reports.story.CausalGraph.Change;
 import dev.faultline.reports.story.CausalGraph.Handler;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry.Reported;
-import dev.faultline.values.Durations;
-import dev.faultline.values.NodeId;
-import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

@@ -127,7 +127,9 @@ record HandlerDescriber(
     return " from "
         + handler.step().peer()
         + (graph().isDuplicate(handler) ? " a second time" : again(handler))
-        + (graph().isLate(handler) ? ", sent " + length(graph().transit(handler)) + " earlier" : "");
+        + (graph().isLate(handler)
+            ? ", sent " + length(graph().transit(handler)) + " earlier"
+            : "");
   }
 
   /** Says when the node first got an equal message, if it is about the violation's values. */

@@ -1,10 +1,10 @@
 package dev.faultline.reports.story;
 
-import java.util.Comparator;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 
@@ -44,9 +44,7 @@ public record Story(
         names.in(headline),
         reason,
         stack,
-        steps.stream()
-            .map(step -> step.named(names))
-            .toList(),
+        steps.stream().map(step -> step.named(names)).toList(),
         picture);
   }
 
@@ -86,7 +84,8 @@ public record Story(
    * @param brief the same in about one line, without the fields of messages and states
    * @param rank 0 if the explanation needs it; otherwise, the greater the less it adds
    */
-  public record Step(long time, List<Long> events, String text, boolean culprit, String brief, int rank) {
+  public record Step(
+      long time, List<Long> events, String text, boolean culprit, String brief, int rank) {
     public Step {
       events = List.copyOf(events);
     }

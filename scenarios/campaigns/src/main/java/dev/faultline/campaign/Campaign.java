@@ -145,7 +145,7 @@ public final class Campaign {
         recoveryNanos,
         List.copyOf(coveredBlocks),
         tally.undecided(),
- tally.faults());
+        tally.faults());
   }
 
   private void runGeneration(long[] seeds) {

@@ -1,9 +1,9 @@
 package dev.faultline.campaign;
 
-import java.util.Collections;
-import java.util.SortedMap;
 import dev.faultline.execution.OutOfMemoryReserve;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * The result of a campaign. It does not depend on the number of threads, except for wall-clock
@@ -38,7 +38,7 @@ public record CampaignResult(
     long recoveryNanos,
     List<Integer> coveredBlocks,
     List<UndecidedSeed> undecided,
- SortedMap<String, Long> faults) {
+    SortedMap<String, Long> faults) {
   public CampaignResult {
     groups = List.copyOf(groups);
     sample = List.copyOf(sample);
@@ -76,7 +76,7 @@ public record CampaignResult(
         recoveryNanos,
         coveredBlocks,
         undecided,
- faults);
+        faults);
   }
 
   /** Creates a result without recovery phases. */
@@ -103,7 +103,7 @@ public record CampaignResult(
         0,
         List.of(),
         List.of(),
- Collections.emptySortedMap());
+        Collections.emptySortedMap());
   }
 
   /** Creates a result in which no operation was left unstarted by a busy client. */

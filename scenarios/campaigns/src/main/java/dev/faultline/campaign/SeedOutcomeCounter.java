@@ -1,13 +1,13 @@
 package dev.faultline.campaign;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import dev.faultline.fault.FaultSpan;
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.fault.FaultSpan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Counts the outcomes and the coverage of seeds, from which the verdict of a campaign follows. */
 public final class SeedOutcomeCounter {

@@ -1,7 +1,5 @@
 package dev.faultline.campaign;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
 import dev.faultline.campaign.SeedRangeResult.Abort;
 import dev.faultline.campaign.SeedRangeResult.End;
 import dev.faultline.campaign.run.SeedRun;
@@ -15,7 +13,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -140,7 +140,7 @@ public final class SeedRangeMerger {
             recoveryNanos,
             List.copyOf(coveredBlocks),
             List.copyOf(undecided),
- new TreeMap<>(faults));
+            new TreeMap<>(faults));
     return new Merged(result, span, List.copyOf(unreproduced), ignoredFailures);
   }
 

@@ -1,11 +1,11 @@
 package dev.faultline.campaign;
 
-import java.util.Collections;
-import java.util.SortedMap;
 import dev.faultline.scenario.Scenario;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * The result of a range of a campaign's seeds. It is plain data without scenarios or runs, because
@@ -34,7 +34,7 @@ public record SeedRangeResult(
     long recoveryNanos,
     List<Integer> coveredBlocks,
     List<UndecidedSeed> undecided,
- SortedMap<String, Long> faults) {
+    SortedMap<String, Long> faults) {
 
   /** Why a range ended. */
   public enum End {
@@ -119,7 +119,7 @@ public record SeedRangeResult(
         0,
         List.of(),
         List.of(),
- Collections.emptySortedMap());
+        Collections.emptySortedMap());
   }
 
   /** Returns a copy with another end and another wall-clock time. */
@@ -139,6 +139,6 @@ public record SeedRangeResult(
         recoveryNanos,
         coveredBlocks,
         undecided,
- faults);
+        faults);
   }
 }

@@ -120,6 +120,6 @@ public final class SeedRangeRunner {
         result.recoveryNanos(),
         result.coveredBlocks(),
         result.undecided(),
- result.faults());
+        result.faults());
   }
 }

@@ -2,7 +2,6 @@ package dev.faultline.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Collections;
 import dev.faultline.campaign.SeedRangeMerger.Merged;
 import dev.faultline.campaign.SeedRangeResult.Abort;
 import dev.faultline.campaign.SeedRangeResult.End;
@@ -14,6 +13,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.testkit.ProbeProtocol;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -119,6 +119,6 @@ class RangesTest {
         0,
         List.of(),
         List.of(),
- Collections.emptySortedMap());
+        Collections.emptySortedMap());
   }
 }

@@ -1,12 +1,12 @@
 package dev.faultline.junit;
-import dev.faultline.execution.Execution;
-import dev.faultline.cli.support.VerbosityOptions;
 
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.ExplorationSummary;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.execution.Execution;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.explore.Counterexample;
@@ -142,7 +142,8 @@ public final class ExhaustiveSearch {
       String text =
           VerbosityOptions.isVerboseByDefault(System.getenv())
               ? summary.verbose(System.nanoTime() - began)
-              : summary.concise(each -> new Execution(each, subject.protocols(), false)).head() + "\n";
+              : summary.concise(each -> new Execution(each, subject.protocols(), false)).head()
+                  + "\n";
       throw new AssertionFailedError(
           text + exploration.counterexample().map(ExhaustiveSearch::reproduction).orElse(""));
     }

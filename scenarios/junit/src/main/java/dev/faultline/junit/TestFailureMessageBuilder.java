@@ -1,14 +1,4 @@
 package dev.faultline.junit;
-import dev.faultline.reports.story.Account;
-import java.util.concurrent.atomic.AtomicReference;
-import dev.faultline.cli.terminal.ConciseRunSummary;
-import dev.faultline.cli.terminal.NextSteps;
-import java.util.Objects;
-import java.util.Optional;
-import dev.faultline.reports.page.PageRun;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
-import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.Hang;
@@ -16,13 +6,20 @@ import dev.faultline.campaign.fuzz.ChangedSettings;
 import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.VerbosityOptions;
+import dev.faultline.cli.terminal.ConciseRunSummary;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
+import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
+import dev.faultline.reports.story.Account;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import java.io.IOException;
@@ -30,6 +27,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Builds the failure message for a seed that did not end as expected, and records the run. */
 final class TestFailureMessageBuilder {

@@ -1,7 +1,5 @@
 package dev.faultline.metrics;
 
-import dev.faultline.values.Rounding;
-import dev.faultline.values.NumberFormats;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.ClassCounts;
@@ -15,6 +13,8 @@ import dev.faultline.service.CustomOperation;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.values.About;
+import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import dev.faultline.values.Share;
 import java.util.Comparator;
 import java.util.Optional;
@@ -26,7 +26,8 @@ import java.util.Optional;
  * @param of only operations of the kind with this name count
  */
 @About("The minimum share of operations that must succeed.")
-public record AvailabilityThreshold(Share atLeast, Optional<String> of) implements Gate, StatedLimit {
+public record AvailabilityThreshold(Share atLeast, Optional<String> of)
+    implements Gate, StatedLimit {
   public AvailabilityThreshold(Share atLeast) {
     this(atLeast, Optional.empty());
   }
@@ -72,7 +73,9 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of) implemen
     if (of.isEmpty() && reading.verdict() == Verdict.VIOLATION) {
       reading = reading.withText(reading.words() + longestOutage(traffic, ending));
     }
-    return reading.withUnstarted(stats, ending.readings()).judgement(name(), limitInWords(), ending);
+    return reading
+        .withUnstarted(stats, ending.readings())
+        .judgement(name(), limitInWords(), ending);
   }
 
   @Override

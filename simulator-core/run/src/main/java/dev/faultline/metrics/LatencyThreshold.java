@@ -1,6 +1,5 @@
 package dev.faultline.metrics;
 
-import dev.faultline.values.NumberFormats;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.ClassCounts;
@@ -10,6 +9,7 @@ import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.values.About;
+import dev.faultline.values.NumberFormats;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -22,7 +22,8 @@ import java.util.Optional;
  * @param threshold the limit, a duration
  */
 @About("A limit on a latency quantile or on the mean latency.")
-public record LatencyThreshold(Quantile quantile, Threshold threshold) implements Gate, StatedLimit.OfThreshold {
+public record LatencyThreshold(Quantile quantile, Threshold threshold)
+    implements Gate, StatedLimit.OfThreshold {
   /** The latency statistics that can be gated: quantiles and the mean. */
   public enum Quantile {
     P50,

@@ -11,7 +11,8 @@ import dev.faultline.values.About;
  * @param threshold the limit, a number
  */
 @About("A limit on the number of messages per successful operation.")
-public record MessagesPerOperation(Threshold threshold) implements Validation, StatedLimit.OfThreshold {
+public record MessagesPerOperation(Threshold threshold)
+    implements Validation, StatedLimit.OfThreshold {
   public MessagesPerOperation {
     threshold.require(Threshold.Unit.NUMBER);
   }

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param gate an {@link AvailabilityThreshold} or a {@link LatencyThreshold}
  * @param window the length of the sliding window; empty for the impact period of each fault
  */
-public record WindowedThreshold(Validation gate, Optional<Duration> window) implements Gate, StatedLimit {
+public record WindowedThreshold(Validation gate, Optional<Duration> window)
+    implements Gate, StatedLimit {
   /** A window slides by its length in this many steps, so no boundary splits an incident. */
   private static final int STEPS = 10;
 

@@ -1,6 +1,6 @@
 package dev.faultline.family.maelstrom;
-import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 
+import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.fault.Effect;

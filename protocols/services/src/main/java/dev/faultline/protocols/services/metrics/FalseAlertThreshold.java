@@ -1,10 +1,10 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.metrics.StatedLimit;
 import dev.faultline.callgraph.Alert;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.metrics.PagingReport;
+import dev.faultline.metrics.StatedLimit;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.ThresholdResultBuilder;
 import dev.faultline.values.About;
@@ -12,7 +12,8 @@ import java.util.List;
 
 /** A gate on the number of pages that belong to no fault. */
 @About("A limit on the number of pages that no fault explains.")
-public record FalseAlertThreshold(Threshold threshold) implements Validation, StatedLimit.OfThreshold {
+public record FalseAlertThreshold(Threshold threshold)
+    implements Validation, StatedLimit.OfThreshold {
 
   public FalseAlertThreshold {
     threshold.require(Threshold.Unit.NUMBER);

@@ -1,12 +1,12 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.metrics.StatedLimit;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.metrics.StatedLimit;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.ThresholdResultBuilder;
 import dev.faultline.metrics.TimeTo;

@@ -1,7 +1,4 @@
 package dev.faultline.cli.command.explore;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.FailureSummary;
-import dev.faultline.execution.RunRecording;
 
 import dev.faultline.cli.command.run.RunOutputFiles;
 import dev.faultline.cli.record.ChecksumComment;
@@ -11,7 +8,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;

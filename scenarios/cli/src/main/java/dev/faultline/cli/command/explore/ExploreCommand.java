@@ -1,23 +1,19 @@
 package dev.faultline.cli.command.explore;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.support.BrowserLauncher;
-import dev.faultline.cli.terminal.Verbosity;
-import dev.faultline.cli.support.VerbosityOptions;
 
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 import dev.faultline.campaign.WatchdogTaskRunner;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.ExplorationJson;
+import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.SelectedScenario;
-import dev.faultline.cli.terminal.DiagnosticPrinter;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.ExplorationSummary;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.SearchProgress;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.ModelScope;
@@ -38,7 +34,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The {@code explore} command: tries every order of events of a scenario within bounds. */
 @Command(
@@ -153,7 +151,8 @@ public final class ExploreCommand implements Callable<Integer> {
             List.of(diagnostics.hasErrors() ? ExitCode.NOT_AS_EXPECTED : code(exploration)));
     Verbosity detail = verbosity.in(environment);
     Optional<ModelScope> scope = ModelScopes.of(exploration.scenario(), protocols);
-    ExplorationSummary summary = new ExplorationSummary(exploration, diagnostics, scope, environment.ink());
+    ExplorationSummary summary =
+        new ExplorationSummary(exploration, diagnostics, scope, environment.ink());
     if (!json && detail == Verbosity.VERBOSE) {
       environment.print(summary.verbose(nanos));
     }
@@ -169,14 +168,16 @@ public final class ExploreCommand implements Callable<Integer> {
     }
     if (json) {
       Optional<ExplorationJson.Stored> stored =
-          written.map(found -> new ExplorationJson.Stored(writer.file(found), writer.command("run", found)));
+          written.map(found ->
+              new ExplorationJson.Stored(writer.file(found), writer.command("run", found)));
       environment.print(
-          ExplorationJson.of(exploration, diagnostics, scope, nanos, environment.version(), stored));
+          ExplorationJson.of(
+              exploration, diagnostics, scope, nanos, environment.version(), stored));
     } else if (detail == Verbosity.VERBOSE) {
       environment.print(next.verbose().toString());
     } else {
       SummaryLayout layout =
- summary.concise(each -> start.options().classPath().execution(each, protocols, false));
+          summary.concise(each -> start.options().classPath().execution(each, protocols, false));
       environment.print(next.addTo(layout).format(detail));
     }
     return ExitCode.mostSevere(codes);

@@ -1,12 +1,10 @@
 package dev.faultline.cli.command.find;
-import dev.faultline.cli.terminal.FailureSummary;
-import java.util.HashMap;
-import java.util.Map;
 
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.campaign.fuzz.FuzzFailure;
 import dev.faultline.cli.record.ReportPageDataAssembler;
+import dev.faultline.cli.terminal.FailureSummary;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.OutOfMemoryReserve;
@@ -21,7 +19,9 @@ import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Builds a campaign's HTML report, with a selectable run for each shrunk failure. */

@@ -1,8 +1,4 @@
 package dev.faultline.cli.command.find;
-import dev.faultline.cli.support.BrowserLauncher;
-import dev.faultline.cli.fuzz.ConciseCampaignSummary;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
 
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignSettings;
@@ -26,6 +22,7 @@ import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.fuzz.CampaignFolders;
 import dev.faultline.cli.fuzz.CampaignJson;
 import dev.faultline.cli.fuzz.CampaignSummary;
+import dev.faultline.cli.fuzz.ConciseCampaignSummary;
 import dev.faultline.cli.fuzz.CorpusAdvice;
 import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.cli.fuzz.RegressionCorpus;
@@ -38,6 +35,7 @@ import dev.faultline.cli.shard.ShardManifestSet;
 import dev.faultline.cli.shard.ShardOutputWriter;
 import dev.faultline.cli.shard.ShardableCommand;
 import dev.faultline.cli.shard.WorkShard;
+import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FamilyOptions;
@@ -47,6 +45,8 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.terminal.MainFigures;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
@@ -503,7 +503,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       return CampaignSummary.of(report, advice, environment.ink());
     }
     SummaryLayout layout =
-        new ConciseCampaignSummary(report, scenario, reporter.explained(), advice, environment.ink())
+        new ConciseCampaignSummary(
+                report, scenario, reporter.explained(), advice, environment.ink())
             .layout();
     boolean followsAnother = !reports.isEmpty() && verbosity == Verbosity.NORMAL;
     return (followsAnother ? "\n" : "")

@@ -1,7 +1,4 @@
 package dev.faultline.cli.command.find;
-import dev.faultline.cli.fuzz.ExplainedFinding;
-import dev.faultline.cli.terminal.FailureSummary;
-import dev.faultline.values.NodeNames;
 
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.FailureReplayVerifier;
@@ -18,17 +15,20 @@ import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.shrink.MissedGate;
 import dev.faultline.check.Violation;
 import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.fuzz.ExplainedFinding;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.terminal.FailureSummary;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.Verification;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Files;

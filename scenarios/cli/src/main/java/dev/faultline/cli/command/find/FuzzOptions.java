@@ -1,5 +1,4 @@
 package dev.faultline.cli.command.find;
-import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.Seeds;
@@ -15,6 +14,7 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TimeLimitConverter;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;

@@ -1,10 +1,4 @@
 package dev.faultline.cli.command.inspect;
-import dev.faultline.reports.story.ExplanationBuilder;
-import dev.faultline.cli.terminal.Ink;
-import java.util.Optional;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
-import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.HungRunRecorder;
@@ -15,12 +9,18 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.ExplanationFormatter;
+import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.values.NodeNames;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,6 +95,7 @@ public final class ExplainCommand implements Callable<Integer> {
     }
     return detail == Verbosity.QUIET
         ? new Rows(ink).line(0, names.in(ExplanationBuilder.of(account).headline())).toString()
-        : ExplanationFormatter.of(account, names, ink) + new Rows(ink).gap().whole("replay", replay);
+        : ExplanationFormatter.of(account, names, ink)
+            + new Rows(ink).gap().whole("replay", replay);
   }
 }

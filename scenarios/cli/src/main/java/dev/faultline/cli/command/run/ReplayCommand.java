@@ -1,8 +1,4 @@
 package dev.faultline.cli.command.run;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.terminal.Verbosity;
-import dev.faultline.cli.support.VerbosityOptions;
 
 import dev.faultline.cli.record.RecordedRun;
 import dev.faultline.cli.record.ResultJson;
@@ -13,10 +9,13 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.ForegroundRunner;
 import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FingerprintFormat;
@@ -158,19 +157,32 @@ public final class ReplayCommand implements Callable<Integer> {
   private int replaySchedule(Scenario scenario, Protocols protocols) {
     Execution execution = classPath.execution(scenario, protocols, false);
     FirstRun first = replay(execution);
-    print(first, first.run(), execution, true, new Rows(environment.ink()), new NextSteps(environment.ink()));
+    print(
+        first,
+        first.run(),
+        execution,
+        true,
+        new Rows(environment.ink()),
+        new NextSteps(environment.ink()));
     return ExitCode.of(first.run());
   }
 
   /** Prints the result. What {@code --json} or {@code --quiet} would hide goes to stderr. */
-  private void print(FirstRun first, CompletedRun replayed, Execution execution, boolean asRecorded, Rows rows, NextSteps next) {
+  private void print(
+      FirstRun first,
+      CompletedRun replayed,
+      Execution execution,
+      boolean asRecorded,
+      Rows rows,
+      NextSteps next) {
     Verbosity detail = verbosity.in(environment);
     if (whatIf.json) {
       String command = environment.commandLine(classPath, "replay", this.run);
       environment.out().print(ResultJson.of(replayed, environment.version(), command));
       environment.report(replayed.diagnosticsBesideJson());
     } else {
-      RunResultPrinter printer = new RunResultPrinter(environment, detail, /* isAsWritten= */ false);
+      RunResultPrinter printer =
+          new RunResultPrinter(environment, detail, /* isAsWritten= */ false);
       printer.evidence(replayed, () -> RunRecorder.account(first, execution, environment));
       printer.finish(replayed, rows, next);
     }

@@ -1,8 +1,6 @@
 package dev.faultline.cli.command.run;
-import dev.faultline.cli.support.BrowserLauncher;
-import dev.faultline.cli.terminal.Verbosity;
-import dev.faultline.cli.support.VerbosityOptions;
 
+import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FamilyOptions;
@@ -14,7 +12,9 @@ import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScheduleSupport;
@@ -177,7 +177,7 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
                 json,
                 verify,
                 keepGoing,
- verbosity.in(environment)));
+                verbosity.in(environment)));
     int code = runner.run(options, first);
     for (long i = 1; i < testCount && code == ExitCode.AS_EXPECTED; i++) {
       ScenarioOptions next = options.withSeed(first.scenario().seed() + i);

@@ -1,5 +1,4 @@
 package dev.faultline.cli.command.run;
-import dev.faultline.cli.terminal.NextSteps;
 
 import dev.faultline.cli.record.NodeLogFileWriter;
 import dev.faultline.cli.record.RunFolder;
@@ -7,6 +6,7 @@ import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.OutOfMemoryReserve;

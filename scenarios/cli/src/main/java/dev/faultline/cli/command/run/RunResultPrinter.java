@@ -1,17 +1,17 @@
 package dev.faultline.cli.command.run;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.ConciseRunSummary;
-import dev.faultline.reports.story.Account;
+
 import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.execution.CompletedRun;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import dev.faultline.cli.terminal.ConciseRunSummary;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.cli.terminal.SummaryLayout;
-import java.util.function.Supplier;
 import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.reports.story.Account;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Prints the result of one run in its parts, each as soon as it is known. */
 final class RunResultPrinter {

@@ -1,9 +1,4 @@
 package dev.faultline.cli.command.run;
-import dev.faultline.cli.terminal.NextSteps;
-import java.util.function.Consumer;
-import dev.faultline.values.Lazy;
-import dev.faultline.reports.page.PageRun;
-import dev.faultline.cli.terminal.Verbosity;
 
 import dev.faultline.campaign.HangException;
 import dev.faultline.check.Verdict;
@@ -21,14 +16,17 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.MainFigures;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.RunSummaryFormatter;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
+import dev.faultline.reports.page.PageRun;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.values.Lazy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs one seed of a scenario, prints its result and writes its files. */
 final class SingleSeedRunner {
@@ -125,7 +124,8 @@ final class SingleSeedRunner {
     if (!settings.json()) {
       OutdatedReproducerHint.add(
           run.result(), environment, options.scenario(), options.classPath(), next);
-      next.replay(replay, /* isNeeded= */ run.result().verdict() != Verdict.PASS || !run.asExpected());
+      next.replay(
+          replay, /* isNeeded= */ run.result().verdict() != Verdict.PASS || !run.asExpected());
       printer.finish(run, findings, next);
     }
     return ExitCode.mostSevere(codes);
@@ -152,7 +152,8 @@ final class SingleSeedRunner {
                 environment.warn("cannot write the logs during the run: " + FileErrors.reason(e))));
   }
 
-  private FirstRun execute(Execution execution, Optional<PartialLogWriter> logs, Consumer<CompletedRun> onVerdict) {
+  private FirstRun execute(
+      Execution execution, Optional<PartialLogWriter> logs, Consumer<CompletedRun> onVerdict) {
     if (!execution.scenario().system().hasExternalProcesses()) {
       return runner.runProtocol(
           "running",
