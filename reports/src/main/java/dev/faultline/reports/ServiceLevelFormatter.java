@@ -18,6 +18,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The texts about service levels that the terminal, the charts and the page have in common. */
 public final class ServiceLevelFormatter {
@@ -125,11 +126,17 @@ public final class ServiceLevelFormatter {
 
   /** Words the most frequent reasons, and counts the other losses. */
   public static List<String> losses(List<FailureReason.Count> all, int shown) {
+    return losses(all, shown, FailureReason::inWords);
+  }
+
+  /** Like {@link #losses(List, int)}, with other words for each reason. */
+  public static List<String> losses(
+      List<FailureReason.Count> all, int shown, Function<FailureReason, String> words) {
     List<String> items = new ArrayList<>();
     all.stream()
         .limit(shown)
         .forEach(each ->
-            items.add(NumberFormats.count(each.operations()) + " " + each.reason().inWords()));
+            items.add(NumberFormats.count(each.operations()) + " " + words.apply(each.reason())));
     long others = all.stream().skip(shown).mapToLong(FailureReason.Count::operations).sum();
     if (others > 0) {
       items.add(NumberFormats.count(others) + " for other reasons");

@@ -71,6 +71,13 @@ public record UncheckedProblems(
     return lines;
   }
 
+  /** Returns the same as {@link #yaml} in one line, if that is a whole list of checks. */
+  public Optional<String> yamlInOneLine() {
+    return invariants.map(names ->
+        Stream.concat(names.stream(), gates().stream())
+            .collect(Collectors.joining(", ", "checks: [", "]")));
+  }
+
   private List<String> gates() {
     return all.stream().flatMap(problem -> problem.gate().stream()).toList();
   }

@@ -74,7 +74,7 @@ final class TestFailureMessageBuilder {
     }
     SummaryLayout layout =
         new ConciseRunSummary(run, INK, /* isAsWritten= */ false)
-            .withEvidence(Objects.requireNonNull(account.get()))
+            .withEvidence(() -> Objects.requireNonNull(account.get()))
             .evidence(rows -> remarks.toString().lines().forEach(line -> rows.line(0, line)));
     return next.addTo(layout).format(Verbosity.NORMAL);
   }

@@ -37,6 +37,11 @@ public record CountThreshold(Counted counted, String type, Threshold threshold)
   }
 
   @Override
+  public Optional<String> figureInWords(Ending ending) {
+    return judge(ending).why();
+  }
+
+  @Override
   public boolean readsHistory() {
     return false;
   }

@@ -84,6 +84,14 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
     }
 
     @Override
+    public Optional<String> figureInWords(Ending ending) {
+      boolean isUnaffected =
+          FaultImpact.of(ending).stream().allMatch(impact -> impact.recover().equals(TimeTo.NO_DIP))
+              && Wait.withoutFault(ending).isEmpty();
+      return Optional.of(name() + ": service was never interrupted").filter(any -> isUnaffected);
+    }
+
+    @Override
     public Judgement judge(Ending ending) {
       if (!measuresDips(ending)) {
         return ThresholdResultBuilder.undecided(ThresholdResultBuilder.NO_RECOVERY_TIME);
@@ -155,6 +163,11 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
     @Override
     public String name() {
       return "requestsLost";
+    }
+
+    @Override
+    public Optional<String> figureInWords(Ending ending) {
+      return judge(ending).why();
     }
 
     @Override

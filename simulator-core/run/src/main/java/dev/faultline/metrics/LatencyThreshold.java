@@ -95,7 +95,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
   public Optional<String> figureInWords(Ending ending) {
     return read(Traffic.of(ending).measured(), ending.readings())
         .filter(reading -> !reading.isLowerBound())
-        .map(reading -> quantile.key() + " " + NumberFormats.duration((long) reading.figure()));
+        .map(reading ->
+            quantile.key() + " latency " + NumberFormats.duration((long) reading.figure()));
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.faultline.metrics.Threshold.Unit;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.values.About;
 import dev.faultline.values.BinarySearch;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -64,13 +65,28 @@ public record LevelThreshold(String level, Measure measure, Threshold threshold)
 
   @Override
   public Judgement judge(Ending ending) {
-    Optional<LevelCurve> reported =
-        ending.levels().stream().filter(curve -> curve.name().equals(level)).findFirst();
-    return reported
+    return reported(ending)
         .map(curve -> judge(curve, ending))
         .orElseGet(() ->
             ThresholdResultBuilder.undecided(
                 "no node reported " + level + others(ending.levels())));
+  }
+
+  private Optional<LevelCurve> reported(Ending ending) {
+    return ending.levels().stream().filter(curve -> curve.name().equals(level)).findFirst();
+  }
+
+  @Override
+  public Optional<String> figureInWords(Ending ending) {
+    return reported(ending)
+        .map(curve -> LevelSummary.of(curve, ending.duration(), ending.end()))
+        .map(summary ->
+            measure == Measure.MOST
+                ? level + " peaked at " + summary.greatest()
+                : level
+                    + " stayed above 0 for "
+                    + NumberFormats.duration(summary.longest())
+                    + " without a break");
   }
 
   /** Lists the gauges that nodes did report, in case the gate's gauge name is misspelt. */

@@ -80,6 +80,11 @@ public record MetricThreshold(
   }
 
   @Override
+  public Optional<String> figureInWords(Ending ending) {
+    return judge(ending).why();
+  }
+
+  @Override
   public boolean readsHistory() {
     return alias.filter(MetricThresholdAlias::readsHistory).isPresent();
   }

@@ -177,6 +177,11 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, Sta
   }
 
   @Override
+  public Optional<String> figureInWords(Ending ending) {
+    return judge(ending).why();
+  }
+
+  @Override
   public String limitInWords() {
     return inWords(bounds);
   }

@@ -8,7 +8,7 @@ public interface StatedLimit {
   /** Returns the limit as it follows "expected": {@code < 800ms}, {@code at least 95%}. */
   String limitInWords();
 
-  /** Returns the figure with its name, {@code p99 122 ms}, if it needs no sentence. */
+  /** Returns the figure in words that need not follow the name of the check: {@code p99 122 ms}. */
   default Optional<String> figureInWords(Ending ending) {
     return Optional.empty();
   }

@@ -23,7 +23,18 @@ public record FailureReason(OperationClass type, Optional<String> error) {
 
   /** Returns {@code timed out}, {@code failed: HTTP 503} or {@code timed out after HTTP 503}. */
   public String inWords() {
-    return error.map(name -> prefix(name) + abbreviated(name)).orElse(type.label());
+    return inWords(" after ");
+  }
+
+  /** Like {@link #inWords()}, but {@code timed out, last error: HTTP 503}. */
+  public String withLastError() {
+    return inWords(", last error: ");
+  }
+
+  private String inWords(String beforeLastError) {
+    return error
+        .map(name -> prefix(name, beforeLastError) + abbreviated(name))
+        .orElse(type.label());
   }
 
   /** Returns whether it is in the class of timeouts although the system has answered. */
@@ -32,7 +43,7 @@ public record FailureReason(OperationClass type, Optional<String> error) {
         && error.filter(name -> name.startsWith(ANSWERED)).isPresent();
   }
 
-  private String prefix(String name) {
+  private String prefix(String name, String beforeLastError) {
     // The name of a result can already say how it ended, as "timed out at charge" does.
     if (name.startsWith(type.label() + " ")) {
       return "";
@@ -41,7 +52,7 @@ public record FailureReason(OperationClass type, Optional<String> error) {
         && (name.equals(CONNECTION_RESET) || name.startsWith(THREW) || name.startsWith(ANSWERED))) {
       return "with an unknown outcome: ";
     }
-    return type.label() + (type == OperationClass.FAILED ? ": " : " after ");
+    return type.label() + (type == OperationClass.FAILED ? ": " : beforeLastError);
   }
 
   private static String abbreviated(String text) {

@@ -35,6 +35,8 @@ public record Finding(
     String replay,
     Optional<String> goOn,
     String headline) {
+  private static final Path NO_FOLDER = Path.of("not written");
+
   /** The way in which a campaign found a problem. */
   public enum Kind {
     /** Seeds of the campaign failed. */
@@ -49,6 +51,27 @@ public record Finding(
 
   public Finding {
     seeds = List.copyOf(seeds);
+  }
+
+  /** Returns the same for a campaign that keeps no files, with a command that needs none. */
+  public Finding withoutFiles(String command) {
+    return new Finding(
+        kind,
+        check,
+        name,
+        message,
+        details,
+        seeds,
+        count,
+        steps,
+        NO_FOLDER,
+        command,
+        Optional.empty(),
+        headline);
+  }
+
+  public boolean hasFolder() {
+    return !folder.equals(NO_FOLDER);
   }
 
   /** Creates a finding without a command to continue shrinking. */

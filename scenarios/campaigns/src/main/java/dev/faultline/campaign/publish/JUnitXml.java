@@ -195,9 +195,8 @@ public final class JUnitXml {
         finding.seeds().stream().map(seed -> Long.toString(seed)).collect(Collectors.joining(", "));
     return finding.details()
         + (seeds.isEmpty() ? "" : "seeds   " + seeds + more(finding) + "\n")
-        + "files   "
-        + finding.folder()
-        + "\nreplay  "
+        + (finding.hasFolder() ? "files   " + finding.folder() + "\n" : "")
+        + "replay  "
         + finding.replay()
         + "\n";
   }

@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -23,6 +25,8 @@ public final class CampaignPlanDescriber {
   public static final String DRAWN = "drawn";
 
   private static final String AS_WRITTEN = "as written";
+  private static final String OF_OTHER_SEEDS =
+      " of the other seeds; fuzz.keep names what every seed keeps";
 
   private CampaignPlanDescriber() {}
 
@@ -52,6 +56,12 @@ public final class CampaignPlanDescriber {
   public static void omitCounts(SequencedMap<String, String> plan, Scenario base) {
     plan.replace(
         AS_WRITTEN, "every " + BaseScenarioSeedSelector.ONE_IN + "th seed runs " + ownParts(base));
+  }
+
+  /** Returns the parts that seeds vary, for a summary that omits the rest of a description. */
+  public static Optional<String> variedParts(Map<String, String> plan) {
+    return Optional.ofNullable(plan.get(DRAWN))
+        .map(parts -> parts.replace(OF_OTHER_SEEDS, " (see fuzz.keep)"));
   }
 
   private static String ownParts(Scenario base) {
@@ -117,9 +127,7 @@ public final class CampaignPlanDescriber {
       return "only the seed";
     }
     return String.join(", ", parts)
-        + (BaseScenarioSeedSelector.applies(base)
-            ? " of the other seeds; fuzz.keep names what every seed keeps"
-            : "");
+        + (BaseScenarioSeedSelector.applies(base) ? OF_OTHER_SEEDS : "");
   }
 
   private static String operations(Scenario base, Protocols protocols) {

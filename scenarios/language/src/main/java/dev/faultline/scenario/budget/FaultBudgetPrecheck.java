@@ -189,15 +189,16 @@ public final class FaultBudgetPrecheck {
           && worst.values().stream().noneMatch(stop::isExplainedBy)
           && reported.stream().noneMatch(stop::repeats)) {
         reported.add(stop);
-        String nodes = stop.stopped() + " of " + stop.servers().size() + " " + stop.of();
+        String nodes = stop.stopped() + " of " + stop.servers().size() + " " + stop.noun();
         found.add(
             CommonDiagnostics.BEYOND_BUDGET
                 .of(
                     "the faults can stop "
                         + nodes
                         + at(stop.begun())
-                        + " tolerates "
-                        + stop.tolerated())
+                        + (stop.tolerated() == 0
+                            ? " needs all of them"
+                            : " tolerates " + stop.tolerated()))
                 .withSubject(stop.of()));
       }
     }
@@ -208,6 +209,11 @@ public final class FaultBudgetPrecheck {
       String of, List<NodeId> servers, FaultWindow begun, int stopped, int tolerated) {
     int excess() {
       return stopped - tolerated;
+    }
+
+    /** A group is named by its members, as in "coordinators", or has a name of its own. */
+    String noun() {
+      return of.endsWith("s") ? of : "nodes of " + of;
     }
 
     /** Returns whether another count differs only in its name for the same servers. */

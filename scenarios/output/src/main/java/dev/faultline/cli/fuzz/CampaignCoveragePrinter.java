@@ -11,7 +11,6 @@ import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,8 +21,7 @@ record CampaignCoveragePrinter(Rows rows, CampaignReport report, Scenario scenar
   void write() {
     Coverage coverage = report.result().coverage();
     rows.row("injected", injected());
-    Optional.ofNullable(report.plan().get(CampaignPlanDescriber.DRAWN))
-        .ifPresent(parts -> rows.row("varied", parts));
+    CampaignPlanDescriber.variedParts(report.plan()).ifPresent(parts -> rows.row("varied", parts));
     List<String> checked =
         coverage.checks().entrySet().stream()
             .filter(check -> check.getValue() > 0)
@@ -53,7 +51,7 @@ record CampaignCoveragePrinter(Rows rows, CampaignReport report, Scenario scenar
     }
     return faults.entrySet().stream()
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-        .map(kind -> NumberFormats.count(kind.getValue()) + " " + kind.getKey())
+        .map(kind -> kind.getKey() + " " + NumberFormats.count(kind.getValue()))
         .collect(
             Collectors.joining(
                 ", ",

@@ -1,15 +1,20 @@
 package dev.faultline.cli.fuzz;
 
+import dev.faultline.cli.record.AtomicDirectoryWriter;
 import dev.faultline.cli.record.OutputFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The output folders of several campaigns, all locked before any campaign starts. */
 public final class CampaignFolders implements AutoCloseable {
   private final Map<String, CampaignFolder> folders = new TreeMap<>();
+
+  private Optional<Path> temporaryRoot = Optional.empty();
 
   private CampaignFolders() {}
 
@@ -37,6 +42,15 @@ public final class CampaignFolders implements AutoCloseable {
     }
   }
 
+  /** Creates folders that {@link #close} deletes. A failure is verified by running its files. */
+  public static CampaignFolders temporary(Collection<String> scenarios, OutputFiles files)
+      throws IOException {
+    Path root = Files.createTempDirectory("faultline-fuzz-");
+    CampaignFolders taken = open(root, scenarios, files);
+    taken.temporaryRoot = Optional.of(root);
+    return taken;
+  }
+
   public CampaignFolder of(String scenario) {
     CampaignFolder folder = folders.get(scenario);
     if (folder == null) {
@@ -49,6 +63,9 @@ public final class CampaignFolders implements AutoCloseable {
   public void close() throws IOException {
     for (CampaignFolder folder : folders.values()) {
       folder.close();
+    }
+    if (temporaryRoot.isPresent()) {
+      AtomicDirectoryWriter.delete(temporaryRoot.get());
     }
   }
 }

@@ -84,7 +84,9 @@ public final class CampaignJson {
     JsonHelpers.strings(
         json, "seeds", finding.seeds().stream().map(seed -> Long.toString(seed)).toList());
     finding.steps().ifPresent(steps -> json.writeNumberProperty("steps", steps));
-    json.writeStringProperty("folder", finding.folder().toString());
+    if (finding.hasFolder()) {
+      json.writeStringProperty("folder", finding.folder().toString());
+    }
     json.writeStringProperty("replay", finding.replay());
     finding.goOn().ifPresent(command -> json.writeStringProperty("goOn", command));
   }

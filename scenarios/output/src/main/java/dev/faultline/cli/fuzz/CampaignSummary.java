@@ -125,7 +125,7 @@ public final class CampaignSummary {
   /** Returns the page of the campaign's failures, if it has written one. */
   public static Optional<Path> page(CampaignReport report) {
     return report.findings().stream()
-        .filter(finding -> finding.kind() != Finding.Kind.GRAVEYARD)
+        .filter(finding -> finding.kind() != Finding.Kind.GRAVEYARD && finding.hasFolder())
         .map(finding -> finding.folder().resolveSibling(ReportPage.FILE))
         .filter(Files::exists)
         .findFirst();

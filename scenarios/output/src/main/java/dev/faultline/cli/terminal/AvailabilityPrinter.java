@@ -61,18 +61,18 @@ final class AvailabilityPrinter {
     totalOutages().ifPresent(items::add);
     resolution().ifPresent(items::add);
     rows.row("availability", String.join(" · ", items));
-    writeLosses(/* listsAll= */ false);
+    writeLosses(partialOutages(), /* listsAll= */ false);
   }
 
   /** Adds the outages that are in no fault's figures, and where and why operations were lost. */
-  void writeBesideFaults() {
+  void writeBesideFaults(String answer) {
     List<SubjectOutage> others =
         outages.total().stream().filter(outage -> !isOfFault(outage)).toList();
     if (!others.isEmpty()) {
       rows.row("outage", AbbreviatedLists.inLine(others, SHOWN_OUTAGES, AvailabilityPrinter::span));
     }
     if (availability.due() > 0) {
-      writeLosses(/* listsAll= */ true);
+      writeLosses(partialOutages().filter(words -> !answer.contains(words)), /* listsAll= */ true);
     }
   }
 
@@ -82,14 +82,14 @@ final class AvailabilityPrinter {
         .anyMatch(own -> own.from() < outage.to() && outage.from() < own.to());
   }
 
-  private void writeLosses(boolean listsAll) {
+  private void writeLosses(Optional<String> partialOutages, boolean listsAll) {
     texts.closedLoop().ifPresent(words -> rows.row("", words));
     kinds(result.traffic().byKind());
     List<String> regions = ClientRegionFormatter.of(levels, measuredFrom, availability.share());
     if (!regions.isEmpty()) {
       rows.items("regions", regions);
     }
-    partialOutages().ifPresent(words -> rows.row("outage", words));
+    partialOutages.ifPresent(words -> rows.row("outage", words));
     DegradedPeriod.of(levels)
         .map(period ->
             period.inWords(result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)))
@@ -194,8 +194,13 @@ final class AvailabilityPrinter {
                 reason.error().isEmpty() && reason.type() != OperationClass.OPEN_AT_END)) {
       return;
     }
-    List<String> items = new ArrayList<>(ServiceLevelFormatter.losses(all, SHOWN_REASONS));
-    if (measuredFrom > 0 && !levels.failures(0, measuredFrom).isEmpty()) {
+    List<String> items =
+        new ArrayList<>(
+            ServiceLevelFormatter.losses(
+                all,
+                SHOWN_REASONS,
+                listsAll ? FailureReason::withLastError : FailureReason::inWords));
+    if (!listsAll && measuredFrom > 0 && !levels.failures(0, measuredFrom).isEmpty()) {
       items.add("without those of the " + texts.unmeasuredPhase());
     }
     rows.items("losses", items);

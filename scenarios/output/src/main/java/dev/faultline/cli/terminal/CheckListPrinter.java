@@ -4,8 +4,10 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyRemarks;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.metrics.StatedLimit;
+import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +19,34 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
 
   private record Line(Verdict verdict, String text, Optional<String> limit) {}
 
-  /** Leaves out the first violation, which is the summary's first line. */
-  void write() {
+  /** Returns the summary's answer for a violation, with rounded durations if it is a gate's. */
+  static String missed(Violation violation, CompletedRun run) {
+    String answer = FailureSummary.answer(violation, run.names());
+    return run.scenario().thresholds().stream()
+        .filter(gate -> gate.name().equals(violation.check()) && gate instanceof StatedLimit)
+        .map(gate -> ((StatedLimit) gate).limitInWords())
+        .map(limit -> " expected " + limit)
+        .filter(answer::contains)
+        .findFirst()
+        .map(limit -> {
+          int end = answer.lastIndexOf(limit);
+          return DurationRounder.in(answer.substring(0, end), limit) + answer.substring(end);
+        })
+        .orElse(answer);
+  }
+
+  /** Returns the summary's answer for a run that only its checks leave undecided. */
+  static Optional<String> firstUndecided(CompletedRun run) {
+    RunResult result = run.result();
+    return result.checks().stream()
+        .filter(any -> result.verdict() == Verdict.UNDECIDED && result.undecided().isEmpty())
+        .filter(check -> check.verdict() == Verdict.UNDECIDED)
+        .findFirst()
+        .map(check -> named(check, run));
+  }
+
+  /** Leaves out the check whose result is the summary's first line. */
+  void write(Optional<String> answer) {
     List<Validation> gates = new ArrayList<>(run.scenario().thresholds());
     List<Line> lines = new ArrayList<>();
     List<String> held = new ArrayList<>();
@@ -34,17 +62,20 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
                 why -> lines.add(line(Verdict.UNDECIDED, "held only in part: " + why)),
                 () -> held.add(check.name()));
       } else if (check.verdict() == Verdict.UNDECIDED) {
-        lines.add(line(Verdict.UNDECIDED, named(check)));
+        lines.add(line(Verdict.UNDECIDED, named(check, run)));
       }
     }
-    run.result().violations().stream()
-        .skip(1)
-        .forEach(
-            each -> lines.add(line(Verdict.VIOLATION, FailureSummary.answer(each, run.names()))));
+    run.result()
+        .violations()
+        .forEach(each -> lines.add(line(Verdict.VIOLATION, missed(each, run))));
     if (!held.isEmpty()) {
       lines.add(line(Verdict.PASS, AbbreviatedLists.checks(held)));
     }
-    write(lines.stream().distinct().toList());
+    write(
+        lines.stream()
+            .distinct()
+            .filter(line -> !answer.equals(Optional.of(line.text())))
+            .toList());
     run.result().checks().forEach(this::allowedAnomalies);
     run.guaranteeShortfall().ifPresent(words -> rows.row("guarantees", words));
   }
@@ -57,12 +88,14 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
     return gate instanceof StatedLimit stated
         ? new Line(
             Verdict.PASS,
-            stated.figureInWords(run.result().ending()).orElseGet(() -> named(check)),
+            DurationRounder.in(
+                stated.figureInWords(run.result().ending()).orElseGet(() -> named(check, run)),
+                stated.limitInWords()),
             Optional.of(stated.limitInWords()))
-        : line(Verdict.PASS, named(check));
+        : line(Verdict.PASS, named(check, run));
   }
 
-  private String named(CheckResult check) {
+  private static String named(CheckResult check, CompletedRun run) {
     return check.name() + check.why().map(why -> ": " + run.names().in(why)).orElse("");
   }
 

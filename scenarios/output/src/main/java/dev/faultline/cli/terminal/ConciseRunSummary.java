@@ -3,13 +3,19 @@ package dev.faultline.cli.terminal;
 import dev.faultline.campaign.shrink.MissedGate;
 import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.figures.Measurements;
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The default summary of a run. {@link RunSummaryFormatter} has the verbose one. */
@@ -49,9 +55,11 @@ public final class ConciseRunSummary {
   private Optional<String> answer() {
     return result.violations().stream()
         .findFirst()
-        .map(first -> FailureSummary.answer(first, run.names()))
+        .map(first -> CheckListPrinter.missed(first, run))
         .or(() -> result.undecided().stream().findFirst())
-        .or(header::headline);
+        .or(header::errors)
+        .or(() -> CheckListPrinter.firstUndecided(run))
+        .or(header::uncheckedProblems);
   }
 
   private String expectation() {
@@ -62,7 +70,7 @@ public final class ConciseRunSummary {
   }
 
   /** Returns whether the evidence is the steps that led to a violation, and not figures. */
-  public boolean showsSteps() {
+  private boolean showsSteps() {
     return !result.violations().isEmpty() && !MissedGate.in(run.scenario(), result);
   }
 
@@ -74,11 +82,12 @@ public final class ConciseRunSummary {
   /**
    * Adds the evidence, and returns the layout.
    *
-   * @param account the recorded run, if it is available and {@link #showsSteps}
+   * @param account records the run; is called only if the evidence needs that
    */
-  public SummaryLayout withEvidence(Optional<Account> account) {
+  public SummaryLayout withEvidence(Supplier<Optional<Account>> account) {
     if (showsSteps()) {
       account
+          .get()
           .map(recorded -> FailureSummary.of(recorded, run.names()))
           .orElseGet(() -> FailureSummary.of(result, run.names()))
           .addTo(layout);
@@ -88,11 +97,11 @@ public final class ConciseRunSummary {
         layout.evidence(this::faults).evidence(this::figures);
       }
     }
-    return layout.evidence(this::diagnostics);
+    return layout.evidence(this::diagnostics).evidence(this::missingGates);
   }
 
   private void checks(Rows rows) {
-    new CheckListPrinter(rows, run, ink).write();
+    new CheckListPrinter(rows, run, ink).write(answer());
     rows.sentences(
         "undecided",
         result.undecided().stream().skip(result.violations().isEmpty() ? 1 : 0).toList());
@@ -104,15 +113,42 @@ public final class ConciseRunSummary {
   }
 
   private void figures(Rows rows) {
-    new OperationSummaryPrinter(rows, run).write();
+    new OperationSummaryPrinter(rows, run).write(answer().orElse(""));
     rows.row("network", NetworkLossFormatter.of(run));
     for (MetricReportSection.Position position : MetricReportSection.Position.values()) {
       MetricsPrinter.sections(rows, result.measurements(), position, ink);
     }
-    MetricsPrinter.write(rows, result.measurements(), ink, Verbosity.NORMAL);
+    MetricsPrinter.write(rows, ungatedFigures(), ink, Verbosity.NORMAL);
     ErrorBudgetPrinter.write(rows, result);
     for (RunSummaryPlugin plugin : PluginLoader.providers(RunSummaryPlugin.class)) {
       Stream.of(Position.values()).forEach(position -> plugin.write(position, rows, run, ink));
+    }
+  }
+
+  private Measurements ungatedFigures() {
+    Set<String> gated =
+        run.scenario().thresholds().stream()
+            .filter(MetricThreshold.class::isInstance)
+            .map(gate -> ((MetricThreshold) gate).metricName())
+            .collect(Collectors.toSet());
+    return new Measurements(
+        result.measurements().withoutInapplicable().values().stream()
+            .filter(value ->
+                !value.metric().subject().isSystem() || !gated.contains(value.metric().name()))
+            .toList(),
+        List.of());
+  }
+
+  private void missingGates(Rows rows) {
+    UncheckedProblems problems = run.uncheckedProblems();
+    if (!showsSteps() && !problems.yaml().isEmpty()) {
+      rows.line(2, problems.instruction());
+      problems
+          .yamlInOneLine()
+          .filter(line -> line.length() <= Rows.WIDTH)
+          .map(List::of)
+          .orElseGet(problems::yaml)
+          .forEach(line -> rows.line(2, line));
     }
   }
 

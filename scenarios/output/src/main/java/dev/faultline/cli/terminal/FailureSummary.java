@@ -102,11 +102,15 @@ public record FailureSummary(
     return new Story.Step(time, List.of(), names.in(text), false);
   }
 
-  private static void steps(Rows rows, List<Story.Step> steps, Ink ink) {
-    int width =
-        steps.stream().mapToInt(step -> NumberFormats.moment(step.time()).length()).max().orElse(0);
+  /** A schedule has only an order, so its times would mislead. */
+  private String moment(Story.Step step) {
+    return result.schedule().isPresent() ? "-" : NumberFormats.moment(step.time());
+  }
+
+  private void steps(Rows rows, List<Story.Step> steps, Ink ink) {
+    int width = steps.stream().mapToInt(step -> moment(step).length()).max().orElse(0);
     for (Story.Step step : steps) {
-      String moment = NumberFormats.moment(step.time());
+      String moment = moment(step);
       List<String> lines = Rows.wrap(step.brief(), Rows.WIDTH - width - 4);
       UnaryOperator<String> style = step.culprit() ? ink::bad : UnaryOperator.identity();
       rows.line(2 + width - moment.length(), moment + "  " + style.apply(lines.getFirst()));

@@ -142,7 +142,9 @@ final class FaultEffectPrinter {
         NumberFormats.duration(extent.nanos())
             + " outage"
             + (extent.isPartial() ? " of " + extent.shareInWords() + " of the load" : "")
-            + (FaultImpactTable.hasLateOutage(impact) ? " after it ended" : ""));
+            + (FaultImpactTable.hasLateOutage(impact)
+                ? " from " + NumberFormats.since(impact.outages().getFirst().from())
+                : ""));
   }
 
   private Optional<String> recovery(FaultImpact impact) {

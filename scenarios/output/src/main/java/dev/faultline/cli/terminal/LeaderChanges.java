@@ -50,6 +50,9 @@ final class LeaderChanges {
     }
     LeaderSpan next = elected.getFirst();
     return Optional.of(
-        next.node() + " elected after " + NumberFormats.duration(next.from() - fault.from()));
+        next.node()
+            + (FaultImpactTable.hasLateOutage(impact)
+                ? " elected at " + NumberFormats.since(next.from())
+                : " elected after " + NumberFormats.duration(next.from() - fault.from())));
   }
 }

@@ -21,7 +21,8 @@ record OperationSummaryPrinter(Rows rows, CompletedRun run) {
     return run.result();
   }
 
-  void write() {
+  /** Adds the rows, without an outage that the summary's {@code answer} names. */
+  void write(String answer) {
     ClassCounts counts = result().traffic().classes();
     if (counts.total() == 0 || result().endedInWarmUp()) {
       WarmUpFormatter.of(result()).ifPresent(words -> rows.row("warm-up", words));
@@ -31,7 +32,7 @@ record OperationSummaryPrinter(Rows rows, CompletedRun run) {
     if (counts.hasBusinessOutcomes()) {
       rows.items("outcomes", OperationCountPrinter.businessOutcomes(counts));
     }
-    new AvailabilityPrinter(rows, result()).writeBesideFaults();
+    new AvailabilityPrinter(rows, result()).writeBesideFaults(answer);
     writeDuplicatesAndDataLoss();
   }
 

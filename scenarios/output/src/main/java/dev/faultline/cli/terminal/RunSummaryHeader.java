@@ -35,8 +35,7 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
     identify(rows, GAP, GAP.length());
   }
 
-  /** Returns what qualifies the verdict, if anything does. */
-  Optional<String> headline() {
+  private Optional<String> headline() {
     return errors().or(this::undecidedChecks).or(this::uncheckedProblems);
   }
 
@@ -64,7 +63,7 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
   }
 
   /** A violation that was not expected needs no other reason, and is printed before the rest. */
-  private Optional<String> errors() {
+  Optional<String> errors() {
     if (!run.scenario().expect().metBy(run.result())
         && run.result().verdict() == Verdict.VIOLATION) {
       return Optional.empty();

@@ -10,6 +10,7 @@ import java.util.Map;
 /** Prints the problems that no check covers, and the gates that would. */
 public final class UncheckedProblemPrinter {
   private static final String LABEL = "unchecked";
+  private static final String AVAILABILITY = "availability";
 
   private UncheckedProblemPrinter() {}
 
@@ -29,7 +30,7 @@ public final class UncheckedProblemPrinter {
         .gap();
   }
 
-  /** Adds only what the headline does not say, and the gates that would cover the problems. */
+  /** Adds only what the headline and the figures do not say. */
   static void writeBesideHeadline(Rows rows, UncheckedProblems problems, boolean hasHeadline) {
     List<UncheckedProblem> all = problems.all();
     int named = hasHeadline ? UncheckedProblems.IN_HEADLINE : 0;
@@ -38,13 +39,11 @@ public final class UncheckedProblemPrinter {
         all.stream()
             .filter(each ->
                 each.gate().isPresent() || each.kind().equals(UncheckedProblem.LONG_START_UP))
-            .filter(each -> all.indexOf(each) >= named || each.cause().isPresent())
+            .filter(each ->
+                all.indexOf(each) >= named
+                    || (each.cause().isPresent() && !each.kind().equals(AVAILABILITY)))
             .map(UncheckedProblem::sentence)
             .toList());
-    if (!problems.yaml().isEmpty()) {
-      rows.line(2, problems.instruction());
-      problems.yaml().forEach(line -> rows.line(2, line));
-    }
   }
 
   /** Adds problems of several runs, which are already worded, and each of their gates once. */

@@ -26,9 +26,6 @@ import dev.faultline.cli.fuzz.ConciseCampaignSummary;
 import dev.faultline.cli.fuzz.CorpusAdvice;
 import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.cli.fuzz.RegressionCorpus;
-import dev.faultline.cli.record.AtomicFileWriter;
-import dev.faultline.cli.record.ChecksumComment;
-import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.shard.ShardManifest;
 import dev.faultline.cli.shard.ShardManifestSet;
@@ -40,6 +37,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FamilyOptions;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.JUnitXmlFile;
 import dev.faultline.cli.support.ParallelJobLimit;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
@@ -179,6 +177,10 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
 
   private int runOn(RemoteExecutionCluster machines) throws IOException {
     options.shardOption.refuseOnCluster();
+    if (options.noFiles) {
+      throw options.shardOption.conflictOnCluster(
+          "--no-files", "a seed that ends a worker is reported by its file");
+    }
     if (options.strategy.learns()) {
       throw options.shardOption.conflictOnCluster(
           "--strategy " + options.strategy, "its seeds depend on earlier ones; use random or pct");
@@ -188,7 +190,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     CampaignSettings settings = settings(scenarios.values(), protocols);
     if (options.junitXml != null) {
       // CI must not publish an earlier report if the cluster does not answer.
-      prepareJUnitXml(options.junitXml, environment.files());
+      new JUnitXmlFile(options.junitXml, environment.files()).prepare();
     }
     machines.connect(options.classPath);
     return runAll(scenarios, settings, protocols, machines::fuzz);
@@ -273,7 +275,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       throws IOException {
     try (CampaignFolders folders = open(scenarios.values())) {
       if (options.junitXml != null) {
-        prepareJUnitXml(options.junitXml, environment.files());
+        new JUnitXmlFile(options.junitXml, environment.files()).prepare();
       }
       environment.interruption().listen();
       try {
@@ -294,6 +296,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
 
   /** Validates all options before any work starts. */
   private void validateOptions() {
+    BrowserLauncher.requireFiles(options.open, options.noFiles, spec);
     try {
       options.time();
       options.maxUndecided();
@@ -390,7 +393,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
           new FuzzReporter(environment, options, plan, folder, entry.getKey(), rerun);
       notes.forEach(reporter::note);
       reporter.addPrinted(inputDiagnostics.getOrDefault(entry.getKey(), List.of()));
-      if (translated.isPresent()) {
+      if (translated.isPresent() && !options.noFiles) {
         reporter.describe(
             "scenario", translated.get().writeTo(options.out, environment.files()).toString());
       }
@@ -413,7 +416,9 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       report(report, summary(report, scenario, reporter, advice));
       String prefix = scenarios.size() == 1 ? "" : scenario.name() + ": ";
       environment.listener().onFigures(() -> MainFigures.of(report, prefix));
-      environment.listener().onFolder(folder.path());
+      if (!options.noFiles) {
+        environment.listener().onFolder(folder.path());
+      }
       if (cluster.isPresent()) {
         cluster.get().rethrow();
       }
@@ -489,8 +494,10 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
 
   private CampaignFolders open(Collection<Scenario> scenarios) throws IOException {
     try {
-      return CampaignFolders.open(
-          options.out, scenarios.stream().map(Scenario::name).toList(), environment.files());
+      List<String> names = scenarios.stream().map(Scenario::name).toList();
+      return options.noFiles
+          ? CampaignFolders.temporary(names, environment.files())
+          : CampaignFolders.open(options.out, names, environment.files());
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(options.out, e);
     }
@@ -514,7 +521,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
   private void report(CampaignReport report, String summary) throws IOException {
     reports.add(report);
     if (options.junitXml != null) {
-      writeJUnitXml(options.junitXml, JUnitXml.of(reports));
+      new JUnitXmlFile(options.junitXml, environment.files()).write(JUnitXml.of(reports));
     }
     if (!options.json) {
       environment.print(summary);
@@ -534,27 +541,6 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     }
     throw new IllegalStateException(
         "seed " + broke.seed() + " could not be run: " + broke.thrown(), broke.thrown());
-  }
-
-  /**
-   * Checks early that the report can be written, and deletes any old one, so that a killed campaign
-   * does not leave a stale or empty report.
-   */
-  static void prepareJUnitXml(Path file, OutputFiles files) throws IOException {
-    try {
-      AtomicFileWriter.tryOut(Files.exists(file) ? file.toRealPath() : file);
-      files.clear(file, ChecksumComment.JUNIT_XML);
-    } catch (FileSystemException e) {
-      throw FileErrors.cannotWrite(file, e);
-    }
-  }
-
-  private void writeJUnitXml(Path file, String text) throws IOException {
-    try {
-      environment.files().write(file, text, ChecksumComment.JUNIT_XML);
-    } catch (FileSystemException e) {
-      throw FileErrors.cannotWrite(file, e);
-    }
   }
 
   /** Publishes partial results without letting a write error hide the original failure. */

@@ -116,7 +116,7 @@ record FuzzLikelihood(
       return Optional.of(Budget.ofRuns(options.likelihoodRuns));
     }
     int shares = Math.max(failures, FULL_BUDGETS);
-    return options.noLikelihood || scenario.system().hasExternalProcesses()
+    return options.noLikelihood || options.noFiles || scenario.system().hasExternalProcesses()
         ? Optional.empty()
         : Optional.of(new Budget(RUNS * FULL_BUDGETS / shares, EVENTS / failures));
   }

@@ -138,6 +138,11 @@ final class FuzzOptions {
   Path out = DEFAULT_OUT;
 
   @Option(
+      names = "--no-files",
+      description = "keeps no files, and does not run the regression corpus")
+  boolean noFiles;
+
+  @Option(
       names = "--junit-xml",
       paramLabel = "FILE",
       description = "also writes a JUnit XML report, in the format that Jenkins reads")
@@ -193,6 +198,9 @@ final class FuzzOptions {
     }
     if (stopAfter != null && stopAfter < 1) {
       throw new IllegalArgumentException("--stop-after: expected at least 1, got " + stopAfter);
+    }
+    if (likelihoodRuns != null && noFiles) {
+      throw new IllegalArgumentException("--likelihood-runs cannot be used with --no-files");
     }
     if (likelihoodRuns != null && noLikelihood) {
       throw new IllegalArgumentException("--likelihood-runs cannot be used with --no-likelihood");

@@ -100,6 +100,9 @@ final class FuzzReporter extends TerminalFuzzListener {
 
   CampaignReport report(FuzzResult result) {
     List<Finding> all = new ArrayList<>(findings);
+    if (options.noFiles) {
+      all.replaceAll(this::withoutFiles);
+    }
     result.regressions().forEach(regression -> all.add(writer.describe(regression)));
     Seeds seeds = hasOwnSeedFailed ? new Seeds(plan.scenario().seed(), 1) : plan.settings().seeds();
     long count = Math.max(1, result.span());
@@ -129,6 +132,13 @@ final class FuzzReporter extends TerminalFuzzListener {
         diagnostics,
         beforeSearch,
         ModelScopes.of(plan.scenario(), plan.protocols()));
+  }
+
+  /** The failure of the scenario's own seed already has a command that needs no new file. */
+  private Finding withoutFiles(Finding finding) {
+    return hasOwnSeedFailed
+        ? finding
+        : finding.withoutFiles(rerun.apply(plan.seedsLeadingTo(finding.seeds().getFirst())));
   }
 
   private Optional<CodeCoverage> codeCoverage(CampaignResult search) {

@@ -7,6 +7,7 @@ import dev.faultline.cli.shard.ShardableCommand;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.FamilyOptions;
+import dev.faultline.cli.support.JUnitXmlFile;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ public final class MergeCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     if (junitXml != null) {
       // CI must not publish an earlier report if the parts are refused.
-      FuzzCommand.prepareJUnitXml(junitXml, environment.files());
+      new JUnitXmlFile(junitXml, environment.files()).prepare();
     }
     ShardManifestSet parts = ShardManifestSet.read(folders, environment.version());
     List<String> stored = parts.plan().command();

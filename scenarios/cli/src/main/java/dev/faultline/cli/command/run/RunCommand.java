@@ -5,6 +5,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FamilyOptions;
 import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.JUnitXmlFile;
 import dev.faultline.cli.support.OptimizingJvmLauncher;
 import dev.faultline.cli.support.RealSystemPlugin;
 import dev.faultline.cli.support.RunOptions;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -94,6 +96,12 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
       description = "opens report.html, or the page of --watch, in the browser")
   private boolean open;
 
+  @Option(
+      names = "--junit-xml",
+      paramLabel = "FILE",
+      description = "also writes a JUnit XML report, with a test case for each seed")
+  private @Nullable Path junitXml;
+
   @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
 
@@ -153,18 +161,31 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
     return firstArgument;
   }
 
-  private int run(ScenarioOptions options) {
+  private int run(ScenarioOptions options) throws IOException {
+    Optional<JUnitXmlFile> report =
+        Optional.ofNullable(junitXml).map(file -> new JUnitXmlFile(file, environment.files()));
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     if (real != null) {
       return runOnRealSystem(options, selected, real);
     }
     List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
     OptimizingJvmLauncher.haltWithParentIfChild();
-    return OptimizingJvmLauncher.delegate(environment, selected, arguments)
-        .orElseGet(() -> runSeeds(options, selected));
+    OptionalInt delegated = OptimizingJvmLauncher.delegate(environment, selected, arguments);
+    if (delegated.isPresent()) {
+      return delegated.getAsInt();
+    }
+    if (report.isEmpty()) {
+      return runSeeds(options, selected, Optional.empty());
+    }
+    report.get().prepare();
+    RunTestCases cases = new RunTestCases();
+    int code = runSeeds(options, selected, Optional.of(cases));
+    report.get().write(cases.xml());
+    return code;
   }
 
-  private int runSeeds(ScenarioOptions options, SelectedScenario first) {
+  private int runSeeds(
+      ScenarioOptions options, SelectedScenario first, Optional<RunTestCases> cases) {
     SingleSeedRunner runner =
         new SingleSeedRunner(
             environment,
@@ -177,7 +198,8 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
                 json,
                 verify,
                 keepGoing,
-                verbosity.in(environment)));
+                verbosity.in(environment)),
+            cases);
     int code = runner.run(options, first);
     for (long i = 1; i < testCount && code == ExitCode.AS_EXPECTED; i++) {
       ScenarioOptions next = options.withSeed(first.scenario().seed() + i);
@@ -232,9 +254,10 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
       throw new ParameterException(
           spec.commandLine(), "--test-count cannot be combined with --json, --open or --real");
     }
-    if (real != null && (json || verify || trace || open)) {
+    if (real != null && (json || verify || trace || open || junitXml != null)) {
       throw new ParameterException(
-          spec.commandLine(), "--real cannot be combined with --json, --verify, --trace or --open");
+          spec.commandLine(),
+          "--real cannot be combined with --json, --junit-xml, --verify, --trace or --open");
     }
     if (trace && noFiles) {
       throw new ParameterException(

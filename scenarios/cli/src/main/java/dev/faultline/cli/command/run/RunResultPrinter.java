@@ -61,8 +61,7 @@ final class RunResultPrinter {
       // The run of an early verdict lacks the diagnostics that were found since.
       ConciseRunSummary summary = new ConciseRunSummary(run, environment.ink(), isAsWritten);
       concise = summary;
-      environment.print(
-          summary.withEvidence(summary.showsSteps() ? account.get() : Optional.empty()).evidence());
+      environment.print(summary.withEvidence(account).evidence());
     }
   }
 

@@ -25,6 +25,7 @@ import dev.faultline.execution.FirstRun;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.page.PageRun;
+import dev.faultline.reports.story.Account;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Lazy;
 import java.io.IOException;
@@ -53,8 +54,10 @@ final class SingleSeedRunner {
   private final CliEnvironment environment;
   private final ForegroundRunner runner;
   private final Settings settings;
+  private final Optional<RunTestCases> cases;
 
-  SingleSeedRunner(CliEnvironment environment, Settings settings) {
+  SingleSeedRunner(CliEnvironment environment, Settings settings, Optional<RunTestCases> cases) {
+    this.cases = cases;
     this.environment = environment;
     this.runner = new ForegroundRunner(environment);
     this.settings = settings;
@@ -81,23 +84,27 @@ final class SingleSeedRunner {
       first = execute(execution, logs, run -> printVerdict(run, printer));
     } catch (HangException stuck) {
       environment.report(selected.diagnostics());
-      return new HungRunReporter(environment, execution.protocols(), options.classPath())
-          .report(stuck, settings.noFiles() ? Optional.empty() : Optional.of(settings.out()));
+      int code =
+          new HungRunReporter(environment, execution.protocols(), options.classPath())
+              .report(stuck, settings.noFiles() ? Optional.empty() : Optional.of(settings.out()));
+      String message = execution.protocols().secrets().redacted(stuck.hang().describe());
+      cases.ifPresent(all -> all.add(selected.scenario(), code, message));
+      return code;
     }
     CompletedRun run = first.run();
     String replay =
         ShellCommand.run(environment.command(), options, run.result().seed(), settings.keepGoing());
     Lazy<RunFolder.Contents> contents = new Lazy<>(() -> record(first, execution, replay));
+    Lazy<Optional<Account>> account =
+        new Lazy<>(() ->
+            settings.noFiles()
+                ? RunRecorder.account(first, execution, environment)
+                : contents.get().page().map(PageRun::account));
     if (settings.json()) {
       environment.print(ResultJson.of(run, environment.version(), replay));
       environment.report(run.diagnosticsBesideJson());
     } else {
-      printer.evidence(
-          run,
-          () ->
-              settings.noFiles()
-                  ? RunRecorder.account(first, execution, environment)
-                  : contents.get().page().map(PageRun::account));
+      printer.evidence(run, account::get);
     }
     environment.listener().onFigures(() -> MainFigures.of(run));
     List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(run)));
@@ -128,7 +135,9 @@ final class SingleSeedRunner {
           replay, /* isNeeded= */ run.result().verdict() != Verdict.PASS || !run.asExpected());
       printer.finish(run, findings, next);
     }
-    return ExitCode.mostSevere(codes);
+    int code = ExitCode.mostSevere(codes);
+    cases.ifPresent(all -> all.add(run, account::get, replay, code));
+    return code;
   }
 
   private int write(TranslatedScenario scenario, NextSteps next) {

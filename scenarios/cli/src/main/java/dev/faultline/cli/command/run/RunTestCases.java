@@ -1,0 +1,58 @@
+package dev.faultline.cli.command.run;
+
+import dev.faultline.campaign.publish.JUnitXml;
+import dev.faultline.check.Verdict;
+import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.terminal.ConciseRunSummary;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.reports.story.Account;
+import dev.faultline.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Collects a JUnit test case for each seed that {@code run} executes. */
+final class RunTestCases {
+  private static final Ink PLAIN = new Ink(false, true);
+
+  private final List<JUnitXml.Suite> suites = new ArrayList<>();
+
+  /** Adds a run, which passes if its exit code does. */
+  void add(CompletedRun run, Supplier<Optional<Account>> account, String replay, int code) {
+    SummaryLayout layout =
+        new ConciseRunSummary(run, PLAIN, /* isAsWritten= */ false)
+            .withEvidence(account)
+            .next("Reproduce", replay);
+    String message = layout.format(Verbosity.QUIET).strip();
+    add(
+        run.scenario(),
+        code,
+        code == ExitCode.of(run) ? message : "exit code " + code + " after " + message,
+        layout.format(Verbosity.NORMAL),
+        run.wallNanos());
+  }
+
+  /** Adds a run that has no result. */
+  void add(Scenario scenario, int code, String message) {
+    add(scenario, code, message, message, 0);
+  }
+
+  private void add(Scenario scenario, int code, String message, String details, long wallNanos) {
+    Verdict verdict =
+        switch (code) {
+          case ExitCode.AS_EXPECTED -> Verdict.PASS;
+          case ExitCode.NOT_AS_EXPECTED, ExitCode.NONDETERMINISM -> Verdict.VIOLATION;
+          default -> Verdict.UNDECIDED;
+        };
+    JUnitXml.Case test = new JUnitXml.Case("seed " + scenario.seed(), verdict, message, details);
+    suites.add(new JUnitXml.Suite(scenario.name(), List.of(test), wallNanos));
+  }
+
+  String xml() {
+    return JUnitXml.ofSuites(suites);
+  }
+}
