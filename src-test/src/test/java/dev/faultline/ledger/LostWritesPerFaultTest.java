@@ -87,6 +87,72 @@ class LostWritesPerFaultTest {
         });
   }
 
+  @Test
+  void frequentHarmlessFaultsDoNotUseUpTheReruns() {
+    String cluster =
+        """
+        duration: 30s
+        system: { protocol: primary-backup, nodes: 5, config: { mode: asynchronous } }
+        network:
+          fifo: true
+          links: [{ from: [n1, n2, n3, n4, n5], to: [n1, n2, n3, n4, n5], latency: 50ms }]
+        workload: { clients: 20, rate: 100/s, mix: { put: 100% } }
+        """;
+
+    RunResult result =
+        run(
+            cluster,
+            "{ every: 10s, from: 5s, for: 3s, crash: { target: leader } },"
+                + " { every: 500ms, from: 100ms, for: 100ms, slow: { target: n3, factor: 1.001x } }");
+
+    assertThat(result.impacts())
+        .filteredOn(impact -> impact.writesLost().orElseThrow() > 0)
+        .extracting(impact -> impact.fault().kind())
+        .containsExactly("crash", "crash", "crash");
+  }
+
+  /** The store dates a loss at the first crash of any node after the write. */
+  @Test
+  void aCrashOfAnotherNodeIsNotChargedWithWhatAWipeLoses() {
+    String store =
+        """
+        duration: 20s
+        system:
+          protocol: quorum-store
+          nodes: 3
+          config: { readConsistency: ONE, writeConsistency: ONE, hinted_handoff_enabled: false }
+        workload: { service: quorum-kv, clients: 4, rate: 50/s, keys: { count: 5000 } }
+        """;
+
+    RunResult result =
+        run(
+            store,
+            "{ at: 2s, for: 8s, partition: { isolate: n1 } }, { at: 7s, for: 10ms, kill: { target: n3 } },"
+                + " { at: 9s, for: 2s, wipe: { target: n1 } }");
+
+    assertThat(total(result)).isPositive();
+    assertThat(perFault(result)).containsExactly(0L, 0L, total(result));
+  }
+
+  /** The faster network brings the loss, and so the end of the run, forward by 0.1 ms. */
+  @Test
+  void aRunThatStopsAtTheLossChargesItsCause() {
+    String flawed =
+        """
+        duration: 6s
+        system: { protocol: primary-backup, nodes: 3, flaw: A01, config: { mode: asynchronous } }
+        workload: { service: kv, clients: 2, rate: 2/s, keys: { count: 4 }, mix: { put: 100% } }
+        """;
+
+    String faults =
+        "faults=[{ at: 1s, for: 3s, partition: [[n1, c1], [n2, n3, m1, m2, m3, c2]] },"
+            + " { at: 1001ms, network: { latency: 900us } }]";
+
+    RunResult result = Run.of(flawed, /* keepsGoing= */ false, faults).completed().result();
+
+    assertThat(perFault(result)).containsExactly(1L, 0L);
+  }
+
   private static RunResult run(String scenario, String faults) {
     return Run.of(scenario, "faults=[" + faults + "]").completed().result();
   }

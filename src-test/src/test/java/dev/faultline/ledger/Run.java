@@ -17,8 +17,12 @@ record Run(CompletedRun completed, JsonNode json) {
   private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
 
   static Run of(String yaml, String... overrides) {
+    return of(yaml, /* keepsGoing= */ true, overrides);
+  }
+
+  static Run of(String yaml, boolean keepsGoing, String... overrides) {
     Scenario scenario = LOADER.parse(yaml, "case.yaml", List.of(overrides));
-    CompletedRun run = new Execution(scenario, PROTOCOLS, true).run(Progress.NONE);
+    CompletedRun run = new Execution(scenario, PROTOCOLS, keepsGoing).run(Progress.NONE);
     return new Run(run, JsonMapper.shared().readTree(ResultJson.of(run, "test", "")));
   }
 

@@ -26,6 +26,14 @@ class StallAtEndTest {
 
   private static final String SLOW = "{ at: 5s, slow: { target: servers, factor: 10x } }";
   private static final String PAUSE = "{ at: 25s, for: 4900ms, pause: { target: servers } }";
+  private static final String LONG_TAIL =
+      """
+      duration: 5s
+      system: { protocol: raft, nodes: 3 }
+      network: { latency: { lognormal: { median: 2ms, p99: 40ms } } }
+      workload: { clients: 10, open: 1, rate: 300/s }
+      """;
+
   private static final String HARMLESS = "{ at: 28s, clock: { target: s1, jump: 1us } }";
 
   @ParameterizedTest
@@ -35,6 +43,7 @@ class StallAtEndTest {
         SLOW + ", " + HARMLESS,
         PAUSE,
         PAUSE + ", " + HARMLESS,
+        PAUSE + ", { at: 28s, clock: { target: s1, drift: 0.001% } }",
         "{ at: 24s, for: 5500ms, pause: { target: s1 } }",
         "{ at: 22s, for: 5s, pause: { target: s1 } }, { at: 24s, for: 5900ms, pause: { target: s2 } }",
         "{ at: 20s, for: 8s, pause: { target: servers } }, " + PAUSE
@@ -78,15 +87,20 @@ class StallAtEndTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void aQueueBehindAResponseOfTheUsualTailIsNotLost(int seed) {
-    String flawless =
-        """
-        duration: 5s
-        system: { protocol: raft, nodes: 3 }
-        network: { latency: { lognormal: { median: 2ms, p99: 40ms } } }
-        workload: { clients: 10, open: 1, rate: 300/s }
-        """;
+    String harmless = "faults=[{ at: 10ms, clock: { target: n1, jump: 1us } }]";
 
-    assertThat(Run.of(flawless, "seed=" + (20 + seed)).availability()).isEqualTo(1);
+    assertThat(Run.of(LONG_TAIL, "seed=" + (20 + seed)).availability()).isEqualTo(1);
+    assertThat(Run.of(LONG_TAIL, "seed=" + (20 + seed), harmless).availability()).isEqualTo(1);
+  }
+
+  /** The clients can no longer keep up, although no response is slower than earlier ones. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 4})
+  void aLongTailDoesNotExcuseAnOverloadAtTheEnd(int seed) {
+    String slow = "faults=[{ at: 9100ms, slow: { target: servers, by: 8ms } }]";
+
+    assertThat(Run.of(LONG_TAIL, "duration=10s", "seed=" + seed, slow).availability())
+        .isLessThan(0.95);
   }
 
   /** No election timer fires until the recovery phase corrects the clocks. */

@@ -4,18 +4,25 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Symptoms;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Charges each lost write to at most one fault, by bisecting the faults with reruns. Some losses
  * show only after the recovery phase, so the reruns of {@link EarlierFaults} cannot serve.
  */
 final class CausedWriteLosses {
-  /** Enough to find one cause among 500 faults, or to separate any ten. */
+  /** Enough to find one cause among 500 faults of a kind, or to separate any ten. */
   private static final int MAX_RUNS = 10;
 
   /**
@@ -41,40 +48,67 @@ final class CausedWriteLosses {
     this.levels = levels;
   }
 
-  /** Returns, by the index of each fault, how many lost writes it adds to the faults before it. */
-  static long[] of(List<FaultSpan> faults, Symptoms.Counts lost, ServiceLevels levels) {
+  /**
+   * Returns, by the index of each fault, how many lost writes it adds to the faults before it;
+   * empty where the reruns did not suffice to tell.
+   */
+  static List<Optional<Long>> of(
+      List<FaultSpan> faults, Symptoms.Counts lost, ServiceLevels levels) {
     return new CausedWriteLosses(faults, lost, levels).bisect();
   }
 
-  private long[] bisect() {
-    long[] caused = new long[faults.size()];
+  private List<Optional<Long>> bisect() {
+    List<Optional<Long>> caused =
+        new ArrayList<>(Collections.nCopies(faults.size(), Optional.of(0L)));
     Queue<Range> ranges =
         new PriorityQueue<>(
             Comparator.comparingLong(Range::added).reversed().thenComparingInt(Range::from));
-    long background = lostWithFaultsBefore(0, 0, lost.total());
-    ranges.add(new Range(0, faults.size(), background, lost.total()));
+    if (lost.total() > 0) {
+      long background = Math.min(rerun(0).orElse(lostBeforeStart(0)), lost.total());
+      ranges.add(new Range(0, faults.size(), background, lost.total()));
+    }
     while (!ranges.isEmpty()) {
       Range range = ranges.remove();
       if (range.to() - range.from() == 1) {
-        caused[range.from()] = isSignificant(range) ? range.added() : 0;
+        caused.set(range.from(), Optional.of(isSignificant(range) ? range.added() : 0));
       } else if (range.added() > 0) {
-        int middle = (range.from() + range.to()) / 2;
-        long count = lostWithFaultsBefore(middle, range.without(), range.with());
-        ranges.add(new Range(range.from(), middle, range.without(), count));
-        ranges.add(new Range(middle, range.to(), count, range.with()));
+        List<Range> parts = split(range);
+        ranges.addAll(parts);
+        if (parts.isEmpty()) {
+          Collections.fill(caused.subList(range.from(), range.to()), Optional.empty());
+        }
       }
     }
     return caused;
   }
 
-  /** Without a rerun, only the writes that were lost before the fault's start count. */
-  private long lostWithFaultsBefore(int fault, long least, long most) {
-    long known = Math.clamp(lostBeforeStart(fault), least, most);
-    OptionalLong rerun =
-        known < most && runs++ < MAX_RUNS
-            ? levels.writesLostWithFaultsBefore(faults.get(fault))
-            : OptionalLong.empty();
-    return Math.clamp(rerun.orElse(known), known, most);
+  /**
+   * Splits at a fault of the rarest kind, so that frequent ones do not use up the reruns. Without a
+   * rerun, the time of a loss decides between faults of one kind, and nothing between others.
+   */
+  private List<Range> split(Range range) {
+    Collection<List<Integer>> kinds =
+        IntStream.range(range.from(), range.to())
+            .boxed()
+            .collect(
+                Collectors.groupingBy(i -> faults.get(i).kind(), TreeMap::new, Collectors.toList()))
+            .values();
+    List<Integer> rarest = Collections.min(kinds, Comparator.comparingInt(List::size));
+    int at = Math.max(rarest.get(rarest.size() / 2), range.from() + 1);
+    OptionalLong rerun = rerun(at);
+    if (rerun.isEmpty() && kinds.size() > 1) {
+      return List.of();
+    }
+    long count = Math.clamp(rerun.orElse(lostBeforeStart(at)), range.without(), range.with());
+    return List.of(
+        new Range(range.from(), at, range.without(), count),
+        new Range(at, range.to(), count, range.with()));
+  }
+
+  private OptionalLong rerun(int firstOmitted) {
+    return runs++ < MAX_RUNS
+        ? levels.writesLostWithFaultsBefore(faults.get(firstOmitted))
+        : OptionalLong.empty();
   }
 
   /** Any fault changes the timing, and with that the number of losses that have another cause. */

@@ -35,7 +35,7 @@ public final class FaultImpactAnalysis {
   private final CausedCounts counts;
   private final CausedOutages causedOutages;
   private final DetectionTimes detections;
-  private final Optional<long[]> writesLost;
+  private final Optional<List<Optional<Long>>> writesLost;
   private final List<FaultImpact> perFault;
   private final UnattributedLosses unattributed;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
@@ -145,7 +145,7 @@ public final class FaultImpactAnalysis {
         detections.of(fault, until, recovery),
         recovery,
         symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
-        writesLost.map(caused -> caused[index]));
+        writesLost.flatMap(caused -> caused.get(index)));
   }
 
   private long impactPeriodEnd(int index) {

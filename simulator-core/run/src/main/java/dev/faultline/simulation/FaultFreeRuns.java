@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * run with. It does not refer to that run, so that a result can keep it.
  */
 final class FaultFreeRuns {
+  /** A run may have stopped at the very loss of a write, which other timing delays a little. */
+  private static final long LOSS_MARGIN_NANOS = 1_000_000_000;
+
   private final Deployment<?> deployment;
   private final RunSettings settings;
   private final Optional<Choices> choices;
@@ -129,12 +132,13 @@ final class FaultFreeRuns {
     return recording.stream().filter(action -> earlier.contains(action.id())).toList();
   }
 
-  /** Simulates all phases, or only until a time in the fault phase. */
+  /** Simulates all phases, or only until shortly after a time in the fault phase. */
   private OptionalLong writesLost(Simulation run, long time) {
     try {
-      boolean isWhole = time >= settings.duration().toNanos();
+      long duration = settings.duration().toNanos();
+      boolean isWhole = time >= duration;
       if (!isWhole) {
-        run.runTo(time);
+        run.runTo(Math.min(time + LOSS_MARGIN_NANOS, duration - 1));
       }
       RunResult result = isWhole ? run.run() : run.finish();
       return result.readings().symptoms().writesLost().stream()

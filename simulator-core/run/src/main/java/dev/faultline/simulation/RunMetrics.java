@@ -208,13 +208,13 @@ final class RunMetrics {
 
   /** A closed loop saturates servers and fills their queues by design, which is no overload. */
   FaultPhaseEnd faultPhaseEnd(Cluster cluster, FaultInjector injector) {
-    Set<String> smallJumps =
+    Set<String> smallOffsets =
         injector.recording().stream()
-            .filter(action -> isSmallJump(action.effect()))
+            .filter(action -> isSmallClockOffset(action.effect()))
             .map(FaultAction::id)
             .collect(Collectors.toSet());
     List<FaultSpan> faults =
-        injector.spans().stream().filter(span -> !smallJumps.contains(span.id())).toList();
+        injector.spans().stream().filter(span -> !smallOffsets.contains(span.id())).toList();
     long queued = cluster.servers().stream().mapToLong(server -> server.waiting()).sum();
     return closedLoops == 0
         ? new FaultPhaseEnd(saturation(cluster).isPresent(), queued, faults)
@@ -222,7 +222,11 @@ final class RunMetrics {
   }
 
   /** It cannot hold an operation until that is overdue, which takes at least a second. */
-  private static boolean isSmallJump(Effect effect) {
+  private boolean isSmallClockOffset(Effect effect) {
+    if (effect instanceof Effect.ClockDrift changed) {
+      double seconds = (double) period.until() / 1e9;
+      return (double) Math.abs(changed.drift().partsPerBillion()) * seconds < 1e9;
+    }
     return effect instanceof Effect.ClockJump jump && jump.by().abs().toSeconds() == 0;
   }
 

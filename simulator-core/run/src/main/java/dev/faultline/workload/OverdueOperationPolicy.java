@@ -2,6 +2,7 @@ package dev.faultline.workload;
 
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
+import java.util.Arrays;
 
 /**
  * Decides how long an operation must have waited, when the end of the load or run cuts it off, to
@@ -20,6 +21,8 @@ final class OverdueOperationPolicy {
   static final long LONG_WAIT = 1_000_000_000;
 
   private static final int MEAN_LATENCY_FACTOR = 3;
+  private static final int PARTS = 10;
+  private static final int RECENT_RESPONSES = 32;
   private static final long UNKNOWN = -1;
 
   private final long end;
@@ -31,10 +34,12 @@ final class OverdueOperationPolicy {
   private long firstTenth;
   private double firstTenthNanos;
   private long fastest = Long.MAX_VALUE;
-  private long firstSuccess = Long.MAX_VALUE;
 
-  /** The longest response time between the start-up and the first fault. */
-  private long slowest;
+  /** The longest response time in each of some equal parts of the fault phase. */
+  private final long[] slowest = new long[PARTS];
+
+  /** A moving average of the latest response times. */
+  private double recentNanos;
 
   OverdueOperationPolicy(long end) {
     this.end = end;
@@ -46,8 +51,11 @@ final class OverdueOperationPolicy {
     long took = now - success.invoked();
     if (now < end && now < firstFault) {
       fastest = Math.min(fastest, took);
-      firstSuccess = Math.min(firstSuccess, now);
-      slowest = success.invoked() < firstSuccess ? slowest : Math.max(slowest, took);
+    }
+    if (now < end) {
+      int part = (int) (now / Math.ceilDiv(end, PARTS));
+      slowest[part] = Math.max(slowest[part], took);
+      recentNanos += ((double) took - recentNanos) / RECENT_RESPONSES;
     }
     if (now < end / 4 && now < firstFault) {
       // Only a p99 above half of LONG_WAIT matters; storing 0 for the rest keeps them in cache.
@@ -73,8 +81,18 @@ final class OverdueOperationPolicy {
    */
   long queueGrace(long responseTime) {
     long typical = typicalLimit();
-    boolean isUsual = responseTime < Math.max(typical, 2 * slowest);
+    boolean isUsual = responseTime < typical || isInUsualTail(responseTime, typical);
     return Math.max(typical, Math.min(LONG_WAIT, end / (isUsual ? 10 : 100)));
+  }
+
+  /**
+   * Returns whether a slow response is one of those that occur throughout the run, while the system
+   * as a whole has not slowed down. The median ignores the start-up and brief faults.
+   */
+  private boolean isInUsualTail(long responseTime, long typical) {
+    long tail = Arrays.stream(slowest).sorted().skip((PARTS - 1) / 2).findFirst().orElseThrow();
+    return responseTime < MEAN_LATENCY_FACTOR * tail
+        && MEAN_LATENCY_FACTOR * recentNanos < 2 * (double) typical;
   }
 
   /** Returns the age of a client's oldest operation from which its queue counts as a backlog. */
