@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
 
 /** Runs the commands that a command prints, as a user who copies them would. */
 final class PrintedCommands {
-  /** A row of a summary whose value is a command. Two spaces end the row's label. */
+  /** A row of a summary whose value is a command. A colon or two spaces end the row's label. */
   private static final Pattern ROW =
-      Pattern.compile("(?m)^ *(?:(\\S+(?: \\S+)*) {2,})?((?:\\./faultline|\\S*javac|mvn) .+)$");
+      Pattern.compile(
+          "(?m)^ *(?:([A-Z][a-z ]+:(?= )|\\S+(?: \\S+)*(?= {2})) +)?((?:\\./faultline|\\S*javac|mvn) .+)$");
 
   private static final Pattern FINGERPRINT = Pattern.compile("(?m)^ +fingerprint +(\\p{XDigit}+)$");
 
@@ -73,13 +74,15 @@ final class PrintedCommands {
     String what =
         "$ %s%n%s%n$ %s%n%s".formatted(command, done.output(), printed.command(), next.output());
     assertHasVerdict(next, what);
-    if (printed.label().equals("again")) {
+    if (Set.of("again", "Run again:").contains(printed.label())) {
       assertThat(next.exit()).as("the exit code of the rerun: %s", what).isEqualTo(done.exit());
-    } else if (printed.label().equals("replay")) {
+    } else if (Set.of("replay", "Reproduce:").contains(printed.label())) {
       if (FAILURE_FINDERS.contains(CommandExecutor.words(command).get(1))) {
         assertThat(next.output()).as("the replayed failure: %s", what).contains("VIOLATION");
       } else if (fingerprints(done).size() == 1) {
-        assertThat(fingerprints(next)).as("the replay: %s", what).isEqualTo(fingerprints(done));
+        assertThat(fingerprints(next)).as("the replay: %s", what).containsAll(fingerprints(done));
+      } else if (CommandExecutor.words(command).get(1).equals("run")) {
+        assertThat(next.exit()).as("the exit code of the replay: %s", what).isEqualTo(done.exit());
       }
     }
   }

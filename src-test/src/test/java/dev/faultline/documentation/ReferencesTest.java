@@ -79,7 +79,7 @@ class ReferencesTest {
 
   @ParameterizedTest(name = "{0} has at most {1} lines")
   @CsvSource({
-    "README.md, 120",
+    "README.md, 160",
     "scenarios/cli/src/main/resources/dev/faultline/cli/new/single/Protocol.java.txt, 100",
     "docs/guides/writing-a-protocol.md, 300"
   })

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A gate on one metric of {@link FaultImpact}; it is undecided if the metric is unavailable. */
 public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
@@ -85,10 +86,20 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
 
     @Override
     public Optional<String> figureInWords(Ending ending) {
-      boolean isUnaffected =
-          FaultImpact.of(ending).stream().allMatch(impact -> impact.recover().equals(TimeTo.NO_DIP))
-              && Wait.withoutFault(ending).isEmpty();
-      return Optional.of(name() + ": service was never interrupted").filter(any -> isUnaffected);
+      Stream<TimeTo> ofFaults =
+          FaultImpact.of(ending).stream()
+              .map(impact -> FaultImpactAnalysis.untilServiceIsBack(impact, ending));
+      List<TimeTo> times =
+          Stream.concat(ofFaults, Wait.withoutFault(ending).stream().map(Wait::time))
+              .filter(time -> !time.equals(TimeTo.NO_DIP) && !time.equals(TimeTo.UNTOLD))
+              .toList();
+      if (times.isEmpty()) {
+        return Optional.of("no interruption to recover from");
+      }
+      long longest = times.stream().mapToLong(TimeTo::nanos).max().orElseThrow();
+      // A lower limit has its worst case elsewhere.
+      return Optional.of("recovered within " + ThresholdResultBuilder.time(longest))
+          .filter(any -> threshold.admits(0));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -11,6 +12,8 @@ final class DurationRounder {
   private static final Pattern DURATION =
       Pattern.compile("(?<!\\w)(?<!\\d\\.)(\\d+(?:\\.\\d+)?)(m?s)\\b");
   private static final BigDecimal MILLIS_PER_SECOND = BigDecimal.valueOf(1000);
+
+  private static final MathContext THREE_DIGITS = new MathContext(3);
 
   private DurationRounder() {}
 
@@ -30,7 +33,7 @@ final class DurationRounder {
     }
     return DURATION
         .matcher(text)
-        .replaceAll(match -> rounded(match).toPlainString() + match.group(2));
+        .replaceAll(match -> rounded(match).toPlainString() + " " + match.group(2));
   }
 
   private static boolean changesOrder(MatchResult value, MatchResult other, BigDecimal shown) {
@@ -43,8 +46,11 @@ final class DurationRounder {
   }
 
   private static BigDecimal rounded(MatchResult duration) {
-    int decimals = isInSeconds(duration) || exact(duration).compareTo(BigDecimal.TEN) < 0 ? 2 : 1;
-    return exact(duration).setScale(decimals, RoundingMode.HALF_UP).stripTrailingZeros();
+    BigDecimal exact = exact(duration);
+    return (isInSeconds(duration)
+            ? exact.setScale(2, RoundingMode.HALF_UP)
+            : exact.round(THREE_DIGITS))
+        .stripTrailingZeros();
   }
 
   private static BigDecimal millis(BigDecimal amount, MatchResult duration) {

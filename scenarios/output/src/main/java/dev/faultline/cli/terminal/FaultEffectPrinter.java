@@ -74,7 +74,10 @@ final class FaultEffectPrinter {
               + " of "
               + NumberFormats.count(all.size(), "fault"));
     }
-    LatencyPhaseFormatter.of(FaultImpactTable.worst(result.impacts(), SHOWN), result)
+
+    List<FaultImpact> overlapping =
+        result.impacts().stream().filter(FaultImpact::overlaps).toList();
+    LatencyPhaseFormatter.of(FaultImpactTable.worst(overlapping, SHOWN), result)
         .ifPresent(words -> rows.row("latency", words));
     FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));
     injected.writeIdle();
@@ -97,7 +100,8 @@ final class FaultEffectPrinter {
     Optional<String> cause = leaders.after(impact).map(names::in).or(() -> detection(impact));
     List<String> effects = effects(impact);
     if (effects.isEmpty() && impact.recover().equals(TimeTo.NO_DIP)) {
-      effects = List.of("no effect on clients");
+      boolean isSlower = LatencyPhaseFormatter.briefly(impact, result).isPresent();
+      effects = List.of(isSlower ? "no outage or loss of its own" : "no effect on clients");
     }
     return Stream.concat(cause.stream(), Stream.of(String.join(", ", effects)))
         .filter(part -> !part.isEmpty())
@@ -123,6 +127,10 @@ final class FaultEffectPrinter {
         .writesLost()
         .filter(count -> count > 0)
         .ifPresent(count -> effects.add(NumberFormats.count(count, "write") + " lost"));
+    // Latency is not net of other faults.
+    LatencyPhaseFormatter.briefly(impact, result)
+        .filter(any -> !impact.overlaps())
+        .ifPresent(effects::add);
     recovery(impact).ifPresent(effects::add);
     return effects;
   }

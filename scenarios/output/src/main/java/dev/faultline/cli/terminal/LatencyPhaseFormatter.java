@@ -56,6 +56,21 @@ final class LatencyPhaseFormatter {
         .map(formatter::inWords);
   }
 
+  /** Returns a clause for the line of one fault, unless the latency rose only with an outage. */
+  static Optional<String> briefly(FaultImpact impact, RunResult result) {
+    return new LatencyPhaseFormatter(result)
+        .finding(impact, new FaultPhases(impact, result.ending()))
+        .filter(found -> found.lasts() || impact.outages().isEmpty())
+        .map(found ->
+            "p"
+                + found.rise().percent()
+                + found.region().map(" in "::concat).orElse("")
+                + (found.lasts() ? " stayed at " : " was ")
+                + NumberFormats.duration(found.rise().nanos())
+                + " instead of "
+                + NumberFormats.duration(found.rise().normal()));
+  }
+
   private Optional<Finding> finding(FaultImpact impact, FaultPhases phases) {
     Optional<LatencyRise> lasting = phases.lastingRise();
     Optional<Finding> overall =
