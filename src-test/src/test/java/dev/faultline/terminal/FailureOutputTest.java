@@ -1,0 +1,97 @@
+package dev.faultline.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.terminal.Terminal.Screen;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A failure reads the same from every command, and a pass says what it covered. */
+@Tag("system")
+class FailureOutputTest {
+  private static final String CHECK = "(raft/one-vote-per-term)";
+  private static final int MAX_LINES = 16;
+
+  private Terminal terminal;
+
+  @BeforeEach
+  void open(@TempDir Path folder) {
+    terminal = new Terminal(folder);
+  }
+
+  private Screen fuzzFlaw(String... options) {
+    String command =
+        "fuzz raft/minority-partition --set system.flaw=R04 --stop-after 1 --no-canary --no-likelihood --out";
+    return terminal.type(
+        Stream.of(command.split(" "), new String[] {terminal.out()}, options)
+            .flatMap(Stream::of)
+            .toArray(String[]::new));
+  }
+
+  private static List<String> steps(Screen screen) {
+    return screen.lines().stream().filter(line -> line.matches(" +[\\d.]+ s  .*")).toList();
+  }
+
+  @Test
+  void fuzzRunAndExplainShowTheSameAnswerAndSteps() {
+    Screen found = fuzzFlaw();
+    String minimal = found.valueOf("Reproduce").replace("./faultline run ", "");
+    Screen run = terminal.type("run", minimal, "--no-files");
+    Screen explained = terminal.type("explain", minimal);
+
+    assertThat(found.lines()).hasSizeLessThanOrEqualTo(MAX_LINES);
+    assertThat(found.lines().getFirst())
+        .startsWith("VIOLATION  ")
+        .endsWith(CHECK)
+        .isEqualTo(run.lines().getFirst())
+        .isEqualTo(explained.lines().getFirst());
+    assertThat(steps(found)).anyMatch(step -> step.contains("crashes")).isEqualTo(steps(run));
+    assertThat(steps(explained)).containsSubsequence(steps(found));
+    assertThat(Path.of(found.valueOf("Report"))).isRegularFile();
+  }
+
+  @Test
+  void exploreShowsTheCrashWithoutTimes() {
+    Screen screen =
+        terminal.type("explore", "raft/exhaustive", "--set", "system.flaw=R04", "--no-files");
+
+    assertThat(screen.lines().getFirst()).startsWith("VIOLATION  ").endsWith(CHECK);
+    assertThat(screen.lines()).anyMatch(line -> line.matches("  -  n\\d crashes.*"));
+    assertThat(steps(screen)).isEmpty();
+  }
+
+  @Test
+  void aCampaignWithoutFilesIsReproducedByItsSeed() {
+    Screen found = fuzzFlaw("--no-files");
+
+    assertThat(Path.of(terminal.out())).doesNotExist();
+    assertThat(found.text()).contains("crashes").doesNotContain("Report:", "faultline-fuzz-");
+    assertThat(fuzzFlaw("--no-files", "--json").text())
+        .contains("replay")
+        .doesNotContain("\"folder\"");
+    String[] again =
+        found
+            .valueOf("Reproduce")
+            .replace("./faultline ", "")
+            .concat(" --no-canary --no-shrink")
+            .split(" ");
+    assertThat(terminal.type(again).lines().getFirst()).endsWith(CHECK);
+  }
+
+  @Test
+  void aPassingCampaignSaysWhatItInjectedCheckedAndNeverReached() {
+    Screen screen = terminal.type("fuzz", "raft/calm", "--seeds", "4", "--no-canary", "--no-files");
+
+    assertThat(screen.lines().getFirst()).isEqualTo("PASS  raft-calm: no violation in 4 seeds");
+    assertThat(screen.lines()).hasSizeLessThanOrEqualTo(MAX_LINES);
+    assertThat(screen.text())
+        .containsPattern("injected \\d+ faults: .*crash \\d+")
+        .containsPattern("checked linearizable, liveness, \\d+ invariants of raft")
+        .contains("not checked availability", "never seen ");
+  }
+}

@@ -1,0 +1,177 @@
+package dev.faultline.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.terminal.Terminal.Screen;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The default summary of {@code run}. */
+class RunOutputTest {
+  private static final String RAFT =
+      """
+      duration: 12s
+      system: { protocol: raft, nodes: 3, config: { electionTimeout: 1s..2s } }
+      workload: { clients: 20, rate: 100/s, timeout: 3s }
+      """;
+  private static final String CRASH = "faults=[{ at: 5s, for: 3s, crash: { target: leader } }]";
+
+  private Terminal terminal;
+
+  @BeforeEach
+  void open(@TempDir Path folder) {
+    terminal = new Terminal(folder);
+  }
+
+  @Test
+  void aGateShowsItsValueBesideItsLimit() {
+    Screen screen =
+        terminal.run(
+            RAFT,
+            "--set",
+            CRASH,
+            "--set",
+            "checks=[raft, { availability: { atLeast: 99% } }, { latency: { p50: '< 50ms' } }, { timeToRecover: '< 5s' }]");
+
+    assertThat(screen.lines().getFirst()).isEqualTo("PASS  case, seed 1");
+    assertThat(screen.text())
+        .contains("✓ availability 100 % (at least 99%)")
+        .containsPattern("✓ p50 latency [\\d.]+ ms \\(< 50ms\\)")
+        .containsPattern("✓ recovered within 1\\.\\d\\d? s \\(< 5s\\)")
+        .containsOnlyOnce("p50");
+  }
+
+  @Test
+  void aFaultHasItsCauseAndItsEffectInOneLine() {
+    assertThat(terminal.run(RAFT, "--set", CRASH).lines())
+        .anyMatch(line ->
+            line.matches(
+                "  5–8 s  crash (n\\d) \\(leader\\)  (?!\\1)n\\d elected after [\\d.]+ s; [\\d.]+ s outage, \\d+ slow"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "crash: { target: follower }           | no effect on clients",
+        "disk: { target: servers, sync: 15ms } | p\\d\\d was [\\d.]+ ms instead of [\\d.]+ ms"
+      })
+  void aFaultHasNoEffectOnlyIfTheLatencyStaysToo(String fault, String effect) {
+    assertThat(terminal.run(RAFT, "--set", "faults=[{ at: 5s, for: 4s, " + fault + " }]").lines())
+        .filteredOn(line -> line.startsWith("  5–9 s"))
+        .singleElement()
+        .asString()
+        .matches(".*  " + effect);
+  }
+
+  @Test
+  void theLatencyOfALaterFaultIsNotShownAsThatOfAnEarlierOne() {
+    String faults =
+        "faults=[{ at: 3s, slow: { target: n1, factor: 1.001x } }, { at: 6s, for: 4s, disk: { target: servers, sync: 15ms } }]";
+
+    Screen screen = terminal.run(RAFT, "--set", faults);
+
+    assertThat(screen.lines())
+        .filteredOn(line -> line.contains("slow n1"))
+        .singleElement()
+        .asString()
+        .doesNotContain("instead of");
+    assertThat(screen.text()).containsPattern("latency p99 .* during, .* the fault at 6 s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, not retransmitted", "true, retransmitted by TCP"})
+  void aLossyNetworkIsShown(boolean tcp, String words) {
+    assertThat(terminal.run(RAFT, "--set", "network={ loss: 2%, tcp: " + tcp + " }").text())
+        .contains("2 % of messages lost, " + words);
+  }
+
+  @Test
+  void aMissedGateIsTheAnswerAndIsNotRepeated() {
+    Screen screen =
+        terminal.run(RAFT, "--set", CRASH, "--set", "checks=[{ timeToRecover: '< 1s' }]");
+
+    assertThat(screen.exit()).isEqualTo(1);
+    assertThat(screen.lines().getFirst())
+        .matches(
+            "VIOLATION  the crash fault at 5 s: recovery after 1\\.\\d\\d? s, expected < 1s .*");
+    assertThat(screen.text()).containsOnlyOnce("(timeToRecover)");
+    assertThat(screen.valueOf("Reproduce")).startsWith("./faultline run ").contains("--seed 1");
+  }
+
+  @Test
+  void anUndecidedRunBeginsWithTheReason() {
+    Screen screen = terminal.run(RAFT, "--set", "checks=[{ timeToRecover: '< 1s' }]");
+
+    assertThat(screen.exit()).isEqualTo(2);
+    assertThat(screen.text()).startsWith("UNDECIDED timeToRecover: the time to recovery could not");
+  }
+
+  @Test
+  void theSuggestedChecksFailTheRun() {
+    String outage = "faults=[{ at: 2s, for: 9s, partition: [[n1], [n2], [n3]] }]";
+    Screen screen = terminal.run(RAFT, "--set", outage, "--set", "workload.timeout=1s");
+    String checks =
+        screen.lines().stream()
+            .filter(line -> line.startsWith("  checks: ["))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(screen.text()).startsWith("PASS but availability was");
+    assertThat(
+            terminal
+                .run(RAFT + checks.strip(), "--set", outage, "--set", "workload.timeout=1s")
+                .exit())
+        .isEqualTo(1);
+  }
+
+  @Test
+  void quietPrintsOnlyTheVerdictAndVerboseEverything() {
+    assertThat(terminal.run(RAFT, "--quiet").lines()).containsExactly("PASS  case, seed 1");
+    assertThat(terminal.run(RAFT).text()).doesNotContain("fingerprint");
+    assertThat(terminal.run(RAFT, "--verbose").text()).contains("fingerprint");
+    assertThat(terminal.run(RAFT, "--quiet", "--verbose").exit()).isEqualTo(64);
+  }
+
+  @Test
+  void aChangedScenarioDoesNotClaimWhatItsFileSays() {
+    String described = "about: Nothing goes wrong.\n" + RAFT;
+
+    assertThat(terminal.run(described).lines()).contains("Nothing goes wrong.");
+    assertThat(terminal.run(described, "--set", CRASH).text()).doesNotContain("Nothing goes wrong");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"< 5s, 0, 2, 0", "< 1s, 1, 1, 1"})
+  void junitXmlHasACaseForEachSeed(String limit, int exit, int cases, int failures)
+      throws IOException {
+    Path xml = terminal.folder().resolve("report.xml");
+    String gate = "checks=[{ timeToRecover: '" + limit + "' }]";
+
+    Screen screen =
+        terminal.run(
+            RAFT,
+            "--set",
+            CRASH,
+            "--set",
+            gate,
+            "--test-count",
+            "2",
+            "--junit-xml",
+            xml.toString());
+
+    assertThat(screen.exit()).isEqualTo(exit);
+    assertThat(Files.readAllLines(xml))
+        .filteredOn(line -> line.contains("<testcase "))
+        .hasSize(cases);
+    assertThat(Files.readAllLines(xml))
+        .filteredOn(line -> line.contains("<failure "))
+        .hasSize(failures);
+  }
+}
