@@ -104,6 +104,12 @@ public final class Grid {
         && varied.stream().allMatch(Axis::isOfFaults);
   }
 
+  /** Returns whether the points are cases that must all pass, with no setting to choose. */
+  public boolean variesOnlyFaults() {
+    List<Axis> varied = axes.stream().filter(axis -> axis.values().size() > 1).toList();
+    return !varied.isEmpty() && varied.stream().allMatch(Axis::isOfFaults);
+  }
+
   int pointsPerLine() {
     return along.map(axis -> axis.values().size()).orElse(1);
   }

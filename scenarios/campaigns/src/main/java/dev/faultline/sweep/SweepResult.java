@@ -131,9 +131,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
 
   /** Returns the points with traffic, the worst first, if the lines and x values are all faults. */
   public List<PointResult> worstFaults() {
-    List<Axis> varied =
-        sweep.grid().axes().stream().filter(axis -> axis.values().size() > 1).toList();
-    if (varied.isEmpty() || sweep.isOneLine() || !varied.stream().allMatch(Axis::isOfFaults)) {
+    if (sweep.isOneLine() || !sweep.grid().variesOnlyFaults()) {
       return List.of();
     }
     return points()

@@ -75,6 +75,17 @@ class ShardedFuzzTest extends Sharding {
   }
 
   @Test
+  void eachCommandHasItsOwnDetail() {
+    shard(fuzz(Behaviour.SOUND, "--seeds=4", "--quiet", "--open"), 1, 2);
+    shard(fuzz(Behaviour.SOUND, "--seeds=4", "--verbose"), 2, 2);
+    shell = shell.concise();
+
+    assertThat(merge("--quiet").out()).startsWith("PASS").hasLineCount(1);
+    assertThat(merge("--verbose").out()).startsWith("PASS  sound  4 seeds in ");
+    assertThat(merge().out()).startsWith("PASS").doesNotContain("sound  4 seeds in ");
+  }
+
+  @Test
   void theOrderOfPartsAndOfOptionsDoesNotMatter() {
     shard(fuzz(Behaviour.SOUND, "--seeds", "10", "--max-undecided", "5%"), 1, 2);
     shard(fuzz(Behaviour.SOUND, "--jobs=1", "--max-undecided=5%", "--seeds=10"), 2, 2);

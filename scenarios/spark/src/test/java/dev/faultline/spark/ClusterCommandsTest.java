@@ -7,6 +7,7 @@ import dev.faultline.cli.command.run.SweepCommand;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.spark.FragileProtocol.Mode;
 import dev.faultline.spark.Project.Output;
@@ -295,7 +296,7 @@ class ClusterCommandsTest {
                 folder,
                 "faultline",
                 "9.9",
-                Map.of(),
+                Map.of(VerbosityOptions.VARIABLE, "1"),
                 interruption,
                 CommandListener.NONE));
     return new Output(code, out.toString(), err.toString());

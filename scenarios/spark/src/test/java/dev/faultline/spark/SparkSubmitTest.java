@@ -127,8 +127,15 @@ class SparkSubmitTest {
 
   @Test
   void aSweepOfALibraryScenarioIsThatOfOneMachine() throws Exception {
+    // Without -v, the lines of progress depend on the time taken.
     List<String> command =
-        List.of("sweep", "raft/leader-crashes", "--vary=system.nodes=3,5", "--jobs=1", "--out=out");
+        List.of(
+            "sweep",
+            "raft/leader-crashes",
+            "--vary=system.nodes=3,5",
+            "--jobs=1",
+            "--out=out",
+            "-v");
     Output alone = onOneMachine(command);
     Map<String, String> expected = project.takeResults();
 

@@ -17,7 +17,17 @@ import picocli.CommandLine.Spec;
 public final class ShardOption {
   /** The options that concern only one machine or its output. Parts do not store them. */
   private static final List<String> LOCAL =
-      List.of("--shard", "--jobs", "--out", "--classpath", "--json", "--junit-xml", "--no-files");
+      List.of(
+          "--shard",
+          "--jobs",
+          "--out",
+          "--classpath",
+          "--json",
+          "--junit-xml",
+          "--no-files",
+          "--verbose",
+          "--quiet",
+          "--open");
 
   @Option(
       names = "--shard",

@@ -165,8 +165,13 @@ public final class SweepFolder implements SweepStore {
     files.update(path.resolve("sweep.csv"), new SweepCsvTable(report.result()).csv());
     files.update(path.resolve("sweep.json"), SweepJson.of(report));
     List<String> charts = draw(report, complaints);
-    files.update(path.resolve("sweep.md"), SweepMarkdown.of(report, charts));
+    files.update(markdown(), SweepMarkdown.of(report, charts));
     return charts.stream().findFirst().map(name -> path.resolve(name + ".png"));
+  }
+
+  /** Returns the page with all tables and charts, which {@link #write} writes. */
+  public Path markdown() {
+    return path.resolve("sweep.md");
   }
 
   /** Returns the goodput chart, which {@link #write} draws if the runs have faults. */

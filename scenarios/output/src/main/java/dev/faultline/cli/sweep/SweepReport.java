@@ -196,6 +196,15 @@ public record SweepReport(
 
   /** Returns the footnotes of the table. */
   List<String> notes() {
+    return notes(hasPartialOutages());
+  }
+
+  /** Returns the footnotes that limit what the sweep shows. */
+  List<String> caveats() {
+    return notes(/* explainsOutages= */ false);
+  }
+
+  private List<String> notes(boolean explainsOutages) {
     List<String> notes = new ArrayList<>();
     Sweep sweep = result.sweep();
     ClientLoadDiagnostics.inAll(neverStarted())
@@ -205,7 +214,7 @@ public record SweepReport(
                 .withRemedy("unless the system is saturated, set workload.open to unlimited"))
         .filter(behind -> ofRuns.policy().severity(behind) != Severity.IGNORED)
         .ifPresent(behind -> notes.add(behind.toString()));
-    if (hasPartialOutages()) {
+    if (explainsOutages) {
       notes.add("under outages, " + OutageExtent.LEGEND);
     }
     if (sweep.points().stream().map(Point::scenario).anyMatch(SweepReport::hasSloInClosedLoop)) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Formats the one-screen terminal summary of a sweep. */
+/** Formats the summary of a sweep with {@code --verbose}. */
 public final class SweepSummary {
   private static final int MAX_ROWS = 20;
 
@@ -97,16 +97,20 @@ public final class SweepSummary {
   }
 
   private static void table(SweepSummaryTable table, Rows rows, Ink ink) {
+    writeLines(table, rows, ink);
+    rows.gap();
+  }
+
+  static void writeLines(SweepSummaryTable table, Rows rows, Ink ink) {
     List<String> lines = table.aligned();
     rows.line(2, ink.faint(lines.getFirst()));
     lines.stream().skip(1).limit(MAX_ROWS).forEach(line -> rows.line(2, line));
     if (lines.size() > MAX_ROWS + 1) {
       rows.line(2, "and " + NumberFormats.count(lines.size() - 1L - MAX_ROWS) + " more");
     }
-    rows.gap();
   }
 
-  private static String verdict(SweepReport report, Ink ink, boolean failsOnMiss) {
+  static String verdict(SweepReport report, Ink ink, boolean failsOnMiss) {
     SweepResult result = report.result();
     if (result.hasUnexpected(Standing.BROKEN)) {
       return ink.bad("VIOLATION");

@@ -4,7 +4,6 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
-import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.SweepView;
 import dev.faultline.reports.TabulatedMetrics;
 import dev.faultline.reports.WorstSloGateMeasurement;
@@ -319,17 +318,15 @@ record SweepSummaryTable(List<List<String>> rows) {
       return Collections.nCopies(MEASURES.size(), NONE);
     }
     return List.of(
-        time(point.latency(50)),
-        time(point.latency(99)),
-        time(point.latency(99.9)),
+        time(point.latency(50).middle()),
+        time(point.latency(99).middle()),
+        time(point.latency(99.9).middle()),
         NumberFormats.percent(point.availability().middle(), Rounding.DOWN),
         point.outage().high() == 0 ? NONE : point.outageExtent().inWords());
   }
 
-  private static String time(SeedSpread nanos) {
-    return Double.isFinite(nanos.middle())
-        ? NumberFormats.duration(Math.round(nanos.middle()))
-        : FAILED;
+  static String time(double nanos) {
+    return Double.isFinite(nanos) ? NumberFormats.duration(Math.round(nanos)) : FAILED;
   }
 
   /** Formats the rows for a terminal, with the figures right-aligned. */

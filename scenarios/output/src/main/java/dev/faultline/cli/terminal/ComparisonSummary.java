@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Formats the terminal summary of {@code compare}. */
+/** Formats the summary of {@code compare} with {@code --verbose}. */
 public final class ComparisonSummary {
   private ComparisonSummary() {}
 

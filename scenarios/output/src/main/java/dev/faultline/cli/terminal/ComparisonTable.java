@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,6 +49,71 @@ public final class ComparisonTable {
   }
 
   public static String of(List<Side> sides, Ink ink) {
+    ComparisonTable table = withAllColumns(sides, ink);
+    boolean hasMore =
+        table.cells.getFirst().size() > ABOVE.size() + 1
+            || sides.stream().anyMatch(side -> !side.run().uncheckedProblems().isEmpty());
+    return table.text(table.width() + GAP <= (hasMore ? WIDTH_WITH_MORE : WIDTH));
+  }
+
+  /** Adds the table with the limits of its figures, and without the columns that say least. */
+  static void writeConcise(Rows rows, List<Side> sides, Ink ink) {
+    ComparisonTable table = withAllColumns(sides, ink);
+    table.removeColumns(column -> column.get(1).equals("max"));
+    table.removeColumns(column ->
+        column.stream().skip(2).allMatch(cell -> cell.equals(NONE) || cell.equals("0.0")));
+    table.addLimits();
+    for (String cost : List.of("syncs", "messages")) {
+      if (table.width() > Rows.WIDTH) {
+        table.removeColumns(column -> column.getFirst().equals(cost));
+      }
+    }
+    table.cells.removeIf(row -> row.stream().allMatch(String::isEmpty));
+    table
+        .text(table.width() <= Rows.WIDTH)
+        .lines()
+        .forEach(line -> rows.line(0, line.stripTrailing()));
+    legend(sides).ifPresent(legend -> rows.line(GAP, ink.faint(legend)));
+  }
+
+  private static Optional<String> legend(List<Side> sides) {
+    List<String> parts = new ArrayList<>();
+    if (sides.stream().anyMatch(side -> side.measures().availability().share() < 1)) {
+      parts.add("latency is that of successful operations");
+    }
+    if (sides.stream().anyMatch(side -> side.longestOutage().isPartial())) {
+      parts.add("an outage's % is the share of the load it hit");
+    }
+    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
+  }
+
+  /** Removes columns of figures; the test is given the cells of one, from the top. */
+  private void removeColumns(Predicate<List<String>> isLeftOut) {
+    for (int i = cells.getFirst().size() - 2; i > 0; i--) {
+      int column = i;
+      if (isLeftOut.test(cells.stream().map(row -> row.get(column)).toList())) {
+        cells.forEach(row -> row.remove(column));
+      }
+    }
+  }
+
+  private void addLimits() {
+    List<String> row = new ArrayList<>(Collections.nCopies(cells.getFirst().size(), ""));
+    for (GateLimit limit :
+        GateLimit.common(sides.stream().map(side -> side.run().scenario()).toList())) {
+      int column =
+          limit.figure().equals(GateLimit.AVAILABILITY)
+              ? cells.getFirst().indexOf("available")
+              : cells.get(1).indexOf(limit.figure());
+      if (column > 0) {
+        row.set(0, "limit");
+        row.set(column, limit.cell());
+      }
+    }
+    cells.add(2, row);
+  }
+
+  private static ComparisonTable withAllColumns(List<Side> sides, Ink ink) {
     ComparisonTable table = new ComparisonTable(ink, sides);
     List<String> levels =
         sides.stream()
@@ -83,7 +149,7 @@ public final class ComparisonTable {
               Optional.of(
                   FaultTime.worst(verb, faultTimes(side)).inWords(NumberFormats::duration)));
     }
-    return table.text();
+    return table;
   }
 
   private static Stream<FaultTime> faultTimes(Side side) {
@@ -181,19 +247,23 @@ public final class ComparisonTable {
     return run.asExpected() ? word + ", as expected" : word;
   }
 
-  private String text() {
+  private int[] widths() {
     int[] widths = new int[cells.getFirst().size()];
     for (List<String> row : cells) {
       for (int i = 0; i < row.size(); i++) {
         widths[i] = Math.max(widths[i], row.get(i).length());
       }
     }
-    int all = GAP + IntStream.of(widths).map(width -> width + GAP).sum();
-    // If the table is too wide, each name gets a line of its own.
-    boolean hasMore =
-        widths.length > ABOVE.size() + 1
-            || sides.stream().anyMatch(side -> !side.run().uncheckedProblems().isEmpty());
-    boolean inline = all <= (hasMore ? WIDTH_WITH_MORE : WIDTH);
+    return widths;
+  }
+
+  private int width() {
+    return IntStream.of(widths()).map(width -> width + GAP).sum();
+  }
+
+  /** Unless the names are {@code inline}, each gets a line of its own. */
+  private String text(boolean inline) {
+    int[] widths = widths();
     widths[0] = inline ? widths[0] : GAP;
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < cells.size(); i++) {

@@ -23,10 +23,10 @@ final class LeaderChanges {
 
   /** Returns whether the fault hit only the node that led when it began. */
   boolean isOfLeader(FaultSpan fault) {
-    return fault.effectKind().haltsNodes() && fault.nodes().size() == 1 && hitsLeader(fault);
+    return fault.effectKind().haltsNodes() && fault.nodes().size() == 1 && hitsLeader(fault, spans);
   }
 
-  private boolean hitsLeader(FaultSpan fault) {
+  static boolean hitsLeader(FaultSpan fault, List<LeaderSpan> spans) {
     return spans.stream()
         .filter(span -> span.from() <= fault.from() && fault.from() <= span.to())
         .anyMatch(span -> fault.nodes().contains(span.node()));
@@ -38,7 +38,7 @@ final class LeaderChanges {
     boolean isSuspect =
         !impact.recover().equals(TimeTo.NO_DIP)
             || fault.isOrder()
-            || (hitsLeader(fault) && !impact.overlaps());
+            || (hitsLeader(fault, spans) && !impact.overlaps());
     List<LeaderSpan> elected =
         spans.stream()
             .skip(1)

@@ -30,7 +30,7 @@ public final class MetricTable<T> {
 
   /** Returns a heading for each run. Names that do not fit are numbered, and listed in the rows. */
   static List<String> headings(List<Side> sides, Rows rows) {
-    if (sides.stream().mapToInt(side -> side.name().length() + 2).sum() <= ROOM_FOR_NAMES) {
+    if (namesFit(sides)) {
       return sides.stream().map(Side::name).toList();
     }
     List<String> headings = new ArrayList<>();
@@ -39,6 +39,10 @@ public final class MetricTable<T> {
       rows.whole(headings.getLast(), side.name());
     }
     return headings;
+  }
+
+  static boolean namesFit(List<Side> sides) {
+    return sides.stream().mapToInt(side -> side.name().length() + 2).sum() <= ROOM_FOR_NAMES;
   }
 
   /** Adds a column, unless it is empty for every item. */

@@ -172,7 +172,7 @@ final class MetricsPrinter {
     return rows.sentences("lower bounds", bounds).toString();
   }
 
-  private static List<Metric> applicableFigures(List<Measurements> runs) {
+  static List<Metric> applicableFigures(List<Measurements> runs) {
     return MetricSpreadOverSeeds.figuresOf(
         runs.stream().map(Measurements::withoutInapplicable).toList());
   }
@@ -188,7 +188,7 @@ final class MetricsPrinter {
     }
   }
 
-  private static List<String> stoppedEarly(RunResult result) {
+  static List<String> stoppedEarly(RunResult result) {
     return result.end() < result.duration()
         ? List.of("the figures end at " + NumberFormats.moment(result.end()))
         : List.of();

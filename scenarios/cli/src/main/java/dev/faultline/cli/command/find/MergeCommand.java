@@ -7,6 +7,7 @@ import dev.faultline.cli.shard.ShardableCommand;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.FamilyOptions;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,6 +69,11 @@ public final class MergeCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "prints the results as one JSON object")
   private boolean json;
+
+  @Option(names = "--open", description = "opens in the browser what fuzz or sweep would")
+  private boolean open;
+
+  @Mixin private VerbosityOptions verbosity;
 
   @Mixin private ClassPathOption classPath;
 
@@ -142,8 +148,20 @@ public final class MergeCommand implements Callable<Integer> {
     if (json) {
       words.add("--json");
     }
+    if (open) {
+      words.add("--open");
+    }
+    words.addAll(verbosityOptions());
     words.addAll(FamilyOptions.programArguments(spec, List.of()));
     return classPath.appendedTo(words);
+  }
+
+  private List<String> verbosityOptions() {
+    return switch (verbosity.in(environment)) {
+      case QUIET -> List.of("--quiet");
+      case NORMAL -> List.of();
+      case VERBOSE -> List.of("--verbose");
+    };
   }
 
   private static ScenarioException damaged(ShardManifestSet parts) {

@@ -3,20 +3,27 @@ package dev.faultline.cli.command.run;
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.cli.record.ComparisonJson;
 import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.SeedConverter;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.ComparisonSummary;
+import dev.faultline.cli.terminal.ConciseComparisonSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.comparison.ComparedScenarios.Loaded;
+import dev.faultline.comparison.ComparisonAsSweep;
 import dev.faultline.comparison.Measures;
+import dev.faultline.comparison.RankedFigure;
 import dev.faultline.comparison.SharedComparisonConditions;
 import dev.faultline.comparison.Side;
 import dev.faultline.diagnostic.Diagnostics;
@@ -25,8 +32,10 @@ import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.reports.Charts;
+import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,7 +64,8 @@ import picocli.CommandLine.Spec;
       "'run --keep-going' gives with these settings, so a fault on a role such as 'leader' hits",
       "the server that has the role in that run.",
       "Latency covers only successful operations, so a system that abandons slow ones looks",
-      "faster. One seed is one sample: try several before you call a system better.",
+      "faster. One seed is one sample, so the first line names a winner only for a large",
+      "difference, and the last is a command for more seeds.",
       "A run that does different work, such as other steps or service times, is marked, and no",
       "winner is named."
     },
@@ -113,8 +124,15 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(names = "--no-files", description = "writes nothing")
   private boolean noFiles;
 
+  @Option(
+      names = "--open",
+      description = "opens report.html, or the page of --watch, in the browser")
+  private boolean open;
+
   @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
+
+  @Mixin private VerbosityOptions verbosity;
 
   @Mixin private HangTimeoutOption hangTimeout;
 
@@ -134,6 +152,7 @@ public final class CompareCommand implements Callable<Integer> {
           spec.commandLine(),
           "expected 2 to " + Charts.MOST_COMPARED + " scenarios and variants, got " + count);
     }
+    BrowserLauncher.requireFiles(open, noFiles, spec);
     Protocols protocols = classPath.protocols();
     SequencedMap<String, Loaded> compared =
         new ComparedScenarios(environment::findScenario, protocols)
@@ -145,8 +164,12 @@ public final class CompareCommand implements Callable<Integer> {
       environment.complain("faultline: interrupted before anything could be compared");
       return ExitCode.UNDECIDED;
     }
-    String command = ShellCommand.of(environment.command(), classPath, words(sides));
+    String command = ShellCommand.of(environment.command(), classPath, words(seed(sides)));
     String result = ComparisonJson.of(sides, Optional.empty(), environment.version(), command);
+    environment.listener().onFigures(() -> MainFigures.of(sides));
+    if (!json && verbosity.in(environment) != Verbosity.VERBOSE) {
+      return reportConcisely(sides, result, protocols);
+    }
     environment.print(json ? result : ComparisonSummary.of(sides, notes, environment.ink()));
     if (json) {
       for (Side side : sides) {
@@ -156,8 +179,83 @@ public final class CompareCommand implements Callable<Integer> {
             .forEach(line -> environment.remark(side.name() + ": " + line));
       }
     }
-    environment.listener().onFigures(() -> MainFigures.of(sides));
-    return finish(sides, result, command, protocols);
+    Rows rows = new Rows(environment.ink());
+    int code = finish(sides, result, protocols, rows, folder -> {});
+    if (!json) {
+      environment.print(rows.whole("replay", command).toString());
+    }
+    return code;
+  }
+
+  private int reportConcisely(List<Side> sides, String result, Protocols protocols) {
+    // The name of a variant already says how it differs.
+    List<String> notes =
+        sides.stream()
+            .limit(scenarios.size())
+            .flatMap(side -> ownSections(sides.getFirst(), side).stream())
+            .toList();
+    SummaryLayout summary =
+        ConciseComparisonSummary.of(
+            sides, scenarios.size() + variants.size(), notes, environment.ink());
+    boolean isQuiet = verbosity.in(environment) == Verbosity.QUIET;
+    environment.print(isQuiet ? summary.format(Verbosity.QUIET) : summary.head());
+    int code =
+        finish(
+            sides,
+            result,
+            protocols,
+            new Rows(environment.ink()),
+            folder ->
+                page(folder)
+                    .ifPresentOrElse(
+                        page -> summary.next("Report", page.toString()),
+                        () -> summary.next("Files", folder.toString())));
+    if (!isQuiet) {
+      if (sides.size() == scenarios.size() + variants.size()) {
+        addMoreSeeds(summary, sides, protocols);
+      }
+      environment.print(summary.tail());
+    }
+    return code;
+  }
+
+  /** Adds a sweep of the same scenarios, or else this comparison under another seed. */
+  private void addMoreSeeds(SummaryLayout summary, List<Side> sides, Protocols protocols) {
+    List<String> variations =
+        scenarios.size() > 1
+            ? List.of()
+            : new ComparisonAsSweep(protocols)
+                .variations(
+                    environment.findScenario(scenarios.getFirst()),
+                    settings,
+                    variants,
+                    sides.stream().map(side -> side.run().scenario()).toList());
+    if (variations.isEmpty()) {
+      long next = Math.max(0, seed(sides) + 1);
+      summary.next("Next seed", ShellCommand.of(environment.command(), classPath, words(next)));
+      return;
+    }
+    List<String> words = new ArrayList<>(List.of("sweep", scenarios.getFirst()));
+    settings.forEach(each -> words.addAll(List.of("--set", each)));
+    variations.forEach(each -> words.addAll(List.of("--vary", each)));
+    words.addAll(List.of("--seeds", Integer.toString(RankedFigure.SUGGESTED_SEEDS)));
+    summary.next("More seeds", ShellCommand.of(environment.command(), classPath, words));
+  }
+
+  private static Optional<Path> page(Path folder) {
+    return Optional.of(folder.resolve(ReportPage.FILE)).filter(Files::exists);
+  }
+
+  private static long seed(List<Side> sides) {
+    return sides.getFirst().run().result().seed();
+  }
+
+  private static Optional<String> ownSections(Side first, Side side) {
+    List<String> own =
+        SharedComparisonConditions.ownSections(first.run().scenario(), side.run().scenario());
+    return own.isEmpty()
+        ? Optional.empty()
+        : Optional.of(side.name() + ": its own " + String.join(", ", own));
   }
 
   private List<Side> run(
@@ -165,7 +263,6 @@ public final class CompareCommand implements Callable<Integer> {
     List<Side> sides = new ArrayList<>();
     for (Map.Entry<String, Loaded> entry : compared.entrySet()) {
       String name = entry.getKey();
-      Scenario scenario = entry.getValue().scenario();
       Optional<CompletedRun> run = run(name, entry.getValue(), protocols);
       if (run.isEmpty()) {
         if (sides.isEmpty()) {
@@ -175,13 +272,10 @@ public final class CompareCommand implements Callable<Integer> {
         continue;
       }
       CompletedRun first = sides.isEmpty() ? run.get() : sides.getFirst().run();
-      List<String> own = SharedComparisonConditions.ownSections(first.scenario(), scenario);
-      if (!own.isEmpty()) {
-        notes.add(name + ": its own " + String.join(", ", own));
-      }
       sides.add(
           new Side(name, run.get(), Measures.of(run.get(), protocols))
               .comparedWith(first, protocols));
+      ownSections(sides.getFirst(), sides.getLast()).ifPresent(notes::add);
     }
     return sides;
   }
@@ -205,21 +299,27 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  /** Writes the comparison's files, prints their location and returns the exit code. */
-  private int finish(List<Side> sides, String result, String command, Protocols protocols) {
+  /**
+   * Writes the comparison's files and returns the exit code.
+   *
+   * @param rows receives the list of files
+   * @param onWritten receives their folder
+   */
+  private int finish(
+      List<Side> sides, String result, Protocols protocols, Rows rows, Consumer<Path> onWritten) {
     List<Integer> codes = new ArrayList<>();
     sides.forEach(side -> codes.add(ExitCode.of(side.run())));
     if (sides.size() < scenarios.size() + variants.size()) {
       codes.add(ExitCode.UNDECIDED);
     }
-    Rows rows = new Rows(environment.ink());
     if (!noFiles) {
       CompletedRun first = sides.getFirst().run();
       Path folder =
           RunFolder.ofScenario(out, first.scenario().name())
               .resolve("comparison-seed-" + first.result().seed());
       codes.add(
-          new ComparisonOutputFiles(environment, classPath, protocols, rows)
+          new ComparisonOutputFiles(
+                  environment, classPath, protocols, rows, onWritten.andThen(this::openPage))
               .write(
                   folder,
                   title(sides),
@@ -228,10 +328,13 @@ public final class CompareCommand implements Callable<Integer> {
                   sides.stream().map(Side::name).toList(),
                   result));
     }
-    if (!json) {
-      environment.print(rows.whole("replay", command).toString());
-    }
     return ExitCode.mostSevere(codes);
+  }
+
+  private void openPage(Path folder) {
+    if (open && !watch.isSet()) {
+      page(folder).ifPresent(page -> BrowserLauncher.show(page, environment));
+    }
   }
 
   /** Joins the names of the runs, dropping the first run's name where it prefixes another. */
@@ -243,10 +346,10 @@ public final class CompareCommand implements Callable<Integer> {
         .collect(Collectors.joining(" · "));
   }
 
-  private List<String> words(List<Side> sides) {
+  private List<String> words(long runSeed) {
     List<String> words = new ArrayList<>(List.of("compare"));
     words.addAll(scenarios);
-    words.addAll(List.of("--seed", Long.toString(sides.getFirst().run().result().seed())));
+    words.addAll(List.of("--seed", Long.toString(runSeed)));
     settings.forEach(each -> words.addAll(List.of("--set", each)));
     variants.forEach(each -> words.addAll(List.of("--with", each)));
     return words;

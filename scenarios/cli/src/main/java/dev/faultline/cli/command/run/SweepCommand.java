@@ -9,21 +9,27 @@ import dev.faultline.cli.shard.ShardOption;
 import dev.faultline.cli.shard.ShardOutputWriter;
 import dev.faultline.cli.shard.ShardableCommand;
 import dev.faultline.cli.shard.WorkShard;
+import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ParallelJobLimit;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.sweep.CodeDigest;
+import dev.faultline.cli.sweep.ConciseSweepSummary;
 import dev.faultline.cli.sweep.SweepFolder;
 import dev.faultline.cli.sweep.SweepJson;
 import dev.faultline.cli.sweep.SweepReport;
 import dev.faultline.cli.sweep.SweepSummary;
 import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.diagnostic.Severity;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.sweep.Point;
 import dev.faultline.sweep.Standing;
@@ -77,10 +83,13 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   private static final int MAX_WARNINGS = 5;
 
   /**
-   * How long a sweep with {@code --json} waits before it prints progress. Scripts often merge
-   * stdout and stderr, so a short sweep should print only its JSON.
+   * How long a sweep waits before it prints progress into a pipe. Scripts often merge stdout and
+   * stderr, so a short sweep should print only its result.
    */
-  private static final Duration QUIET_FOR_JSON = Duration.ofSeconds(10);
+  private static final Duration PROGRESS_DELAY = Duration.ofSeconds(10);
+
+  private static final Duration PROGRESS_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration NEVER = Duration.ofNanos(Long.MAX_VALUE);
 
   private final CliEnvironment environment;
   private final Optional<RemoteExecutionCluster> cluster;
@@ -103,6 +112,11 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   @Option(names = "--no-files", description = "writes no files and reuses no earlier results")
   private boolean noFiles;
 
+  @Option(
+      names = "--open",
+      description = "opens the main chart, or the page of --watch, in the browser")
+  private boolean open;
+
   @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
 
@@ -110,6 +124,8 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
       names = "--fail-on-miss",
       description = "exits with 1 when any run misses a gate, as run does; for CI")
   private boolean failOnMiss;
+
+  @Mixin private VerbosityOptions verbosity;
 
   @Mixin private HangTimeoutOption hangTimeout;
 
@@ -193,6 +209,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   private void announce(Diagnostics known) {
     beforeRuns = known;
     known.all().stream()
+        .filter(each -> isAnnounced(known.policy().severity(each)))
         .sorted(Comparator.comparing(known.policy()::severity))
         .collect(Collectors.groupingBy(Diagnostic::id, LinkedHashMap::new, Collectors.toList()))
         .values()
@@ -202,12 +219,21 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
         .forEach(environment::remark);
   }
 
+  private boolean isAnnounced(Severity severity) {
+    return switch (verbosity.in(environment)) {
+      case QUIET -> severity == Severity.ERROR;
+      case NORMAL -> json || severity != Severity.NOTE;
+      case VERBOSE -> true;
+    };
+  }
+
   private void validateLimits() {
     if (jobs < 1 || jobs > MAX_JOBS) {
       throw new ParameterException(
           spec.commandLine(), "--jobs: expected a number from 1 to " + MAX_JOBS + ", got " + jobs);
     }
     hangTimeout.duration();
+    BrowserLauncher.requireFiles(open, noFiles, spec);
   }
 
   private String codeDigest() throws IOException {
@@ -215,7 +241,13 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   }
 
   private SweepProgressReporter log() {
-    return new SweepProgressReporter(environment, json ? QUIET_FOR_JSON : Duration.ZERO);
+    return switch (verbosity.in(environment)) {
+      case QUIET -> new SweepProgressReporter(environment, NEVER, NEVER);
+      case NORMAL -> new SweepProgressReporter(environment, PROGRESS_DELAY, PROGRESS_INTERVAL);
+      case VERBOSE ->
+          new SweepProgressReporter(
+              environment, json ? PROGRESS_DELAY : Duration.ZERO, Duration.ZERO);
+    };
   }
 
   /** Runs the sweep, or takes its runs from the folders of its shards, and reports it. */
@@ -278,16 +310,13 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
 
   private void report(SweepReport report, SweepRunner runner, Optional<SweepFolder> folder)
       throws IOException {
-    environment.print(
-        json
-            ? SweepJson.of(report)
-            : SweepSummary.of(report, environment.ink(), failOnMiss).toString());
     environment.listener().onFigures(() -> SweepSummary.mainFigures(report.result()));
-    if (folder.isPresent()) {
-      String files = write(report, runner, folder.get());
-      environment.listener().onFolder(folder.get().path());
-      environment.print(json ? "" : files);
+    if (json || verbosity.in(environment) == Verbosity.VERBOSE) {
+      reportInFull(report, runner, folder);
+    } else {
+      reportConcisely(report, folder);
     }
+    folder.ifPresent(written -> environment.listener().onFolder(written.path()));
     runner
         .unended()
         .ifPresent(stuck ->
@@ -296,6 +325,39 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
                     + FuzzFailureFormatter.of(stuck.hang()).strip()
                     + "\n\n  replay  "
                     + replay(stuck.run())));
+  }
+
+  private void reportInFull(SweepReport report, SweepRunner runner, Optional<SweepFolder> folder)
+      throws IOException {
+    environment.print(
+        json
+            ? SweepJson.of(report)
+            : SweepSummary.of(report, environment.ink(), failOnMiss).toString());
+    if (folder.isPresent()) {
+      String files = write(report, runner, folder.get());
+      environment.print(json ? "" : files);
+    }
+  }
+
+  private void reportConcisely(SweepReport report, Optional<SweepFolder> folder)
+      throws IOException {
+    SummaryLayout summary =
+        ConciseSweepSummary.of(
+            report,
+            environment.ink(),
+            failOnMiss,
+            seeds ->
+                options.commandWithSeeds(environment.command(), report.result().sweep(), seeds));
+    boolean isQuiet = verbosity.in(environment) == Verbosity.QUIET;
+    environment.print(isQuiet ? summary.format(Verbosity.QUIET) : summary.head());
+    if (folder.isPresent()) {
+      if (environment.isCancelled()) {
+        summary.next("Resume", "repeat the command");
+      }
+      writeFiles(report, folder.get()).ifPresent(chart -> summary.next("Chart", chart.toString()));
+      summary.next("Report", folder.get().markdown().toString());
+    }
+    environment.print(isQuiet ? "" : summary.tail());
   }
 
   /** Writes the files and returns the rows that list them. */
@@ -308,12 +370,19 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     if (environment.isCancelled()) {
       rows.row("interrupted", "repeat the command to resume");
     }
-    folder
-        .write(report, environment::complain)
-        .ifPresent(picture -> rows.whole("picture", picture.toString()));
+    writeFiles(report, folder).ifPresent(picture -> rows.whole("picture", picture.toString()));
     folder.goodput().ifPresent(picture -> rows.whole("over time", picture.toString()));
     rows.row("own figures", folder.figures().stream().map(Path::toString).toList());
     return rows.whole("files", folder.path().toString()).toString();
+  }
+
+  /** Returns the main chart, if there is one. */
+  private Optional<Path> writeFiles(SweepReport report, SweepFolder folder) throws IOException {
+    Optional<Path> chart = folder.write(report, environment::complain);
+    if (open && !watch.isSet()) {
+      BrowserLauncher.show(chart.orElseGet(folder::markdown), environment);
+    }
+    return chart;
   }
 
   private String replay(Sweep.Run run) {

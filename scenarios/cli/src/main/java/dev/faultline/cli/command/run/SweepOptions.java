@@ -121,7 +121,7 @@ final class SweepOptions {
   }
 
   private void requireWithinRunLimit(BigInteger runs) {
-    if (runs.compareTo(BigInteger.valueOf(yes ? MAX_RUNS : MAX_WITHOUT_YES)) > 0) {
+    if (runs.compareTo(BigInteger.valueOf(maxRuns())) > 0) {
       String count =
           runs.bitLength() < Long.SIZE ? NumberFormats.count(runs.longValue()) : "over 10^18";
       throw new ParameterException(
@@ -138,10 +138,27 @@ final class SweepOptions {
 
   /** Returns the command that repeats this sweep, without options that affect no result. */
   String command(String program) {
+    return command(program, seeds);
+  }
+
+  /** Returns the command of this sweep under a number of seeds, unless it has too many runs. */
+  Optional<String> commandWithSeeds(String program, Sweep sweep, int count) {
+    long first = sweep.seeds().first();
+    String more = seeds.contains("..") ? first + ".." + (first + count - 1) : String.valueOf(count);
+    return (long) sweep.points().size() * count > maxRuns()
+        ? Optional.empty()
+        : Optional.of(command(program, more));
+  }
+
+  private int maxRuns() {
+    return yes ? MAX_RUNS : MAX_WITHOUT_YES;
+  }
+
+  private String command(String program, String seedsArgument) {
     List<String> words = new ArrayList<>(List.of("sweep", scenario));
     varied.forEach(each -> words.addAll(List.of("--vary", each)));
     settings.forEach(each -> words.addAll(List.of("--set", each)));
-    words.addAll(List.of("--seeds", seeds));
+    words.addAll(List.of("--seeds", seedsArgument));
     if (at != null) {
       words.addAll(List.of("--at", at));
     }

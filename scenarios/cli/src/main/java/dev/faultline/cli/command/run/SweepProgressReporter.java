@@ -20,15 +20,17 @@ final class SweepProgressReporter implements SweepRunner.Listener {
   private static final int MAX_LINES = 100;
 
   private final CliEnvironment environment;
-  private final Duration quiet;
-  private final long began = System.nanoTime();
+  private final Duration interval;
+  private long since = System.nanoTime();
+  private Duration wait;
   private long total;
   private long done;
 
-  /** Creates a log that prints no line until {@code quiet} has elapsed. */
-  SweepProgressReporter(CliEnvironment environment, Duration quiet) {
+  /** Creates a log that prints no line until {@code quiet} has elapsed, then one an interval. */
+  SweepProgressReporter(CliEnvironment environment, Duration quiet, Duration interval) {
     this.environment = environment;
-    this.quiet = quiet;
+    this.wait = quiet;
+    this.interval = interval;
   }
 
   @Override
@@ -61,7 +63,9 @@ final class SweepProgressReporter implements SweepRunner.Listener {
   }
 
   private void print(String detail) {
-    if (!environment.interactive() && System.nanoTime() - began >= quiet.toNanos()) {
+    if (!environment.interactive() && System.nanoTime() - since >= wait.toNanos()) {
+      since = System.nanoTime();
+      wait = interval;
       environment.complain(PREFIX + done + " of " + NumberFormats.count(total, "run") + detail);
     }
   }

@@ -1,0 +1,90 @@
+package dev.faultline.comparison;
+
+import dev.faultline.comparison.RankedFigure.Sample;
+import dev.faultline.scenario.form.WordListFormatter;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A difference between systems that seeds alone do not explain: each of those ahead is better in
+ * the figure than each of those behind.
+ *
+ * @param coversAll whether every system is ahead or behind
+ */
+public record Lead<T>(RankedFigure figure, List<T> ahead, List<T> behind, boolean coversAll) {
+  private static final int MAX_NAMES = 3;
+
+  /** Returns the lead in the most important figure that has one. */
+  public static <T> Optional<Lead<T>> among(List<T> systems, Function<T, List<Sample>> samples) {
+    List<Entry<T>> entries =
+        systems.stream().map(system -> new Entry<>(system, samples.apply(system))).toList();
+    if (entries.size() < 2 || entries.stream().anyMatch(entry -> entry.seeds().isEmpty())) {
+      return Optional.empty();
+    }
+    return Stream.of(RankedFigure.values())
+        .flatMap(figure -> in(figure, entries).stream())
+        .findFirst();
+  }
+
+  private record Entry<T>(T system, List<Sample> seeds) {}
+
+  private static <T> Optional<Lead<T>> in(RankedFigure figure, List<Entry<T>> entries) {
+    List<Entry<T>> sorted =
+        entries.stream()
+            .sorted(Comparator.comparingDouble(entry -> figure.cost(entry.seeds())))
+            .toList();
+    int size = sorted.size();
+    for (int split = 1; split < size; split++) {
+      if (separates(figure, sorted.subList(0, split).reversed(), sorted.subList(split, size))) {
+        return Optional.of(of(figure, sorted.subList(0, split), sorted.subList(split, size), true));
+      }
+    }
+    // The ends of a gradual series can differ although no two neighbours do.
+    List<Entry<T>> best = sorted.subList(0, 1);
+    List<Entry<T>> behind =
+        sorted.stream().filter(entry -> separates(figure, best, List.of(entry))).toList();
+    return behind.isEmpty() ? Optional.empty() : Optional.of(of(figure, best, behind, false));
+  }
+
+  private static <T> boolean separates(
+      RankedFigure figure, List<Entry<T>> ahead, List<Entry<T>> behind) {
+    return ahead.stream()
+        .allMatch(
+            one -> behind.stream().allMatch(other -> figure.separates(one.seeds(), other.seeds())));
+  }
+
+  private static <T> Lead<T> of(
+      RankedFigure figure, List<Entry<T>> ahead, List<Entry<T>> behind, boolean coversAll) {
+    return new Lead<>(
+        figure,
+        ahead.stream().map(Entry::system).toList(),
+        behind.stream().map(Entry::system).toList(),
+        coversAll);
+  }
+
+  /** Returns a clause such as {@code p2c has a lower p99 than the others}. */
+  public String inWords(Function<T, String> name) {
+    return names(ahead.stream().map(name).toList())
+        + (ahead.size() == 1 ? " has " : " have ")
+        + figure.advantage()
+        + " than "
+        + (coversAll && behind.size() > 1
+            ? "the others"
+            : names(behind.stream().map(name).toList()));
+  }
+
+  /** Joins the first names, and counts the others: {@code a, b and 3 others}. */
+  public static String names(List<String> names) {
+    List<String> shown = new ArrayList<>(names);
+    if (names.size() > MAX_NAMES) {
+      shown.subList(MAX_NAMES - 1, names.size()).clear();
+      shown.add(NumberFormats.count(names.size() - shown.size(), "other"));
+    }
+    return WordListFormatter.all(shown);
+  }
+}
