@@ -17,7 +17,7 @@ public record DefaultTally(Flaw flaw, List<Encounter> encounters) {
   }
 
   /** Returns the search for the flaw in each campaign, up to the first failure. */
-  Tally hunts() {
+  public Tally hunts() {
     return new Tally(flaw, Search.RANDOM, encounters.stream().map(Encounter::hunt).toList());
   }
 

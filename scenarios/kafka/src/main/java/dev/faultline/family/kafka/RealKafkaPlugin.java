@@ -7,6 +7,8 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.ForegroundRunner;
 import dev.faultline.cli.support.RealSystemPlugin;
+import dev.faultline.cli.support.ResultPrinter;
+import dev.faultline.cli.terminal.ConciseRunSummary;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.MetricTable;
 import dev.faultline.cli.terminal.Rows;
@@ -27,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /** Runs a scenario on real Kafka, and prints its summary and a comparison with the model. */
@@ -75,24 +78,41 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
                 onRealKafka.withDiagnostics(known), request.hangTimeout(), logs, runner::announce)
             .run();
 
-    Rows rows = new Rows(environment.ink()).gap();
-    rows.row(
-        "real system",
-        "the figures above are those of Kafka "
-            + kafka.version()
-            + ", with the settings that the model simulates; the invariants of the model are not checked");
-    rows.gap();
     OutcomeComparison comparison =
         new OutcomeComparison(
             model.stream().map(RunOutcome::of).toList(), List.of(RunOutcome.of(real.result())));
-    writeComparison(comparison, kafka, rows, environment.ink());
-    if (!comparison.differences().isEmpty()) {
-      rows.items("possible cause", possibleCauses(both, real.result()));
-    }
-    rows.gap();
-    logs.ifPresent(writer -> rows.whole("logs", writer.folder().toString()));
-    environment.print(RunSummaryFormatter.of(real, environment.ink()) + rows);
+    Ink ink = environment.ink();
+    Consumer<Rows> besideModel =
+        rows -> {
+          rows.row(
+              "real system",
+              "the figures above are those of Kafka "
+                  + kafka.version()
+                  + ", with the settings that the model simulates; the invariants of the model are not checked");
+          rows.gap();
+          writeComparison(comparison, kafka, rows, ink);
+          if (!comparison.differences().isEmpty()) {
+            rows.items("possible cause", possibleCauses(both, real.result()));
+          }
+        };
+    ResultPrinter printer =
+        new ResultPrinter(environment, request.verbosity())
+            .summary(
+                () ->
+                    new ConciseRunSummary(real, ink, /* isAsWritten= */ false)
+                        .withEvidence(Optional.empty())
+                        .evidence(besideModel),
+                () -> verboseSummary(real, besideModel, ink));
+    logs.ifPresent(writer -> printer.next().add("logs", writer.folder().toString()));
+    printer.next().replay(request.replay(), /* isNeeded= */ !real.asExpected());
+    printer.finish();
     return ExitCode.of(real);
+  }
+
+  private static String verboseSummary(CompletedRun real, Consumer<Rows> besideModel, Ink ink) {
+    Rows rows = new Rows(ink).gap();
+    besideModel.accept(rows);
+    return RunSummaryFormatter.of(real, ink) + rows.gap();
   }
 
   private static List<String> possibleCauses(RealKafkaScenario scenario, RunResult real) {

@@ -7,6 +7,7 @@ import dev.faultline.cli.support.CommandListener;
 import dev.faultline.cli.support.InterruptHandler;
 import dev.faultline.cli.support.RealSystemPlugin;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticType;
@@ -56,7 +57,9 @@ class RealKafkaPluginTest {
             ScenarioDiagnostics.of(scenario, TestKafka.PROTOCOLS, List.of(OF_SETTING, OF_MODEL)),
             Path.of("unused"),
             Optional.empty(),
-            Duration.ofMinutes(5));
+            Duration.ofMinutes(5),
+            Verbosity.NORMAL,
+            "faultline run test.yaml --real unused");
 
     int code = new RealKafkaPlugin().run(request, environment(), TestKafka.installation());
 

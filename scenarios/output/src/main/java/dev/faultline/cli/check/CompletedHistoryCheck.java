@@ -215,8 +215,16 @@ public record CompletedHistoryCheck(
   }
 
   public HistoryCheckView view() {
+    return view(notes());
+  }
+
+  /** Returns the view without the notes on how the history was read and searched. */
+  public HistoryCheckView conciseView() {
+    return view(notesOnHistory());
+  }
+
+  private HistoryCheckView view(List<Note> notes) {
     List<HistoryReportView> views = reports.stream().map(this::view).toList();
-    List<Note> notes = notes();
     if (allModels) {
       notes.addFirst(new Note("strongest", describeStrongest()));
     }
@@ -266,6 +274,12 @@ public record CompletedHistoryCheck(
               "the history may have more violations than those shown, also earlier ones"));
     }
     notes.add(new Note("read as", model + " · " + input.format().key()));
+    notes.addAll(notesOnHistory());
+    return notes;
+  }
+
+  private List<Note> notesOnHistory() {
+    List<Note> notes = new ArrayList<>();
     input.scope().ifPresent(scope -> notes.add(new Note("checked", scope)));
     String counts =
         input.outcomes().entrySet().stream()

@@ -7,6 +7,8 @@ import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.terminal.HistoryCheckSummary;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,8 +75,45 @@ public final class HistoryCheckListFormatter {
         + (report.verdict() == Verdict.PASS ? "" : ": " + CompletedHistoryCheck.cause(report));
   }
 
+  /** Returns the default summary: the worst verdict, and then the line of each history. */
+  public SummaryLayout concise(
+      List<HistoryCheckOutcome> outcomes, Optional<CompletedHistoryCheck> worst) {
+    List<CompletedHistoryCheck> checks = HistoryCheckOutcome.completed(outcomes);
+    boolean warned = checks.stream().anyMatch(check -> !check.warnings().isEmpty());
+    String verdict =
+        worst
+            .filter(any -> checks.size() == outcomes.size())
+            .map(
+                check -> HistoryCheckSummary.verdict(ResultJson.word(check.verdict()), warned, ink))
+            .orElse(ink.bad(BAD_INPUT));
+    String answer =
+        NumberFormats.count(outcomes.size())
+            + (outcomes.size() == 1 ? " history: " : " histories: ")
+            + String.join(", ", counts(outcomes));
+    SummaryLayout layout =
+        new SummaryLayout(ink, verdict, answer)
+            .evidence(
+                rows -> outcomes.forEach(outcome -> rows.line(2, line(outcome).stripTrailing())))
+            .evidence(rows -> caveats(rows, checks));
+    explanation(worst).ifPresent(command -> layout.next("Explain", command));
+    return layout;
+  }
+
   /** Returns the counts of the verdicts, the warnings, and how to see the worst in detail. */
   public String total(List<HistoryCheckOutcome> outcomes, Optional<CompletedHistoryCheck> worst) {
+    Rows rows = new Rows(ink).gap().items("histories", counts(outcomes));
+    caveats(rows, HistoryCheckOutcome.completed(outcomes));
+    explanation(worst).ifPresent(command -> rows.whole("explain", command));
+    return rows.toString();
+  }
+
+  private static Optional<String> explanation(Optional<CompletedHistoryCheck> worst) {
+    return worst
+        .filter(check -> check.verdict() != Verdict.PASS)
+        .map(CompletedHistoryCheck::command);
+  }
+
+  private static List<String> counts(List<HistoryCheckOutcome> outcomes) {
     List<CompletedHistoryCheck> checks = HistoryCheckOutcome.completed(outcomes);
     List<String> counts = new ArrayList<>();
     counts.add(count(checks, Verdict.PASS) + " passed");
@@ -83,16 +122,15 @@ public final class HistoryCheckListFormatter {
     if (checks.size() < outcomes.size()) {
       counts.add((outcomes.size() - checks.size()) + " not readable");
     }
-    Rows rows = new Rows(ink).gap().items("histories", counts);
+    return counts;
+  }
+
+  private static void caveats(Rows rows, List<CompletedHistoryCheck> checks) {
     checks.stream()
         .flatMap(check -> check.input().scope().stream())
         .distinct()
         .forEach(scope -> rows.row("checked", scope));
     warnings(checks).forEach(warning -> rows.row("warning", warning));
-    worst
-        .filter(check -> check.verdict() != Verdict.PASS)
-        .ifPresent(check -> rows.whole("explain", check.command()));
-    return rows.toString();
   }
 
   private static long count(List<CompletedHistoryCheck> checks, Verdict verdict) {

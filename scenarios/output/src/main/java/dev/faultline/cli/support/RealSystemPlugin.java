@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -15,6 +16,7 @@ public interface RealSystemPlugin {
    * @param diagnostics those of the scenario on the model, which the summary shows
    * @param installation where the real system is
    * @param out the folder for the results of all scenarios; empty to write nothing
+   * @param replay the command that repeats the run
    */
   record Request(
       Scenario scenario,
@@ -22,7 +24,9 @@ public interface RealSystemPlugin {
       Diagnostics diagnostics,
       Path installation,
       Optional<Path> out,
-      Duration hangTimeout) {}
+      Duration hangTimeout,
+      Verbosity verbosity,
+      String replay) {}
 
   /** Returns the name of the model's protocol. */
   String protocol();

@@ -1,8 +1,10 @@
 package dev.faultline.cli.support;
 
+import dev.faultline.campaign.shrink.MissedGate;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.record.Trace;
 import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.FailureSummary;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
@@ -50,6 +52,19 @@ public final class RunRecorder {
           .recording()
           .map(RunRecording::account);
     }
+  }
+
+  /** Summarizes a run that has a violation. A missed gate has no steps, and needs no recording. */
+  public static FailureSummary failure(
+      FirstRun first, Execution execution, CliEnvironment environment) {
+    CompletedRun run = first.run();
+    Optional<Account> account =
+        environment.isCancelled() || MissedGate.in(run.scenario(), run.result())
+            ? Optional.empty()
+            : account(first, execution, environment);
+    return account
+        .map(recorded -> FailureSummary.of(recorded, run.names()))
+        .orElseGet(() -> FailureSummary.of(run.result(), run.names()));
   }
 
   /** Returns the contents of the folder of a run, which is run again unless it has a recording. */

@@ -7,10 +7,12 @@ import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.execution.FirstDifference;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.OutageExtent;
+import dev.faultline.scenario.Expectation;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** Formats a what-if replay: the recorded run next to the modified one. */
@@ -35,17 +37,73 @@ public final class CounterfactualSummary {
   private final Measures after;
   private final Rows rows;
 
-  private CounterfactualSummary(CompletedRun recorded, CompletedRun modified, Ink ink) {
+  private CounterfactualSummary(CompletedRun recorded, CompletedRun modified, Rows rows, Ink ink) {
     this.ink = ink;
     this.recorded = recorded;
     this.modified = modified;
     this.before = Measures.of(recorded.result());
     this.after = Measures.of(modified.result());
-    this.rows = new Rows(ink);
+    this.rows = rows;
   }
 
   /**
-   * Returns the summary.
+   * Returns the default summary, whose verdict is that of the modified run.
+   *
+   * @param failure is asked if the modified run has a violation
+   */
+  public static SummaryLayout concise(
+      CompletedRun recorded,
+      CompletedRun modified,
+      List<String> whatIf,
+      Supplier<FailureSummary> failure,
+      Ink ink) {
+    String change = "with " + String.join(" ", whatIf) + "; the recorded run " + outcome(recorded);
+    Optional<String> problem =
+        modified.result().violations().stream()
+            .findFirst()
+            .map(first -> FailureSummary.answer(first, modified.names()))
+            .or(() -> modified.result().undecided().stream().findFirst());
+    SummaryLayout layout =
+        new SummaryLayout(ink, verdictWord(modified, ink), problem.orElse(change))
+            .context(
+                recorded.scenario().name()
+                    + ", seed "
+                    + recorded.result().seed()
+                    + (problem.isPresent() ? ", " + change : ""));
+    Expectation expected = modified.scenario().expect();
+    if (!(expected instanceof Expectation.Pass) && !expected.metBy(modified.result())) {
+      layout.context("Expected " + expected.inWords());
+    }
+    boolean hasNoEffect =
+        recorded.result().fingerprint() == modified.result().fingerprint()
+            && Measures.of(recorded.result()).equals(Measures.of(modified.result()));
+    if (hasNoEffect) {
+      layout.context("The change has no effect on this run.");
+    }
+    if (!modified.result().violations().isEmpty()) {
+      failure.get().addTo(layout);
+    }
+    if (!hasNoEffect) {
+      layout.evidence(rows -> new CounterfactualSummary(recorded, modified, rows, ink).measures());
+    }
+    return layout.evidence(rows -> {
+      int inAnswer = modified.result().violations().isEmpty() ? 1 : 0;
+      rows.sentences("undecided", modified.result().undecided().stream().skip(inAnswer).toList());
+      UncheckedProblemPrinter.compared(
+          rows, List.of(RECORDED, MODIFIED), List.of(recorded, modified));
+    });
+  }
+
+  private static String outcome(CompletedRun run) {
+    return switch (run.result().verdict()) {
+      case PASS -> "passed";
+      case VIOLATION -> "violated " + String.join(", ", ComparisonSummary.violatedChecks(run));
+      case UNDECIDED -> "was undecided";
+    };
+  }
+
+  /**
+   * Returns the verbose summary.
    *
    * @param whatIf the changed settings
    * @param parting the first difference; empty if the runs match throughout the fault phase
@@ -56,7 +114,8 @@ public final class CounterfactualSummary {
       List<String> whatIf,
       Optional<FirstDifference> parting,
       Ink ink) {
-    CounterfactualSummary summary = new CounterfactualSummary(recorded, modified, ink);
+    CounterfactualSummary summary =
+        new CounterfactualSummary(recorded, modified, new Rows(ink), ink);
     summary.write(whatIf, parting);
     return summary.rows.toString();
   }
@@ -65,7 +124,6 @@ public final class CounterfactualSummary {
     String seed = "  seed " + recorded.result().seed();
     rows.line(0, ink.strong(recorded.scenario().name()) + seed + "  " + String.join(" ", whatIf));
     rows.gap();
-    line("", RECORDED, MODIFIED, "difference");
     measures();
     rows.gap();
     rows.row("verdict", List.of(verdict(RECORDED, recorded), verdict(MODIFIED, modified)));
@@ -78,6 +136,7 @@ public final class CounterfactualSummary {
   }
 
   private void measures() {
+    line("", RECORDED, MODIFIED, "difference");
     if (recorded.result().readings().isAboutLoad()) {
       latency("latency mean", before.meanLatency(), after.meanLatency());
     }
@@ -173,10 +232,13 @@ public final class CounterfactualSummary {
 
   private String verdict(String name, CompletedRun run) {
     List<String> broken = ComparisonSummary.violatedChecks(run);
-    String word = ComparisonTable.coloured(run, ComparisonTable.verdict(run), ink);
     return Rows.pad(name, LABEL_WIDTH)
-        + word
+        + verdictWord(run, ink)
         + (broken.isEmpty() ? "" : ": " + String.join(", ", broken));
+  }
+
+  private static String verdictWord(CompletedRun run, Ink ink) {
+    return ComparisonTable.coloured(run, ComparisonTable.verdict(run), ink);
   }
 
   private void fingerprints() {

@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.Size;
+import dev.faultline.check.Verdict;
 import dev.faultline.values.NumberFormats;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -12,8 +13,34 @@ public final class ShrinkSummary {
 
   private ShrinkSummary() {}
 
+  /** Returns the default summary; the parameters are those of the verbose one. */
+  public static SummaryLayout concise(
+      Minimal minimal,
+      FailureSummary failure,
+      String replay,
+      Optional<String> goOn,
+      boolean interrupted,
+      Ink ink) {
+    SummaryLayout layout =
+        new SummaryLayout(
+            ink,
+            ink.bad(Verdict.VIOLATION.name()),
+            FailureSummary.answer(minimal.violation(), failure.names()));
+    failure.addTo(layout);
+    layout.evidence(rows -> {
+      rows.row("shrunk from", size(minimal.before())).row("to", size(minimal.after()));
+      if (minimal.hasOnlyFewerFaults()) {
+        rows.row("", "only faults can be removed, because the gate is on the whole load");
+      }
+      cutShort(rows, minimal, interrupted);
+    });
+    layout.next("Reproduce", replay);
+    goOn.ifPresent(command -> layout.next("Shrink more", command));
+    return layout;
+  }
+
   /**
-   * Returns the summary.
+   * Returns the verbose summary.
    *
    * @param file the path of the minimal scenario
    * @param replay the command that runs it
@@ -35,9 +62,7 @@ public final class ShrinkSummary {
     rows.row("after", size(minimal.after()));
     rows.row("steps", steps(minimal));
     rows.row("runs", NumberFormats.count(minimal.runs()));
-    if (minimal.isCutShort()) {
-      rows.row("cut short", interrupted ? "interrupted" : limit(minimal.end()));
-    }
+    cutShort(rows, minimal, interrupted);
     rows.whole("file", file.toString());
     rows.whole("replay", replay);
     goOn.ifPresent(command -> rows.whole("shrink more", command));
@@ -47,6 +72,12 @@ public final class ShrinkSummary {
   /** Returns the summary without a command to resume. */
   public static String of(Minimal minimal, Path file, String replay, Ink ink) {
     return of(minimal, file, replay, Optional.empty(), false, ink);
+  }
+
+  private static void cutShort(Rows rows, Minimal minimal, boolean interrupted) {
+    if (minimal.isCutShort()) {
+      rows.row("cut short", interrupted ? "interrupted" : limit(minimal.end()));
+    }
   }
 
   private static String steps(Minimal minimal) {

@@ -9,8 +9,12 @@ import dev.faultline.cli.check.HistorySource;
 import dev.faultline.cli.check.HistorySourceResolver;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ResultPrinter;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.VerbosityOptions;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.HistoryCheckSummary;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.histories.HistoryInputException;
 import dev.faultline.histories.HistoryReader;
 import dev.faultline.histories.syntax.HistoryInputLimits;
@@ -76,6 +80,8 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Mixin private HistoryCheckOutputFiles files;
 
+  @Mixin private VerbosityOptions verbosity;
+
   @Spec private CommandSpec spec;
 
   public CheckCommand(CliEnvironment environment) {
@@ -98,30 +104,44 @@ public final class CheckCommand implements Callable<Integer> {
     HistoryCheckOutcome outcome =
         check(source, reader, spec.root().commandLine().getParseResult().expandedArgs());
     if (outcome instanceof CompletedHistoryCheck check) {
+      ResultPrinter printer = new ResultPrinter(environment, verbosity.in(environment));
       if (json) {
         environment.print(HistoryCheckJson.of(check, environment.version()));
         check.warnings().forEach(environment::warn);
+      } else {
+        printer.summary(
+            () ->
+                HistoryCheckSummary.concise(
+                    check.conciseView(), check.allModels(), environment.ink()),
+            () ->
+                check.allModels()
+                    ? HistoryCheckSummary.ofAllModels(check.view(), environment.ink())
+                    : HistoryCheckSummary.of(check.view(), environment.ink()));
       }
-      printUnlessJson(
-          check.allModels()
-              ? HistoryCheckSummary.ofAllModels(check.view(), environment.ink())
-              : HistoryCheckSummary.of(check.view(), environment.ink()));
       files.writeJUnitXml(List.of(check), environment.files());
       files.write(check, environment);
-      printUnlessJson(files.present(source, false, environment));
+      files.present(source, false, printer.next(), environment);
+      finish(printer);
     }
     return exitCode(outcome);
   }
 
   private int checkAll(List<HistorySource> sources, HistoryReader reader) throws IOException {
     HistoryCheckListFormatter list = new HistoryCheckListFormatter(sources, environment.ink());
+    Verbosity detail = verbosity.in(environment);
     List<HistoryCheckOutcome> outcomes = new ArrayList<>();
-    for (HistorySource source : sources) {
-      HistoryCheckOutcome outcome = check(source, reader, argumentsForOnly(source));
-      outcomes.add(outcome);
-      printUnlessJson(list.line(outcome));
-      if (outcome instanceof CompletedHistoryCheck check) {
-        files.write(check, environment);
+    try (DelayedProgressBar bar = environment.startTask("checking")) {
+      for (HistorySource source : sources) {
+        HistoryCheckOutcome outcome = check(source, reader, argumentsForOnly(source));
+        outcomes.add(outcome);
+        if (!json && detail == Verbosity.VERBOSE) {
+          environment.print(list.line(outcome));
+        } else {
+          bar.at((double) outcomes.size() / sources.size());
+        }
+        if (outcome instanceof CompletedHistoryCheck check) {
+          files.write(check, environment);
+        }
       }
     }
     List<CompletedHistoryCheck> checks = HistoryCheckOutcome.completed(outcomes);
@@ -135,11 +155,13 @@ public final class CheckCommand implements Callable<Integer> {
         HistoryCheckOutcome.worst(checks.stream().map(CompletedHistoryCheck::verdict).toList());
     Optional<CompletedHistoryCheck> worst =
         checks.stream().filter(check -> check.verdict() == verdict).findFirst();
-    printUnlessJson(list.total(outcomes, worst));
-    files.writeJUnitXml(outcomes, environment.files());
-    if (worst.isPresent()) {
-      printUnlessJson(files.present(worst.get().source(), true, environment));
+    ResultPrinter printer = new ResultPrinter(environment, detail);
+    if (!json) {
+      printer.summary(() -> list.concise(outcomes, worst), () -> list.total(outcomes, worst));
     }
+    files.writeJUnitXml(outcomes, environment.files());
+    worst.ifPresent(check -> files.present(check.source(), true, printer.next(), environment));
+    finish(printer);
     return ExitCode.mostSevere(outcomes.stream().map(CheckCommand::exitCode).toList());
   }
 
@@ -188,9 +210,9 @@ public final class CheckCommand implements Callable<Integer> {
     return words;
   }
 
-  private void printUnlessJson(String text) {
+  private void finish(ResultPrinter printer) {
     if (!json) {
-      environment.print(text);
+      printer.finish();
     }
   }
 }

@@ -14,7 +14,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.terminal.HistoryCheckSummary;
 import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +23,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The output files of {@code check}. It replaces no folder, because one may hold the history. */
 final class HistoryCheckOutputFiles {
@@ -49,10 +48,7 @@ final class HistoryCheckOutputFiles {
 
   /** Rejects contradictory options, and an output file that is a history. */
   void validate(List<HistorySource> histories, OutputFiles files, CommandLine command) {
-    if (open && noFiles) {
-      throw new ParameterException(
-          command, "--open cannot be combined with --no-files, because it opens a written file");
-    }
+    BrowserLauncher.requireFiles(open, noFiles, command.getCommandSpec());
     histories.forEach(history -> files.addInput(history.path()));
     targets(histories).forEach(files::requireNoInput);
   }
@@ -119,19 +115,17 @@ final class HistoryCheckOutputFiles {
     }
   }
 
-  /** Opens the page of a history if that was asked for, and returns the rows that list files. */
-  String present(HistorySource history, boolean oneOfSeveral, CliEnvironment environment)
-      throws IOException {
+  /** Opens the page of a history if that was asked for, and lists the files. */
+  void present(
+      HistorySource history, boolean oneOfSeveral, NextSteps next, CliEnvironment environment) {
     if (noFiles) {
-      return "";
+      return;
     }
     if (open) {
       BrowserLauncher.show(page(history), environment);
     }
-    return new Rows(environment.ink())
-        .whole("report", page(history).toString())
-        .whole("files", (oneOfSeveral ? root() : folder(history)).toString())
-        .toString();
+    next.add("report", page(history).toString());
+    next.verbose().whole("files", (oneOfSeveral ? root() : folder(history)).toString());
   }
 
   private static JUnitXml.Suite suite(HistoryCheckOutcome outcome) {

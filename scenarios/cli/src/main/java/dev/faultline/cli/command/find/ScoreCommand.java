@@ -17,9 +17,13 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.support.ResultPrinter;
 import dev.faultline.cli.support.ScenarioFinder;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.ScoreSummary;
+import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
@@ -142,8 +146,10 @@ public final class ScoreCommand implements Callable<Integer> {
       description = "writes DIR/PROTOCOL.md and DIR/PROTOCOL.json")
   private @Nullable Path out;
 
-  @Option(names = "--json", description = "prints JSON instead of Markdown")
+  @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
+
+  @Mixin private VerbosityOptions verbosity;
 
   @Mixin private ClassPathOption classPath;
 
@@ -201,19 +207,34 @@ public final class ScoreCommand implements Callable<Integer> {
               .score(bar);
     }
     boolean complete = !interruption.getAsBoolean();
-    publish(first, score, complete);
-    if (first.isWanting(flaw -> own.profile(flaw).isPresent()) || score.isWanting()) {
+    boolean isWanting = first.isWanting(flaw -> own.profile(flaw).isPresent()) || score.isWanting();
+    publish(first, score, isWanting, complete);
+    if (isWanting) {
       return ExitCode.NOT_AS_EXPECTED;
     }
     return complete ? ExitCode.AS_EXPECTED : ExitCode.UNDECIDED;
   }
 
   /** Prints the score. If it is complete, also writes it to the output folder, if there is one. */
-  private void publish(DefaultScore first, Score score, boolean complete) throws IOException {
+  private void publish(DefaultScore first, Score score, boolean isWanting, boolean complete)
+      throws IOException {
     String version = environment.version();
     String table = ScoreTable.of(first, score, version, command(), machine());
     String data = ScoreJson.of(first, score, version, command(), machine());
-    environment.out().print(json ? data : table);
+    ResultPrinter printer = new ResultPrinter(environment, verbosity.in(environment));
+    if (json) {
+      environment.print(data);
+    } else {
+      printer.summary(
+          () -> {
+            SummaryLayout layout =
+                new ScoreSummary(first, score, environment.ink()).layout(isWanting, complete);
+            return complete && out != null
+                ? layout.next("Report", out.resolve(protocol + ".md").toString())
+                : layout;
+          },
+          () -> table);
+    }
     if (!complete) {
       environment.complain(
           "faultline: interrupted: the score covers only the completed work"
@@ -222,6 +243,7 @@ public final class ScoreCommand implements Callable<Integer> {
       environment.files().update(out.resolve(protocol + ".md"), table);
       environment.files().update(out.resolve(protocol + ".json"), data);
     }
+    printer.finish();
   }
 
   /** Returns the command line as typed, which reproduces the table. */

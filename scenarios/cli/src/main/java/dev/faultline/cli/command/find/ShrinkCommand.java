@@ -14,11 +14,18 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ResultPrinter;
+import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.FailureSummary;
+import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.ShrinkSummary;
+import dev.faultline.execution.Execution;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
@@ -69,6 +76,8 @@ public final class ShrinkCommand implements Callable<Integer> {
   @Mixin private ScenarioOptions options;
 
   @Mixin private HangTimeoutOption hangTimeout;
+
+  @Mixin private VerbosityOptions verbosity;
 
   @Mixin private ShrinkOptions shrinkOptions;
 
@@ -125,10 +134,21 @@ public final class ShrinkCommand implements Callable<Integer> {
     environment.files().write(destination, text, ChecksumComment.SCENARIO);
     caveats.forEach(environment::warn);
     boolean interrupted = minimal.isCutShort() && environment.isCancelled();
-    environment
-        .out()
-        .print(ShrinkSummary.of(minimal, file, replay, resume, interrupted, environment.ink()));
+    Ink ink = environment.ink();
+    new ResultPrinter(environment, verbosity.in(environment))
+        .summary(
+            () ->
+                ShrinkSummary.concise(
+                    minimal, failure(minimal, selected), replay, resume, interrupted, ink),
+            () -> ShrinkSummary.of(minimal, file, replay, resume, interrupted, ink))
+        .finish();
     return interrupted ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
+  }
+
+  private FailureSummary failure(Minimal minimal, SelectedScenario selected) {
+    Execution execution = new Execution(minimal.scenario(), selected.protocols(), false);
+    FirstRun run = new FirstRun(execution.completed(minimal.result()), Optional.empty());
+    return RunRecorder.failure(run, execution, environment);
   }
 
   /** Runs the text from a temporary file, because the destination may be the only reproduction. */

@@ -12,20 +12,22 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ResultPrinter;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.ToleranceMatrix;
+import dev.faultline.cli.terminal.ToleranceSummary;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -100,6 +102,8 @@ public final class ToleratesCommand implements Callable<Integer> {
   @Option(names = "--no-files", description = "does not shrink violations, and writes no files")
   private boolean noFiles;
 
+  @Mixin private VerbosityOptions verbosity;
+
   @Mixin private HangTimeoutOption hangTimeout;
 
   @Mixin private ClassPathOption classPath;
@@ -128,13 +132,22 @@ public final class ToleratesCommand implements Callable<Integer> {
             ? List.of()
             : campaign.examples(
                 rows, protocols, environment.version(), EFFORT.withRuns(shrinkRuns));
-    print(headline(trials.calm(), rows, diagnostics, System.nanoTime() - began) + "\n");
-    print(ToleranceMatrix.of(rows, environment.ink()));
-    if (environment.isCancelled()) {
-      int all = trials.assumptions().size();
-      print("\n  interrupted: " + rows.size() + " of " + all + " assumptions were tried\n");
-    }
-    print(write(examples, protocols));
+    ToleranceSummary summary =
+        new ToleranceSummary(
+            trials.calm(),
+            seeds,
+            rows,
+            trials.assumptions().size(),
+            environment.isCancelled(),
+            environment.ink());
+    String verdict = verdict(rows, diagnostics);
+    ResultPrinter printer =
+        new ResultPrinter(environment, verbosity.in(environment))
+            .summary(
+                () -> summary.concise(verdict),
+                () -> summary.verbose(verdict, protocol, System.nanoTime() - began));
+    write(examples, rows, protocols, printer.next());
+    printer.finish();
     return diagnostics.hasErrors() ? ExitCode.NOT_AS_EXPECTED : code(rows);
   }
 
@@ -143,18 +156,6 @@ public final class ToleratesCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), option + ": expected a number from 1 to " + most + ", got " + value);
     }
-  }
-
-  private String headline(Scenario calm, List<Row> rows, Diagnostics diagnostics, long nanos) {
-    return String.format(
-        Locale.ROOT,
-        "%s  %s  %s in %s · %s of %s for each condition\n",
-        verdict(rows, diagnostics),
-        environment.ink().strong(protocol),
-        NumberFormats.count(calm.system().nodes().size(), "server"),
-        NumberFormats.duration(nanos),
-        NumberFormats.count(seeds, "seed"),
-        NumberFormats.duration(calm.duration().toNanos()));
   }
 
   private String verdict(List<Row> rows, Diagnostics diagnostics) {
@@ -169,13 +170,19 @@ public final class ToleratesCommand implements Callable<Integer> {
     };
   }
 
-  /** Writes the minimal scenarios and returns the text that lists them. */
-  private String write(List<ToleranceCampaign.Example> examples, Protocols protocols)
+  /** Writes the minimal scenarios and lists them: by default only those inside the budget. */
+  private void write(
+      List<ToleranceCampaign.Example> examples,
+      List<Row> results,
+      Protocols protocols,
+      NextSteps next)
       throws IOException {
-    Rows rows = new Rows(environment.ink());
+    boolean isVerbose = verbosity.in(environment) == Verbosity.VERBOSE;
+    Path folder = out.resolve("tolerates-" + protocol);
+    Rows rows = next.verbose();
     FailureReplayVerifier check = new FailureReplayVerifier(protocols, hangTimeout.duration());
     for (ToleranceCampaign.Example found : examples) {
-      Path file = out.resolve("tolerates-" + protocol).resolve(found.fileName());
+      Path file = folder.resolve(found.fileName());
       ToleranceCampaign.Example example = found;
       Optional<String> problem = write(example, file, check);
       if (problem.isPresent() && example.minimal().isPresent()) {
@@ -183,12 +190,26 @@ public final class ToleratesCommand implements Callable<Integer> {
         example = example.unshrunk();
         problem = write(example, file, check);
       }
-      rows.gap();
-      rows.line(2, example.title() + ": " + example.violation().check());
-      rows.line(4, example.violation().message());
-      rows.line(4, problem.isPresent() ? file + " " + problem.get() : command(example, file));
+      if (isVerbose) {
+        rows.gap();
+        rows.line(2, example.title() + ": " + example.violation().check());
+        rows.line(4, example.violation().message());
+        rows.line(4, problem.isPresent() ? file + " " + problem.get() : command(example, file));
+      } else if (problem.isPresent()) {
+        environment.warn(file + " " + problem.get());
+      } else if (isInside(example, results)) {
+        next.add("reproduce", command(example, file));
+      }
     }
-    return rows.toString();
+    if (!isVerbose && !examples.isEmpty()) {
+      next.add("examples", folder.toString());
+    }
+  }
+
+  private static boolean isInside(ToleranceCampaign.Example example, List<Row> rows) {
+    return rows.stream()
+        .flatMap(row -> row.inside().flatMap(Cell::counterexample).stream())
+        .anyMatch(run -> run.scenario().equals(example.trial()));
   }
 
   /** Writes an example, and returns why its file does not reproduce the violation. */
@@ -232,9 +253,5 @@ public final class ToleratesCommand implements Callable<Integer> {
     }
     boolean undecided = inside.stream().anyMatch(cell -> cell.undecided() > 0);
     return undecided || environment.isCancelled() ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
-  }
-
-  private void print(String text) {
-    environment.print(environment.ink().legible(text));
   }
 }

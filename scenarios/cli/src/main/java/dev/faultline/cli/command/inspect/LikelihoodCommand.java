@@ -9,24 +9,28 @@ import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.record.LikelihoodJson;
 import dev.faultline.cli.record.ReportPageDataAssembler;
 import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ParallelJobLimit;
+import dev.faultline.cli.support.ResultPrinter;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.support.VirtualTimeConverter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.LikelihoodSummary;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.values.NodeNames;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -107,6 +111,11 @@ public final class LikelihoodCommand implements Callable<Integer> {
   @Option(names = "--no-files", description = "writes nothing")
   private boolean noFiles;
 
+  @Option(names = "--open", description = "opens report.html in the browser")
+  private boolean open;
+
+  @Mixin private VerbosityOptions verbosity;
+
   @Option(names = "--json", description = "prints the result as one JSON object")
   private boolean json;
 
@@ -116,6 +125,7 @@ public final class LikelihoodCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    BrowserLauncher.requireFiles(open, noFiles, spec);
     if (jobs < 1) {
       throw badOption("--jobs: expected at least 1, got " + jobs);
     }
@@ -203,19 +213,31 @@ public final class LikelihoodCommand implements Callable<Integer> {
     if (!noFiles) {
       write(folder, selected, result, runPassing);
     }
+    if (open) {
+      BrowserLauncher.show(folder.resolve(ReportPage.FILE), environment);
+    }
     if (json) {
       environment.print(LikelihoodJson.of(scenario.name(), result, passing, environment.version()));
       return;
     }
-    Rows rows = LikelihoodSummary.of(result, environment.ink());
+    ResultPrinter printer =
+        new ResultPrinter(environment, verbosity.in(environment))
+            .summary(
+                () -> LikelihoodSummary.concise(result, names(selected, result), environment.ink()),
+                () -> LikelihoodSummary.of(result, environment.ink()));
+    NextSteps next = printer.next();
     if (namesFolder()) {
-      rows.whole("scenario", selected.file().toString());
+      next.add("scenario", selected.file().toString());
     }
     if (!noFiles) {
-      rows.whole("report", folder.resolve(ReportPage.FILE).toString());
+      next.add("report", folder.resolve(ReportPage.FILE).toString());
     }
-    runPassing.ifPresent(command -> rows.whole("passing run", command));
-    environment.print(rows.toString());
+    runPassing.ifPresent(command -> next.add("passing run", command));
+    printer.finish();
+  }
+
+  private static NodeNames names(SelectedScenario selected, Result result) {
+    return selected.execution(false).completed(result.failure()).names();
   }
 
   private void write(

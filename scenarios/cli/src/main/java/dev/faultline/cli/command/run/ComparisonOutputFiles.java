@@ -27,14 +27,25 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 
 /**
  * Writes and lists the files of a comparison. Errors here do not change a verdict.
  *
  * @param rows receives the list of files
+ * @param onWritten receives the folder, which is not the one asked for if that holds an input
  */
 record ComparisonOutputFiles(
-    CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Rows rows) {
+    CliEnvironment environment,
+    ClassPathOption classPath,
+    Protocols protocols,
+    Rows rows,
+    Consumer<Path> onWritten) {
+
+  ComparisonOutputFiles(
+      CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Rows rows) {
+    this(environment, classPath, protocols, rows, folder -> {});
+  }
 
   /**
    * Writes the files and returns an exit code.
@@ -110,6 +121,7 @@ record ComparisonOutputFiles(
     }
     environment.listener().onFolder(folder);
     rows.whole("files", folder.toString());
+    onWritten.accept(folder);
     return divergences.isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
   }
 

@@ -129,7 +129,13 @@ public final class ReplayCommand implements Callable<Integer> {
               + " shows where");
     }
     int code =
-        new WhatIfReplay(environment, classPath, protocols, whatIf, hangTimeout.duration())
+        new WhatIfReplay(
+                environment,
+                classPath,
+                protocols,
+                whatIf,
+                verbosity.in(environment),
+                hangTimeout.duration())
             .show(run, file, recorded);
     return ExitCode.mostSevere(
         List.of(code, deterministic ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM));

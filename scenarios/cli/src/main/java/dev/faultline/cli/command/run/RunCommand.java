@@ -13,7 +13,6 @@ import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.scenario.Scenario;
@@ -205,22 +204,21 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
                             .collect(Collectors.joining(" or "))
                         + ", got one of "
                         + scenario.system().protocol()));
-    int code =
-        plugin.run(
-            new RealSystemPlugin.Request(
-                scenario,
-                selected.protocols(),
-                selected.diagnostics(),
-                installation,
-                noFiles ? Optional.empty() : Optional.of(out),
-                hangTimeout.duration()),
-            environment);
     String replay =
         ShellCommand.run(environment.command(), options, scenario.seed(), keepGoing)
             + " --real "
             + ShellCommand.quoted(installation.toString());
-    environment.print(new Rows(environment.ink()).whole("replay", replay).toString());
-    return code;
+    return plugin.run(
+        new RealSystemPlugin.Request(
+            scenario,
+            selected.protocols(),
+            selected.diagnostics(),
+            installation,
+            noFiles ? Optional.empty() : Optional.of(out),
+            hangTimeout.duration(),
+            verbosity.in(environment),
+            replay),
+        environment);
   }
 
   private void checkOptions() {

@@ -1,12 +1,15 @@
 package dev.faultline.cli.command.run;
 
+import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.SecretKeyDetector;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of {@code replay}: the settings to change, if any, and the output. */
 final class WhatIfOptions {
@@ -32,6 +35,12 @@ final class WhatIfOptions {
       description = "with --set: writes nothing (a plain replay never writes files)")
   boolean noFiles;
 
+  @Option(names = "--open", description = "with --set: opens report.html in the browser")
+  boolean open;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
   @Option(names = "--json", description = "prints the result as one JSON object")
   boolean json;
 
@@ -44,11 +53,13 @@ final class WhatIfOptions {
         .anyMatch(setting -> setting.contains("$" + SecretKeyDetector.VARIABLE_PREFIX));
   }
 
-  /** Rejects {@code --out} without {@code --set}, because no files would be written. */
+  /** Rejects the options for files where none would be written. */
   void check() {
-    if (out != null && !changesSettings()) {
-      throw new ScenarioException("--out requires --set: a plain replay writes no files");
+    if ((out != null || open) && !changesSettings()) {
+      throw new ScenarioException(
+          (open ? "--open" : "--out") + " requires --set: a plain replay writes no files");
     }
+    BrowserLauncher.requireFiles(open, noFiles, spec);
   }
 
   Path out() {

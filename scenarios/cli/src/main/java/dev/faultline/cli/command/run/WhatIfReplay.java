@@ -2,14 +2,18 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.cli.record.ComparisonJson;
 import dev.faultline.cli.record.RunFolder;
+import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ForegroundRunner;
+import dev.faultline.cli.support.ResultPrinter;
+import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.CounterfactualSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.NextSteps;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.terminal.WorkloadMismatchFormatter;
 import dev.faultline.comparison.LeaderDifferenceFinder;
 import dev.faultline.comparison.Side;
@@ -19,11 +23,13 @@ import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstDifference;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScheduleSupport;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +45,9 @@ record WhatIfReplay(
     ClassPathOption classPath,
     Protocols protocols,
     WhatIfOptions whatIf,
+    Verbosity verbosity,
     Duration hangTimeout) {
+  private static final String MISMATCH = "not the same";
 
   /**
    * Runs the modified scenario and prints it next to the recorded run.
@@ -80,26 +88,39 @@ record WhatIfReplay(
             new Side(CounterfactualSummary.WOULD, modified).comparedWith(recorded, protocols));
     String command = command(argument);
     String json = ComparisonJson.of(sides, firstDifference, environment.version(), command);
-    environment.print(
-        whatIf.json
-            ? json
-            : CounterfactualSummary.of(
-                recorded, modified, whatIf.settings, firstDifference, environment.ink()));
-    if (whatIf.json) {
-      environment.report(modified.diagnosticsBesideJson());
-    }
+
     List<Side> labelled =
         List.of(
             new Side(CounterfactualSummary.RECORDED, recorded),
             new Side(CounterfactualSummary.MODIFIED, modified).comparedWith(recorded, protocols));
-    Rows rows = new Rows(environment.ink());
-    rows.sentences("not the same", WorkloadMismatchFormatter.of(labelled));
+    List<String> mismatches = WorkloadMismatchFormatter.of(labelled);
+    ResultPrinter printer = new ResultPrinter(environment, verbosity);
+    if (whatIf.json) {
+      environment.print(json);
+      environment.report(modified.diagnosticsBesideJson());
+    } else {
+      printer.summary(
+          () ->
+              CounterfactualSummary.concise(
+                      recorded,
+                      modified,
+                      whatIf.settings,
+                      () -> RunRecorder.failure(withChange, execution, environment),
+                      environment.ink())
+                  .evidence(rows -> rows.sentences(MISMATCH, mismatches)),
+          () ->
+              CounterfactualSummary.of(
+                  recorded, modified, whatIf.settings, firstDifference, environment.ink()));
+    }
+    NextSteps next = printer.next();
+    next.verbose().sentences(MISMATCH, mismatches);
     int written =
         whatIf.noFiles
             ? ExitCode.AS_EXPECTED
-            : write(labelled, List.of(unchanged, withChange), json, rows);
+            : write(labelled, List.of(unchanged, withChange), json, next);
     if (!whatIf.json) {
-      environment.print(rows.whole("replay", command).toString());
+      next.replay(command, /* isNeeded= */ !modified.asExpected());
+      printer.finish();
     }
     return ExitCode.mostSevere(List.of(ExitCode.of(modified), written));
   }
@@ -111,15 +132,33 @@ record WhatIfReplay(
     }
   }
 
-  private int write(List<Side> labelled, List<FirstRun> runs, String json, Rows rows) {
+  private int write(List<Side> labelled, List<FirstRun> runs, String json, NextSteps next) {
     CompletedRun recorded = labelled.getFirst().run();
     List<String> folderNames = List.of(CounterfactualSummary.WAS, CounterfactualSummary.WOULD);
     Path folder =
         RunFolder.ofScenario(whatIf.out(), recorded.scenario().name())
             .resolve("what-if-seed-" + recorded.result().seed());
     String title = recorded.scenario().name() + ", " + String.join(", ", whatIf.settings);
-    return new ComparisonOutputFiles(environment, classPath, protocols, rows)
+    return new ComparisonOutputFiles(
+            environment,
+            classPath,
+            protocols,
+            next.verbose(),
+            written -> present(written.resolve(ReportPage.FILE), next))
         .write(folder, title, labelled, runs, folderNames, json);
+  }
+
+  /** The verbose summary lists the folder instead. There is no page if the memory ran out. */
+  private void present(Path page, NextSteps next) {
+    if (!Files.exists(page)) {
+      return;
+    }
+    if (verbosity != Verbosity.VERBOSE) {
+      next.add("report", page.toString());
+    }
+    if (whatIf.open) {
+      BrowserLauncher.show(page, environment);
+    }
   }
 
   private String command(String argument) {
