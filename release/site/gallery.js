@@ -92,7 +92,7 @@ export const gallery = [
     commands: [
       './faultline compare two-phase-commit/on-raft --with system.config.coordinator=alone',
     ],
-    exit: 0,
+    exit: 1,
     chart: 'comparison.png',
   },
 ];

@@ -12,5 +12,10 @@ faults:
   - { at: 28s, replace: { target: n3, by: n6 } }
   - { at: 40s, for: 500ms, crash: { target: leader } }
   - { at: 50s, transfer: { target: n5 } }
-checks: [linearizable, multi-paxos, { availability: { atLeast: 97% } }]
+checks:
+  - linearizable
+  - multi-paxos
+  - { availability: { atLeast: 97% } }
+  # Each server reports each change of membership that it learns; two replacements stay below this.
+  - { facts: { MembersGovern: ">= 15" } }
 expect: pass

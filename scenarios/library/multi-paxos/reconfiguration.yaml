@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: multi-paxos-reconfiguration
-about: Under load, a spare is added, the leader removed, a dead server replaced and the whole membership replaced at once; a configuration takes effect one window after its slot.
+about: Under load, spares are added, the leader is removed, and several members and then all of them are replaced at once. A configuration takes effect one window after its slot.
 seed: 1
 duration: 60s
 system: { protocol: multi-paxos, nodes: 3, spares: 3 }
@@ -13,5 +13,10 @@ faults:
   - { at: 30s, members: { target: [n4, n5, n6] } }
   - { at: 40s, members: { target: [n1, n2, n3] } }
   - { at: 50s, transfer: { target: n2 } }
-checks: [linearizable, multi-paxos, { availability: { atLeast: 99% } }]
+checks:
+  - linearizable
+  - multi-paxos
+  - { availability: { atLeast: 99% } }
+  # Each of the six servers reports each of the five changes.
+  - { facts: { MembersGovern: ">= 30" } }
 expect: pass

@@ -9,5 +9,11 @@ workload: { service: kv, clients: 8, rate: 200/s, keys: { count: 100 }, mix: { g
 faults:
   - { at: 5s, for: 10s, crash: { target: follower } }
   - { at: 20s, for: 10s, crash: { target: n1 } }
-checks: [linearizable, multi-paxos, { availability: { atLeast: 95% } }]
+checks:
+  - linearizable
+  - multi-paxos
+  - { availability: { atLeast: 95% } }
+  # A snapshot of 100 keys takes 13 chunks.
+  - { facts: { InstalledSnapshot: ">= 1" } }
+  - { messages: { SnapshotPart: ">= 10" } }
 expect: pass

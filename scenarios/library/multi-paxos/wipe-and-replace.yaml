@@ -10,5 +10,11 @@ faults:
   - { at: 8s, for: 1s, wipe: { target: n2 } }
   - { at: 14s, replace: { target: n2, by: n2 } }
   - { at: 24s, for: 4s, crash: { target: n1 } }
-checks: [linearizable, multi-paxos, { availability: { atLeast: 97% } }]
+checks:
+  - linearizable
+  - multi-paxos
+  - { availability: { atLeast: 97% } }
+  # All three servers learn of the new member, which starts from a snapshot.
+  - { facts: { MembersGovern: ">= 3" } }
+  - { facts: { InstalledSnapshot: ">= 1" } }
 expect: pass

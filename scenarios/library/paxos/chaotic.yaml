@@ -11,5 +11,9 @@ workload: { service: decision, clients: 8, rate: 40/s, keys: { count: 400 }, tim
 faults:
   - { each: { fact: Issued, chance: 10%, after: 0s..3ms }, for: 50ms..500ms, crash: { target: reporter } }
   - { random: 1/s, for: 50ms..800ms, pause: { target: { random: 1 } } }
-checks: [linearizable, paxos]
+checks:
+  - linearizable
+  - paxos
+  # Servers restart again and again.
+  - { facts: { Started: ">= 50" } }
 expect: pass

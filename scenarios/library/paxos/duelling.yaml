@@ -23,5 +23,10 @@ operations:
   - { at: 1s, client: c13, propose: { key: k1, value: v13 } }
   - { at: 1s, client: c14, propose: { key: k1, value: v14 } }
   - { at: 1s, client: c15, propose: { key: k1, value: v15 } }
-checks: [linearizable, paxos, { latency: { max: "< 1s" } }]
+checks:
+  - linearizable
+  - paxos
+  - { latency: { max: "< 1s" } }
+  # More ballots than proposers: some were refused, and tried again.
+  - { facts: { BallotStarted: "> 5" } }
 expect: pass

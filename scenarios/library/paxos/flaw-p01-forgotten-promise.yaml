@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: paxos-flaw-p01-forgotten-promise
-about: An acceptor that forgets what it accepted lets a second value be chosen (Lamport 2001, section 2.5).
+about: An acceptor forgets in a crash what it accepted, and promises without reporting it, which would let a second value be chosen (Lamport 2001, section 2.5).
 seed: 1
 duration: 30s
 system: { protocol: paxos, nodes: 3, flaw: P01 }

@@ -11,4 +11,6 @@ operations:
   - { at: 1000450us, client: c2, propose: { key: k1, value: b } }
 # Whether the two clients meet different proposers is left to the seed.
 fuzz: { duration: 5s, faults: [], keep: [system, network, disk, clocks, workload] }
+# No timeout would be long enough, because the duel never ends.
+diagnostics: { ignore: [load/timeout] }
 expect: { violation: liveness }

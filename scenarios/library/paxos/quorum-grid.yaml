@@ -11,5 +11,12 @@ workload: { service: decision, clients: 6, rate: 50/s, keys: { count: 5000 }, ti
 faults:
   - { at: 5s, for: 10s, crash: { target: [n5, n7] } }
 # Three servers in each phase are enough, where a majority takes five: 12 messages and up to 4.
-checks: [linearizable, paxos, { availability: { atLeast: 99% } }, { messagesPerOperation: "< 17" }, { latency: { p90: "< 15ms" } }]
+checks:
+  - linearizable
+  - paxos
+  - { availability: { atLeast: 99% } }
+  - { messagesPerOperation: "< 17" }
+  - { latency: { p90: "< 15ms" } }
+  # Nine servers start, and two of them restart.
+  - { facts: { Started: ">= 11" } }
 expect: pass

@@ -11,5 +11,12 @@ workload: { service: decision, clients: 6, rate: 50/s, keys: { count: 5000 }, ti
 faults:
   - { at: 5s, for: 10s, crash: { target: [n1, n2, n3] } }
 # Four servers are enough, where a majority takes five: 16 messages and up to 4.
-checks: [linearizable, paxos, { availability: { atLeast: 99% } }, { messagesPerOperation: "< 21" }, { latency: { p90: "< 10ms" } }]
+checks:
+  - linearizable
+  - paxos
+  - { availability: { atLeast: 99% } }
+  - { messagesPerOperation: "< 21" }
+  - { latency: { p90: "< 10ms" } }
+  # Nine servers start, and three of them restart.
+  - { facts: { Started: ">= 12" } }
 expect: pass

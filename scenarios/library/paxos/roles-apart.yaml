@@ -12,5 +12,12 @@ faults:
   - { at: 5s, for: 5s, crash: { target: n1 } }
   - { at: 15s, for: 5s, crash: { target: n4 } }
   - { at: 25s, for: 5s, crash: { target: n6 } }
-checks: [linearizable, paxos, { availability: { atLeast: 99% } }]
+checks:
+  - linearizable
+  - paxos
+  - { availability: { atLeast: 99% } }
+  # Seven servers start, and three of them restart.
+  - { facts: { Started: ">= 10" } }
+  # The learners hear from the acceptors, so no proposer announces a decision.
+  - { messages: { Decided: "<= 0" } }
 expect: pass

@@ -7,5 +7,11 @@ system: { protocol: saga-by-events, nodes: 5 }
 workload: { service: orders, clients: 20, rate: 50/s, keys: { count: 100 }, timeout: 5s }
 faults:
   - { at: 5s, for: 3s, crash: { target: broker } }
-checks: [saga-by-events, { gauge: { halfDone: { lasts: "< 4s" } } }]
+checks:
+  - saga-by-events
+  - { gauge: { halfDone: { lasts: "< 4s" } } }
+  # The orders that wait for the broker time out.
+  - { outcomes: { compensated: ">= 10" } }
+# The outage is the point, and no step calls an outside provider.
+diagnostics: { ignore: [faults/beyond-budget, workflow/timed-out-step] }
 expect: pass

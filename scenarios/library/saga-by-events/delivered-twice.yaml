@@ -8,5 +8,9 @@ network: { duplicate: 10% }
 workload: { service: orders, clients: 10, rate: 50/s, keys: { count: 100 } }
 faults:
   - { every: 20ms, drop: { message: Delivered } }
-checks: [saga-by-events, { availability: { atLeast: 99% } }]
+checks:
+  - saga-by-events
+  - { availability: { atLeast: 99% } }
+  # Some orders wait until the broker sends an unacknowledged event again.
+  - { latency: { p99: "> 40ms" } }
 expect: pass

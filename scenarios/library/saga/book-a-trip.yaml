@@ -14,4 +14,9 @@ system:
       - { do: charge, at: bank, take: 5 money, of: customer, after: [book-flight, book-hotel], pivot: true }
       - { do: send-tickets, at: flights }
 workload: { service: orders, clients: 10, rate: 50/s, keys: { count: 100 } }
+checks:
+  - saga
+  # Flights are cancelled, and an order is faster than its four steps in a row.
+  - { facts: { Undone: ">= 50" } }
+  - { latency: { p50: "< 13ms" } }
 expect: pass

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: saga-calm
-about: Orders run step by step at four services. Each order is either completed, or refused and fully compensated.
+about: With no faults, orders run step by step at four services, and all of them complete.
 seed: 1
 duration: 30s
 system: { protocol: saga, nodes: 5 }

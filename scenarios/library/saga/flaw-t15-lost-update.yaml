@@ -16,6 +16,6 @@ system:
       - { do: ship, at: shipping }
 operations:
   - { at: 1ms, client: c1, order: { customer: k1, item: k2 } }
-  - { at: 100ms, client: c2, order: { customer: k3, item: k2 } }
-  - { at: 101ms, client: c3, order: { customer: k3, item: k4 } }
+  - { at: 100ms, client: c1, order: { customer: k3, item: k2 } }
+  - { at: 101ms, client: c2, order: { customer: k3, item: k4 } }
 expect: { violation: saga/conserved }

@@ -9,6 +9,8 @@ system:
   config:
     initialBalance: 100000
     retry: 1s..1s
+    # A payment that takes longer is requested again, with the same key.
+    attemptTimeout: 1s
     steps:
       - { do: create-order, undo: cancel-order, at: orders }
       - do: charge

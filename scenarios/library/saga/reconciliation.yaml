@@ -30,4 +30,6 @@ checks:
   - { figure: { halfDone: "<= 0" } }
   - { figure: { duplicatesKept: "<= 0" } }
   - { figure: { refundDelay: "<= 1m" } }
+  # Some payments are late or duplicate.
+  - { facts: { UnmatchedEffect: ">= 1" } }
 expect: pass

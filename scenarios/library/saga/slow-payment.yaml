@@ -23,4 +23,8 @@ workload: { service: orders, clients: 10, rate: 20/s, open: unlimited, timeout: 
 checks:
   - saga
   - { figure: { halfDone: "<= 0" } }
+  # Some payments outlast their timeout.
+  - { outcomes: { timedOut: ">= 1" } }
+# This payment can be cancelled; saga/outside-payment has one that cannot.
+diagnostics: { ignore: [workflow/timed-out-step] }
 expect: pass

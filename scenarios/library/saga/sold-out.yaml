@@ -14,4 +14,8 @@ system:
       - { do: reserve, undo: release, at: stock, take: 1 piece }
       - { do: ship, at: shipping, refuses: 30% }
 workload: { service: orders, clients: 30, rate: 100/s, keys: { count: 40 } }
+checks:
+  - saga
+  # With enough stock and money, only about 600 orders would be refused, by shipping.
+  - { outcomes: { refused: ">= 900" } }
 expect: pass

@@ -5,7 +5,13 @@ seed: 1
 duration: 20s
 system: { protocol: saga, nodes: 5 }
 network: { latency: { lognormal: { median: 5ms, p99: 10ms } } }
-workload: { service: orders, clients: 60, rate: 50/s, keys: { count: 100 } }
+workload: { service: orders, clients: 60, rate: 50/s, open: unlimited, timeout: 10s, keys: { count: 100 } }
 faults:
   - { at: 8s, for: 3s, crash: { target: n4 } }
+checks:
+  - saga
+  # Orders flow again once the service is back.
+  - { timeToRecover: "< 4s" }
+# The outage is the point, and the stock service rejects a step that arrives after its compensation.
+diagnostics: { ignore: [faults/beyond-budget, workflow/timed-out-step] }
 expect: pass

@@ -9,5 +9,11 @@ operations:
   - { at: 1s, client: c1, update: { write: [k1, k2], value: v1 } }
 faults:
   - { on: { fact: PreCommitted, node: n2 }, for: 1s, crash: { target: n1 } }
-checks: [linearizable, three-phase-commit, { figure: { longestInDoubt: "< 500ms" } }]
+checks:
+  - linearizable
+  - three-phase-commit
+  - { figure: { longestInDoubt: "< 500ms" } }
+  # The coordinator sends two pre-commits, and the participant that takes over a third.
+  - { facts: { TookOver: ">= 1" } }
+  - { messages: { PreCommit: ">= 3" } }
 expect: pass

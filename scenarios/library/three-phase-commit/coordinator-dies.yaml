@@ -7,5 +7,9 @@ system: { protocol: three-phase-commit, nodes: 4 }
 workload: { service: txn, clients: 5, rate: 100/s }
 faults:
   - { on: { fact: VotedYes, node: n4, nth: 100 }, for: 5s, crash: { target: n1 } }
-checks: [linearizable, three-phase-commit, { figure: { longestInDoubt: "< 500ms" } }]
+checks:
+  - linearizable
+  - three-phase-commit
+  - { figure: { longestInDoubt: "< 500ms" } }
+  - { facts: { TookOver: ">= 1" } }
 expect: pass

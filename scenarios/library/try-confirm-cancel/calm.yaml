@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: try-confirm-cancel-calm
-about: Four services reserve their parts of each order in parallel. Then either all confirm or all cancel.
+about: With no faults, four services reserve their parts of each order in parallel, and then all confirm.
 seed: 1
 duration: 30s
 system: { protocol: try-confirm-cancel, nodes: 5 }

@@ -9,5 +9,9 @@ operations:
   - { at: 1s, client: c1, order: { customer: k1, item: k2 } }
 faults:
   - { at: 0s, delay: { from: n1, to: n4, message: Try, by: 200ms } }
-checks: [try-confirm-cancel, { gauge: { held: { lasts: "< 200ms" } } }]
+checks:
+  - try-confirm-cancel
+  - { gauge: { held: { lasts: "< 200ms" } } }
+  # Four services answer the cancel, and one of them gives the same answer to the late try.
+  - { messages: { Cancelled: ">= 5" } }
 expect: pass

@@ -11,5 +11,11 @@ operations:
 faults:
   - { at: 0s, drop: { from: n1, to: n3, message: Decision } }
   - { on: { fact: Finished, node: n2, nth: 2 }, for: 1s, crash: { target: n1 } }
-checks: [linearizable, two-phase-commit, { figure: { longestInDoubt: "< 200ms" } }]
+checks:
+  - linearizable
+  - two-phase-commit
+  - { figure: { longestInDoubt: "< 200ms" } }
+  # n3 has to ask, and the coordinator restarts.
+  - { messages: { Inquiry: ">= 1" } }
+  - { facts: { Coordinates: ">= 2" } }
 expect: pass

@@ -8,4 +8,6 @@ operations:
   - { at: 1ms, client: c1, update: { write: [k1, k2], value: v1 } }
 faults:
   - { on: { fact: VotedYes }, for: 5ms, crash: { target: n1 } }
+# The coordinator is back after 5 ms. It is the flaw that blocks the client, however long it waits.
+diagnostics: { ignore: [faults/beyond-budget, load/timeout] }
 expect: { violation: liveness }

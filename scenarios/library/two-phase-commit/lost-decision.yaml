@@ -7,5 +7,9 @@ system: { protocol: two-phase-commit, nodes: 4 }
 workload: { service: txn, clients: 5, rate: 100/s }
 faults:
   - { every: 50ms, drop: { message: Decision } }
-checks: [linearizable, two-phase-commit, { availability: { atLeast: 99% } }]
+checks:
+  - linearizable
+  - two-phase-commit
+  - { availability: { atLeast: 99% } }
+  - { messages: { Inquiry: ">= 100" } }
 expect: pass

@@ -7,5 +7,11 @@ system: { protocol: two-phase-commit, nodes: 3 }
 workload: { service: txn, clients: 200, rate: 100/s, keys: { count: 200 } }
 faults:
   - { at: 3s, for: 1s, crash: { target: n1 } }
-checks: [strict-serializable, two-phase-commit]
+checks:
+  - strict-serializable
+  - two-phase-commit
+  # The coordinator restarts.
+  - { facts: { Coordinates: ">= 2" } }
+# The crash is meant to block clients, so that their transactions overlap.
+diagnostics: { ignore: [faults/beyond-budget] }
 expect: pass

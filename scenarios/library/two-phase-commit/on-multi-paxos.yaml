@@ -7,5 +7,10 @@ system: { protocol: two-phase-commit, nodes: 6, config: { coordinator: multi-pax
 workload: { service: txn, clients: 5, rate: 100/s }
 faults:
   - { on: { fact: VotedYes, node: n4, nth: 100 }, for: 5s, crash: { target: leader } }
-checks: [linearizable, two-phase-commit, { availability: { atLeast: 98% } }, { figure: { longestInDoubt: "< 1s" } }]
+checks:
+  - linearizable
+  - two-phase-commit
+  - { availability: { atLeast: 98% } }
+  - { figure: { longestInDoubt: "< 1s" } }
+  - { timeToRecover: "< 1s" }
 expect: pass

@@ -7,5 +7,8 @@ system: { protocol: two-phase-commit, nodes: 6, config: { coordinator: raft } }
 workload: { service: txn, clients: 5, rate: 100/s }
 faults:
   - { at: 10s, for: 10s, crash: { target: leader } }
-checks: [linearizable, two-phase-commit]
+checks:
+  - linearizable
+  - two-phase-commit
+  - { timeToRecover: "< 1s" }
 expect: pass

@@ -8,4 +8,9 @@ workload: { service: txn, clients: 5, rate: 100/s }
 faults:
   - { on: { fact: VotedYes, node: n3, nth: 50 }, for: 300ms, crash: { target: n3 } }
   - { on: { fact: VotedYes, node: n3, nth: 200 }, for: 300ms, crash: { target: n3 } }
+checks:
+  - linearizable
+  - two-phase-commit
+  # n3 restarts in doubt both times.
+  - { facts: { InDoubt: ">= 2" } }
 expect: pass

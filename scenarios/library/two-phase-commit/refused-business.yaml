@@ -9,4 +9,9 @@ operations:
   - { at: 1s, client: c1, transfer: { from: k1, to: k2, amount: 80 } }
   - { at: 2s, client: c1, transfer: { from: k1, to: k2, amount: 80 } }
   - { at: 3s, client: c2, audit: { accounts: [k1, k2] } }
+checks:
+  - linearizable
+  - two-phase-commit
+  - { messages: { Refusal: ">= 1" } }
+  - { outcomes: { refused: ">= 1", failed: "<= 0" } }
 expect: pass

@@ -89,6 +89,7 @@ final class SimulationDimensions {
     return new Base(
             "two-phase-commit/many-clients",
             "faults=[]",
+            "checks=[strict-serializable, two-phase-commit]",
             "workload.clients=10",
             "workload.keys.count=30")
         .with("duration", 8, n -> List.of(seconds(n)));
