@@ -16,4 +16,7 @@ checks:
   - { figure: { detectionTime: { atLeast: 50m, atMost: 61m } } }
   - { figure: { undetectedCorruption: { atMost: 0 } } }
   - { figure: { lostBlocks: { atMost: 0 } } }
+# The short period keeps the run short. HDFS scans at most 1 MiB/s for each disk, and would need longer for these
+# blocks.
+diagnostics: { ignore: [block-store/scanner-rate] }
 expect: pass

@@ -11,4 +11,6 @@ faults:
 checks:
   - coap
   - figure: { duplicatesStored: { atMost: 0 } }
+# The only server is meant to crash.
+diagnostics: { ignore: [faults/beyond-budget] }
 expect: { violation: figure.duplicatesStored }

@@ -5,5 +5,5 @@ seed: 1
 duration: 10s
 system: { protocol: controller, nodes: { servers: 3, controllers: 2, workers: 3 } }
 workload: { service: fleet, clients: 2, rate: 10/s }
-checks: [controller, { availability: { atLeast: 99% } }]
+checks: [controller, { availability: { atLeast: 100% } }]
 expect: pass

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: coordination-election
-about: An elected leader is partitioned. It steps down by its own clock before its session can expire, and only then does the next candidate take over.
+about: An elected leader is partitioned. Its session expires, and the next candidate takes over. The old leader checks its lease by its own clock before it acts again, and steps down.
 seed: 1
 duration: 6s
 system: { protocol: coordination, nodes: 3 }
@@ -11,4 +11,9 @@ operations:
   - { at: 1.2s, client: c3, elect: { election: scheduler, work: 1s } }
 faults:
   - { at: 1.5s, for: 3s, partition: [[c1], [servers]] }
+checks:
+  - linearizable
+  - coordination
+  # A leader acts when it is elected and after its work, but c1 only once.
+  - { facts: { ActedAsLeader: "<= 5" } }
 expect: pass

@@ -4,7 +4,7 @@ about: A replicated counter stays exact during a partition, but is unavailable t
 seed: 1
 duration: 10s
 system: { protocol: counter, nodes: 5 }
-workload: { service: counters, clients: 6, rate: 100/s, keys: { count: 1 } }
+workload: { service: counters, clients: 6, rate: 100/s, open: unlimited, keys: { count: 1 } }
 faults:
   - { at: 3s, for: 4s, partition: [[n1, n2, c1, c2, c3], [n3, n4, n5, c4, c5, c6]] }
 expect: pass

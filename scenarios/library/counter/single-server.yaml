@@ -4,7 +4,9 @@ about: A single server with a lock is the fastest exact counter. It is unavailab
 seed: 1
 duration: 10s
 system: { protocol: counter, nodes: 1, config: { kind: single } }
-workload: { service: counters, clients: 6, rate: 100/s, keys: { count: 1 } }
+workload: { service: counters, clients: 6, rate: 100/s, open: unlimited, keys: { count: 1 } }
 faults:
   - { at: 3s, for: 4s, crash: { target: n1 } }
+# The only server is meant to crash.
+diagnostics: { ignore: [faults/beyond-budget] }
 expect: pass

@@ -4,8 +4,10 @@ about: The registry loses its majority while all instances are healthy. Caches l
 seed: 1
 duration: 12s
 system: { protocol: discovery, nodes: { servers: 3, instances: 3 }, config: { ttl: 2s } }
-workload: { service: endpoints, clients: 10, rate: 200/s }
+workload: { service: endpoints, clients: 10, rate: 200/s, open: unlimited }
 measure: { from: 2s }
 faults:
   - { at: 4s, for: 4s, crash: { target: [n1, n2] } }
+# The registry is meant to lose its majority, for longer than a caller waits.
+diagnostics: { ignore: [faults/beyond-budget, load/timeout] }
 expect: pass

@@ -4,5 +4,7 @@ about: A widely published sketch writes a timestamp into the file and deletes th
 seed: 1
 duration: 2s
 system: { protocol: file-lock, nodes: 1, flaw: L20 }
-workload: { service: locks, clients: 2, rate: 5/s, keys: { count: 1 } }
+workload: { service: locks, clients: 2, rate: 5/s, keys: { count: 1 }, timeout: 3s }
+# Each client waits for the lock, so its later operations never start.
+diagnostics: { ignore: [load/clients-behind] }
 expect: { violation: liveness }

@@ -19,4 +19,6 @@ checks:
   - kafka
   - { log: { lost: "<= 0" } }
   - { latency: { max: "< 2s" } }
+# The partitions hold only the records of this run. A real reassignment copies far more, and takes much longer.
+diagnostics: { ignore: [kafka/copy-time] }
 expect: pass

@@ -19,4 +19,5 @@ checks:
   - kafka
   - { log: { lost: "<= 0" } }
   - { log: { leaderless: "< 45s" } }
+  - { timeToRecover: "< 45s" }
 expect: pass

@@ -22,4 +22,6 @@ checks:
   - kafka
   - { log: { lost: "<= 0" } }
   - { log: { abortedVisible: "<= 0" } }
+  - { timeToRecover: "< 40s" }
+  - { log: { stall: "< 40s" } }
 expect: pass

@@ -22,4 +22,5 @@ checks:
   - { log: { lost: "<= 0" } }
   - { log: { duplicated: "<= 0" } }
   - { log: { skipped: "<= 0" } }
+  - { log: { stall: "< 50s" } }
 expect: pass

@@ -21,4 +21,5 @@ checks:
   - { log: { duplicated: "<= 0" } }
   - { log: { leaderless: "< 10.5s" } }
   - { latency: { max: "< 32s" } }
+  - { timeToRecover: "< 35s" }
 expect: pass

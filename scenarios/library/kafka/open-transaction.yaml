@@ -22,4 +22,6 @@ checks:
   - kafka
   - { log: { stall: "< 72s" } }
   - { log: { abortedVisible: "<= 0" } }
+# The application starts a new producer in the end. One that only paused would stay fenced.
+diagnostics: { ignore: [kafka/fenced-producer] }
 expect: pass

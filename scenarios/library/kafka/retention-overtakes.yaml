@@ -20,4 +20,5 @@ checks:
   - kafka
   - { log: { lost: "<= 0" } }
   - { log: { skipped: "< 1200" } }
+  - { log: { stall: "< 60s" } }
 expect: pass

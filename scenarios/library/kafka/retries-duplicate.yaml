@@ -18,4 +18,5 @@ checks:
   - kafka
   - { log: { lost: "<= 0" } }
   - { log: { duplicated: "< 20" } }
+  - { timeToRecover: "< 35s" }
 expect: pass

@@ -20,5 +20,7 @@ faults:
   # The backlog fills a poll: 500 records take 15 s.
   - { at: 0s, for: 30s, kill: { target: r1 } }
 checks: [kafka]
+# The group begins at offset 0, like one that existed before, so that its consumer has a backlog.
+diagnostics: { ignore: [kafka/initial-offset] }
 # The check exists only while a full poll is too long, so try a cure with --set expect=null.
 expect: { violation: kafka/no-eviction-loop }

@@ -18,4 +18,6 @@ checks:
   - kafka
   - { log: { rebalances: "<= 0" } }
   - { log: { stall: "< 11s" } }
+# The fault's 10 s include the time that the application needs to start.
+diagnostics: { ignore: [kafka/application-start] }
 expect: pass

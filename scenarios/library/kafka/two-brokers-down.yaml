@@ -17,4 +17,7 @@ checks:
   - kafka
   - { log: { lost: "<= 0" } }
   - { log: { duplicated: "<= 0" } }
+  - { timeToRecover: "< 35s" }
+# The logs are tiny, so a broker recovers them at once. After an unclean shutdown, a real one can need minutes.
+diagnostics: { ignore: [kafka/log-recovery] }
 expect: pass

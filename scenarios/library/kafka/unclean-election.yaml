@@ -20,4 +20,5 @@ checks:
   - kafka
   - { log: { leaderless: "< 10.5s" } }
   - { log: { lost: "< 300" } }
+  - { timeToRecover: "< 15s" }
 expect: pass

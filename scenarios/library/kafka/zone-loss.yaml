@@ -17,4 +17,5 @@ checks:
   - kafka
   - { log: { lost: "<= 0" } }
   - { log: { leaderless: "< 20s" } }
+  - { timeToRecover: "< 35s" }
 expect: pass

@@ -5,7 +5,7 @@ seed: 1
 duration: 30s
 system: { protocol: lock, nodes: 5, config: { log: multi-paxos } }
 network: { latency: { lognormal: { median: 1ms, p99: 8ms } }, loss: 1%, duplicate: 1% }
-workload: { service: locks, clients: 6, rate: 8/s, keys: { count: 1 }, work: 20ms, timeout: 4s }
+workload: { service: locks, clients: 6, rate: 8/s, open: unlimited, keys: { count: 1 }, work: 20ms, timeout: 4s }
 faults:
   - { each: { fact: Locked, node: c1, chance: 20%, after: 10ms }, stability: 2s, for: 1.5s..2.5s, pause: { target: c1 } }
   - { every: 9s, from: 4s, for: 2s, crash: { target: leader } }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: mapreduce-dead-worker
 about: >-
-  What does a dead worker cost a job of one minute, without speculation? Ten minutes, because its attempts and map
-  outputs count as alive until it expires.
+  What does a dead worker cost a job of one minute, without speculation? Ten minutes, because its running attempts
+  count as alive until it expires.
 seed: 1
 duration: 13m
 system:
@@ -18,4 +18,8 @@ checks:
   - mapreduce
   - { figure: { jobTime: { atLeast: 10m, atMost: 12m } } }
   - { figure: { tasksRecomputed: ">= 1" } }
+  - { facts: { WorkerLost: ">= 1" } }
+# Hadoop would take longer: YARN notices the expiry up to 200 s later, and its reducers give up on a map's output less
+# readily.
+diagnostics: { ignore: [mapreduce/fetch-failures, mapreduce/failure-detection] }
 expect: pass

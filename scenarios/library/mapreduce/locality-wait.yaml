@@ -19,4 +19,6 @@ checks:
   - mapreduce
   - { figure: { nodeLocalMaps: ">= 95%" } }
   - { figure: { jobTime: "< 8s" } }
+# The times leave out the start of containers, which Hadoop adds with and without the wait.
+diagnostics: { ignore: [mapreduce/task-overhead] }
 expect: pass

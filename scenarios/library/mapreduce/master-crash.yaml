@@ -19,4 +19,6 @@ checks:
   - { figure: { masterRestarts: ">= 1" } }
   - { figure: { tasksRecomputed: "<= 0" } }
   - { figure: { jobTime: "< 110s" } }
+# The master expires after exactly 30 s. YARN checks periodically, and would notice up to 10 s later.
+diagnostics: { ignore: [mapreduce/failure-detection] }
 expect: pass

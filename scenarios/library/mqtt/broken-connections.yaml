@@ -14,4 +14,7 @@ checks:
   - mqtt
   - figure: { lost: { atMost: 0 } }
   - figure: { duplicates: { atLeast: 1 } }
+# The figures of the clients end at the broker, so the gates use those of the deliveries. At QoS 1 and 2, a disconnected
+# device holds its publications, which Paho's Java client does not by default.
+diagnostics: { ignore: [mqtt/first-hop, mqtt/publish-queue] }
 expect: pass

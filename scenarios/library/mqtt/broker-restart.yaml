@@ -7,6 +7,7 @@ system:
   protocol: mqtt
   config:
     cleanSession: false
+    publishQueue: unlimited # Paho's Java client holds none by default.
     mosquitto: { persistence: true, autosave_interval: 30 }
 network: { latency: 5ms, tcp: true }
 workload: { clients: 1, rate: 10/s, timeout: 30s }
@@ -17,4 +18,7 @@ faults:
 checks:
   - mqtt
   - figure: { lost: { atLeast: 70, atMost: 130 } }
+  - figure: { longestDelivery: { atMost: 45s } }
+# The figures of the clients end at the broker, so the gates use those of the deliveries.
+diagnostics: { ignore: [mqtt/first-hop] }
 expect: pass

@@ -14,4 +14,7 @@ checks:
   - mqtt
   - availability: { atLeast: 100% }
   - figure: { lost: { atLeast: 450 } }
+# Availability is that of the hop to the broker, which acknowledges what it drops. The subscriber subscribes again when
+# it is back, which Paho leaves to the application.
+diagnostics: { ignore: [mqtt/first-hop, mqtt/resubscription] }
 expect: pass

@@ -15,4 +15,8 @@ checks:
   - mqtt
   - availability: { atLeast: 100% }
   - figure: { dropped: { atLeast: 400, atMost: 600 } }
+  - figure: { lost: { atLeast: 400, atMost: 600 } }
+  - figure: { longestDelivery: { atMost: 20s } }
+# Availability is that of the hop to the broker, which acknowledges what it drops.
+diagnostics: { ignore: [mqtt/first-hop] }
 expect: pass

@@ -8,4 +8,6 @@ workload: { service: kv, clients: 2, rate: 20/s, keys: { count: 4 }, mix: { put:
 faults:
   - { at: 1s, crash: { target: n1 } }
 fuzz: { duration: 3s, keep: [system, workload], faults: [crash] }
+# Each client waits for the dead primary, so its later operations never start.
+diagnostics: { ignore: [load/clients-behind] }
 expect: { violation: liveness }

@@ -8,5 +8,5 @@ network: { latency: 1ms, bandwidth: 800kB/s }
 workload: { service: kv, clients: 16, rate: 100/s, keys: { count: 16 }, mix: { put: 100% }, timeout: 1s }
 faults:
   - { at: 8s, for: 2s, crash: { target: n1 } }
-checks: [primary-backup]
+checks: [primary-backup, { writesLost: ">= 50" }]
 expect: pass

@@ -20,4 +20,6 @@ faults:
 checks:
   - quorum-store
   - { figure: { resurrectedDeletes: { atLeast: 1 } } }
+# Tombstones are purged as early as allowed. Cassandra waits for a compaction, so it may undo fewer deletes.
+diagnostics: { ignore: [quorum-store/early-purge] }
 expect: pass

@@ -22,4 +22,6 @@ checks:
   - { availability: { atLeast: 100% } }
   - { latency: { p99: "< 10ms" } }
   - { figure: { divergentKeys: { atMost: 0 } } }
+# Hints for the same key are merged. Cassandra delivers each, which takes longer and gives the same data.
+diagnostics: { ignore: [quorum-store/hint-delivery] }
 expect: pass

@@ -18,4 +18,7 @@ checks:
   - { availability: { atLeast: 60% } }
   - { staleness: { share: "<= 0%" } }
   - { figure: { unavailableRequests: { atLeast: 100 } } }
+# Two replicas are meant to be down, and their downtime includes the restart. No request can succeed meanwhile, whatever
+# the timeout or Cassandra's limit on a coordinator's threads.
+diagnostics: { ignore: [faults/beyond-budget, load/timeout, quorum-store/coordinator-threads, quorum-store/restart-time] }
 expect: pass

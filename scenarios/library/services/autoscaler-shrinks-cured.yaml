@@ -28,4 +28,6 @@ workload: { clients: 2, rate: 200/s, timeout: 5s }
 faults:
   - { at: 30s, for: 4m, network: { from: db, to: web, latency: 1s } }
 checks: [services, { availability: { atLeast: 90% } }]
+# The autoscaler reads busy threads directly. In Kubernetes it waits for a scrape, and adds the pods later.
+diagnostics: { ignore: [services/custom-metric] }
 expect: pass

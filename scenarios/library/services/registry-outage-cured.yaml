@@ -28,4 +28,6 @@ faults:
   - { at: 20s, for: 1s, kill: { target: web-1 } }
   - { at: 60s, rollout: { target: web, restart: true } }
 checks: [services, { availability: { atLeast: 97% } }]
+# The ingress does not retry. ingress-nginx would hide most of the few requests that the kill loses.
+diagnostics: { ignore: [services/ingress-retries] }
 expect: pass

@@ -28,4 +28,6 @@ faults:
   - { at: 20s, for: 1s, kill: { target: web-1 } }
   - { at: 60s, rollout: { target: web, restart: true } }
 checks: [services, { availability: { atLeast: 97% } }]
+# The readiness probe does not share the threads of requests, so overloaded pods stay ready.
+diagnostics: { ignore: [services/probe-threads] }
 expect: { violation: availability }

@@ -27,5 +27,5 @@ system:
 workload: { clients: 2, rate: 10/s, timeout: 2s }
 faults:
   - { at: 20s, for: 1s, kill: { target: control } }
-checks: [services]
+checks: [services, { timeToRecover: "< 40s" }, { availability: { atLeast: 80% } }]
 expect: pass

@@ -26,5 +26,5 @@ system:
 workload: { clients: 2, rate: 30/s, timeout: 4s }
 faults:
   - { at: 10s, for: 10s, pause: { target: backend } }
-checks: [services]
+checks: [services, { availability: { atLeast: 60% } }, { timeToRecover: "< 55s" }]
 expect: pass

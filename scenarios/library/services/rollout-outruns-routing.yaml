@@ -20,4 +20,6 @@ workload: { clients: 2, rate: 40/s, timeout: 2s }
 faults:
   - { at: 10s, rollout: { target: api } }
 checks: [services, { availability: { atLeast: 100% } }]
+# The ingress does not retry. ingress-nginx retries a refused connection by default, and would lose fewer requests.
+diagnostics: { ignore: [services/ingress-retries] }
 expect: { violation: availability }

@@ -41,3 +41,4 @@ checks:
   - services
   - { timeToPage: "< 5m" }
   - { edge: { from: api, to: db, p99: "< 50ms" } }
+  - { timeToRecover: "< 70s" }

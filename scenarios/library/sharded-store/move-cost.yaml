@@ -23,4 +23,7 @@ checks:
   - { figure: { moveTime: { atLeast: 4s, atMost: 5s } } }
   - { figure: { unavailableTime: { atMost: 100ms } } }
   - { figure: { p99DuringMoves: { atMost: 30ms } } }
+# A move costs only bandwidth and log writes here. In TiKV and CockroachDB it also costs CPU and compactions, but has no
+# cutover.
+diagnostics: { ignore: [sharded-store/move-cost] }
 expect: pass

@@ -24,4 +24,7 @@ checks:
   - linearizable
   - { figure: { shareMoved: { atLeast: 12%, atMost: 28% } } }
   - { availability: { atLeast: 100% } }
+# A move costs only bandwidth and log writes here. In TiKV and CockroachDB it also costs CPU and compactions, but has no
+# cutover.
+diagnostics: { ignore: [sharded-store/move-cost] }
 expect: pass

@@ -25,4 +25,6 @@ checks:
   - { figure: { checkpointTime: ">= 3s" } }
   - { figure: { backPressure: ">= 10%" } }
   - { figure: { finalLag: "<= 10" } }
+# The buffers are divided evenly. Flink lends more to a slow subtask, so its checkpoints can take even longer.
+diagnostics: { ignore: [stream/floating-buffers] }
 expect: pass

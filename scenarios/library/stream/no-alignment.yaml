@@ -32,4 +32,6 @@ checks:
   - stream
   - { figure: { recordsCountedTwice: ">= 1" } }
   - { figure: { lostResults: "<= 0" } }
+# This run counts records and results. Processing takes no time, so its lag and delays are lower bounds.
+diagnostics: { ignore: [stream/zero-cost] }
 expect: pass

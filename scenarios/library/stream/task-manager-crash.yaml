@@ -28,4 +28,6 @@ checks:
   - { figure: { duplicateResults: "<= 0" } }
   - { figure: { lostResults: "<= 0" } }
   - { figure: { recordsReplayed: { atLeast: 1, atMost: 800 } } }
+# This run counts records and results. Processing takes no time, so its lag and delays are lower bounds.
+diagnostics: { ignore: [stream/zero-cost] }
 expect: pass

@@ -27,4 +27,7 @@ checks:
   - stream/catches-up
   - { figure: { lostResults: ">= 1" } }
   - { figure: { duplicateResults: "<= 0" } }
+  - { figure: { downtime: { atLeast: 60s, atMost: 90s } } }
+# This run counts records and results. Processing takes no time, so its lag and delays are lower bounds.
+diagnostics: { ignore: [stream/zero-cost] }
 expect: pass
