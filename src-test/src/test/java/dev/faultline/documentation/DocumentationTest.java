@@ -56,9 +56,19 @@ class DocumentationTest {
       assertThat(ran)
           .map(each -> CommandExecutor.words(each.command()).get(1) + " " + each.exit())
           .containsExactly(
-              "run 0", "new 0", "new 0", "test 1", "import 0", "run 1", "check 1", "fuzz 1");
+              "run 0",
+              "run 0",
+              "new 0",
+              "new 0",
+              "test 1",
+              "import 0",
+              "run 1",
+              "check 1",
+              "fuzz 1");
       // Without this, a new layout of the summary would leave all printed commands untested.
-      assertThat(ran.getLast().printed()).map(PrintedCommands.Printed::label).contains("replay");
+      assertThat(ran.getLast().printed())
+          .map(PrintedCommands.Printed::label)
+          .contains("Reproduce:");
     }
   }
 

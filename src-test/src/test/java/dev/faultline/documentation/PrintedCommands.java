@@ -22,6 +22,9 @@ final class PrintedCommands {
   /** The commands that print {@code replay} for a failure, rather than for their own run. */
   private static final Set<String> FAILURE_FINDERS = Set.of("fuzz", "explore", "shrink", "merge");
 
+  /** The labels of commands that ask for ever more seeds. */
+  private static final Set<String> OPEN_ENDED = Set.of("Next seed:", "More seeds:");
+
   private final CommandExecutor executor;
   private final Set<String> seen = new HashSet<>();
 
@@ -35,6 +38,7 @@ final class PrintedCommands {
   static List<Printed> in(String output) {
     return ROW.matcher(output)
         .results()
+        .filter(row -> !OPEN_ENDED.contains(String.valueOf(row.group(1))))
         .map(row -> new Printed(Optional.ofNullable(row.group(1)).orElse(""), row.group(2).strip()))
         .toList();
   }

@@ -30,6 +30,16 @@ class LostWritesPerFaultTest {
       checks: [{ writesLost: "<= 1000" }]
       """;
 
+  private static final String FIVE_SERVERS =
+      """
+      duration: 30s
+      system: { protocol: primary-backup, nodes: 5, config: { mode: asynchronous } }
+      network:
+        fifo: true
+        links: [{ from: [n1, n2, n3, n4, n5], to: [n1, n2, n3, n4, n5], latency: 50ms }]
+      workload: { clients: 20, rate: 100/s, mix: { put: 100% } }
+      """;
+
   private static final String CRASH = "{ at: 5s, crash: { target: n1 } }";
 
   @Test
@@ -89,19 +99,9 @@ class LostWritesPerFaultTest {
 
   @Test
   void frequentHarmlessFaultsDoNotUseUpTheReruns() {
-    String cluster =
-        """
-        duration: 30s
-        system: { protocol: primary-backup, nodes: 5, config: { mode: asynchronous } }
-        network:
-          fifo: true
-          links: [{ from: [n1, n2, n3, n4, n5], to: [n1, n2, n3, n4, n5], latency: 50ms }]
-        workload: { clients: 20, rate: 100/s, mix: { put: 100% } }
-        """;
-
     RunResult result =
         run(
-            cluster,
+            FIVE_SERVERS,
             "{ every: 10s, from: 5s, for: 3s, crash: { target: leader } },"
                 + " { every: 500ms, from: 100ms, for: 100ms, slow: { target: n3, factor: 1.001x } }");
 
@@ -151,6 +151,21 @@ class LostWritesPerFaultTest {
     RunResult result = Run.of(flawed, /* keepsGoing= */ false, faults).completed().result();
 
     assertThat(perFault(result)).containsExactly(1L, 0L);
+  }
+
+  @Test
+  void severalKindsOfEqualFrequencyAreSeparated() {
+    RunResult result =
+        run(
+            FIVE_SERVERS,
+            "{ every: 5s, from: 3s, for: 2s, crash: { target: leader } },"
+                + " { every: 5s, from: 1s, for: 100ms, slow: { target: n3, factor: 1.001x } },"
+                + " { every: 5s, from: 2s, clock: { target: n2, jump: 1ms } }");
+
+    assertThat(result.impacts())
+        .filteredOn(impact -> impact.writesLost().orElseThrow() > 0)
+        .hasSizeGreaterThan(3)
+        .allMatch(impact -> impact.fault().kind().equals("crash"));
   }
 
   private static RunResult run(String scenario, String faults) {

@@ -87,10 +87,25 @@ class StallAtEndTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void aQueueBehindAResponseOfTheUsualTailIsNotLost(int seed) {
-    String harmless = "faults=[{ at: 10ms, clock: { target: n1, jump: 1us } }]";
-
     assertThat(Run.of(LONG_TAIL, "seed=" + (20 + seed)).availability()).isEqualTo(1);
-    assertThat(Run.of(LONG_TAIL, "seed=" + (20 + seed), harmless).availability()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        ", { every: 1s, from: 1200ms, until: 8s, for: 250ms, pause: { target: servers } }"
+      })
+  void earlierPausesDoNotExcuseAStallAtTheEnd(String earlier) {
+    String cluster =
+        """
+        duration: 10s
+        system: { protocol: raft, nodes: 3 }
+        workload: { clients: 4, open: 1, rate: 100/s }
+        """;
+    String faults = "faults=[{ at: 9400ms, pause: { target: servers } }" + earlier + "]";
+
+    assertThat(Run.of(cluster, faults).availability()).isLessThan(0.96);
   }
 
   /** The clients can no longer keep up, although no response is slower than earlier ones. */

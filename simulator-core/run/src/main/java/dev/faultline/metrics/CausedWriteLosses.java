@@ -22,8 +22,11 @@ import java.util.stream.IntStream;
  * show only after the recovery phase, so the reruns of {@link EarlierFaults} cannot serve.
  */
 final class CausedWriteLosses {
-  /** Enough to find one cause among 500 faults of a kind, or to separate any ten. */
-  private static final int MAX_RUNS = 10;
+  /** Enough to separate any twenty faults, or to find a few causes among hundreds. */
+  private static final int MAX_RUNS = 20;
+
+  /** A kind of fault is rare if at most one in so many faults is of it. */
+  private static final int RARE_ONE_IN = 8;
 
   /**
    * The faults with indexes in {@code [from, to)}.
@@ -83,8 +86,9 @@ final class CausedWriteLosses {
   }
 
   /**
-   * Splits at a fault of the rarest kind, so that frequent ones do not use up the reruns. Without a
-   * rerun, the time of a loss decides between faults of one kind, and nothing between others.
+   * Splits at a fault of a rare kind, if any, so that frequent ones do not use up the reruns.
+   * Without a rerun, the time of a loss decides between faults of one kind, and nothing between
+   * others.
    */
   private List<Range> split(Range range) {
     Collection<List<Integer>> kinds =
@@ -94,7 +98,10 @@ final class CausedWriteLosses {
                 Collectors.groupingBy(i -> faults.get(i).kind(), TreeMap::new, Collectors.toList()))
             .values();
     List<Integer> rarest = Collections.min(kinds, Comparator.comparingInt(List::size));
-    int at = Math.max(rarest.get(rarest.size() / 2), range.from() + 1);
+    int at =
+        RARE_ONE_IN * rarest.size() <= range.to() - range.from()
+            ? Math.max(rarest.get(rarest.size() / 2), range.from() + 1)
+            : (range.from() + range.to()) / 2;
     OptionalLong rerun = rerun(at);
     if (rerun.isEmpty() && kinds.size() > 1) {
       return List.of();

@@ -2,7 +2,6 @@ package dev.faultline.workload;
 
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Operation;
-import java.util.Arrays;
 
 /**
  * Decides how long an operation must have waited, when the end of the load or run cuts it off, to
@@ -21,7 +20,7 @@ final class OverdueOperationPolicy {
   static final long LONG_WAIT = 1_000_000_000;
 
   private static final int MEAN_LATENCY_FACTOR = 3;
-  private static final int PARTS = 10;
+
   private static final int RECENT_RESPONSES = 32;
   private static final long UNKNOWN = -1;
 
@@ -35,8 +34,10 @@ final class OverdueOperationPolicy {
   private double firstTenthNanos;
   private long fastest = Long.MAX_VALUE;
 
-  /** The longest response time in each of some equal parts of the fault phase. */
-  private final long[] slowest = new long[PARTS];
+  private long firstSuccess = Long.MAX_VALUE;
+
+  /** The longest response time between the start-up and the first fault. */
+  private long slowest;
 
   /** A moving average of the latest response times. */
   private double recentNanos;
@@ -51,10 +52,11 @@ final class OverdueOperationPolicy {
     long took = now - success.invoked();
     if (now < end && now < firstFault) {
       fastest = Math.min(fastest, took);
+      firstSuccess = Math.min(firstSuccess, now);
+      slowest = success.invoked() < firstSuccess ? slowest : Math.max(slowest, took);
     }
     if (now < end) {
-      int part = (int) (now / Math.ceilDiv(end, PARTS));
-      slowest[part] = Math.max(slowest[part], took);
+
       recentNanos += ((double) took - recentNanos) / RECENT_RESPONSES;
     }
     if (now < end / 4 && now < firstFault) {
@@ -85,14 +87,9 @@ final class OverdueOperationPolicy {
     return Math.max(typical, Math.min(LONG_WAIT, end / (isUsual ? 10 : 100)));
   }
 
-  /**
-   * Returns whether a slow response is one of those that occur throughout the run, while the system
-   * as a whole has not slowed down. The median ignores the start-up and brief faults.
-   */
+  /** Returns whether the healthy system had such responses, and has not slowed down as a whole. */
   private boolean isInUsualTail(long responseTime, long typical) {
-    long tail = Arrays.stream(slowest).sorted().skip((PARTS - 1) / 2).findFirst().orElseThrow();
-    return responseTime < MEAN_LATENCY_FACTOR * tail
-        && MEAN_LATENCY_FACTOR * recentNanos < 2 * (double) typical;
+    return responseTime < 2 * slowest && MEAN_LATENCY_FACTOR * recentNanos < 2 * (double) typical;
   }
 
   /** Returns the age of a client's oldest operation from which its queue counts as a backlog. */

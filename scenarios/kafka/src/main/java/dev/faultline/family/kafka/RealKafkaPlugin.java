@@ -100,7 +100,7 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
             .summary(
                 () ->
                     new ConciseRunSummary(real, ink, /* isAsWritten= */ false)
-                        .withEvidence(Optional.empty())
+                        .withEvidence(Optional::empty)
                         .evidence(besideModel),
                 () -> verboseSummary(real, besideModel, ink));
     logs.ifPresent(writer -> printer.next().add("logs", writer.folder().toString()));

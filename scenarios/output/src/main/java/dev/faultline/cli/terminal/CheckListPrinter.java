@@ -59,7 +59,8 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
       } else if (check.verdict() == Verdict.PASS) {
         run.waiver(check)
             .ifPresentOrElse(
-                why -> lines.add(line(Verdict.UNDECIDED, "held only in part: " + why)),
+                why ->
+                    lines.add(line(Verdict.UNDECIDED, check.name() + " held only in part: " + why)),
                 () -> held.add(check.name()));
       } else if (check.verdict() == Verdict.UNDECIDED) {
         lines.add(line(Verdict.UNDECIDED, named(check, run)));

@@ -1,6 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.figures.Measurements;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,14 +49,15 @@ final class FaultEffectPrinter {
 
   void write() {
     Map<FaultSpan, FaultImpact> impacts = new HashMap<>();
-    result.impacts().forEach(impact -> impacts.put(impact.fault(), impact));
     List<FaultSpan> all = injected.faults();
+    Set<FaultSpan> acted = Set.copyOf(all);
+    List<FaultImpact> measured =
+        result.impacts().stream().filter(impact -> acted.contains(impact.fault())).toList();
+    measured.forEach(impact -> impacts.put(impact.fault(), impact));
     List<FaultSpan> shown =
         all.size() <= SHOWN || impacts.isEmpty()
             ? all.stream().limit(SHOWN).toList()
-            : FaultImpactTable.worst(result.impacts(), SHOWN - 1).stream()
-                .map(FaultImpact::fault)
-                .toList();
+            : FaultImpactTable.worst(measured, SHOWN - 1).stream().map(FaultImpact::fault).toList();
     int timeWidth = shown.stream().mapToInt(each -> injected.when(each).length()).max().orElse(0);
     int nameWidth =
         shown.stream()
@@ -75,8 +78,7 @@ final class FaultEffectPrinter {
               + NumberFormats.count(all.size(), "fault"));
     }
 
-    List<FaultImpact> overlapping =
-        result.impacts().stream().filter(FaultImpact::overlaps).toList();
+    List<FaultImpact> overlapping = measured.stream().filter(FaultImpact::overlaps).toList();
     LatencyPhaseFormatter.of(FaultImpactTable.worst(overlapping, SHOWN), result)
         .ifPresent(words -> rows.row("latency", words));
     FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));
@@ -97,11 +99,17 @@ final class FaultEffectPrinter {
   }
 
   private String effect(FaultImpact impact) {
-    Optional<String> cause = leaders.after(impact).map(names::in).or(() -> detection(impact));
+    Optional<String> cause =
+        leaders.after(impact, injected.faults()).map(names::in).or(() -> detection(impact));
     List<String> effects = effects(impact);
     if (effects.isEmpty() && impact.recover().equals(TimeTo.NO_DIP)) {
       boolean isSlower = LatencyPhaseFormatter.briefly(impact, result).isPresent();
-      effects = List.of(isSlower ? "no outage or loss of its own" : "no effect on clients");
+      // A system's own figures can show what operations do not, such as a consumer that stalls.
+      Measurements own = result.measurements();
+      boolean hasOtherFigures = !own.values().isEmpty() || !own.aliasedValues().isEmpty();
+      effects =
+          List.of(
+              isSlower || hasOtherFigures ? "no operation lost or slow" : "no effect on clients");
     }
     return Stream.concat(cause.stream(), Stream.of(String.join(", ", effects)))
         .filter(part -> !part.isEmpty())

@@ -97,7 +97,7 @@ public final class FaultImpactTable {
     List<FaultImpact> worst =
         impacts.stream()
             .sorted(
-                Comparator.comparing((FaultImpact impact) -> impact.writesLost().orElse(0L))
+                Comparator.comparing((FaultImpact impact) -> impact.writesLost().orElse(1L))
                     .thenComparingLong(FaultImpact::lost)
                     .thenComparingLong(impact -> impact.recover().nanos())
                     .reversed())

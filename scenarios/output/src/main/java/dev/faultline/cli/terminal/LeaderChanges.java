@@ -32,9 +32,18 @@ final class LeaderChanges {
         .anyMatch(span -> fault.nodes().contains(span.node()));
   }
 
-  /** Describes the changes in the impact period of a fault, unless it cannot have caused them. */
-  Optional<String> after(FaultImpact impact) {
+  /**
+   * Describes the changes in the impact period of a fault, unless it cannot have caused them, or
+   * another of all the faults has since halted the leader.
+   */
+  Optional<String> after(FaultImpact impact, List<FaultSpan> all) {
     FaultSpan fault = impact.fault();
+    long nextFault =
+        all.stream()
+            .filter(other -> other.from() > fault.from() && isOfLeader(other))
+            .mapToLong(FaultSpan::from)
+            .min()
+            .orElse(Long.MAX_VALUE);
     boolean isSuspect =
         !impact.recover().equals(TimeTo.NO_DIP)
             || fault.isOrder()
@@ -42,8 +51,10 @@ final class LeaderChanges {
     List<LeaderSpan> elected =
         spans.stream()
             .skip(1)
-            .filter(
-                span -> isSuspect && span.from() > fault.from() && span.from() <= impact.until())
+            .filter(span ->
+                isSuspect
+                    && span.from() > fault.from()
+                    && span.from() <= Math.min(impact.until(), nextFault))
             .toList();
     if (elected.size() != 1) {
       return elected.isEmpty() ? Optional.empty() : Optional.of(elected.size() + " elections");

@@ -42,11 +42,6 @@ record ComparisonOutputFiles(
     Rows rows,
     Consumer<Path> onWritten) {
 
-  ComparisonOutputFiles(
-      CliEnvironment environment, ClassPathOption classPath, Protocols protocols, Rows rows) {
-    this(environment, classPath, protocols, rows, folder -> {});
-  }
-
   /**
    * Writes the files and returns an exit code.
    *
