@@ -13,4 +13,9 @@ network: { latency: 100us }
 workload: { clients: 4, rate: 220/s, work: { exponential: { mean: 10ms } }, timeout: 1s }
 faults:
   - { at: 3s, for: 6s, slow: { target: servers, factor: 10x } }
+checks:
+  - balancer
+  - { outcomes: { failed: ">= 20%" } } # the price: requests that the open breaker fails
+  - { availability: { atLeast: 40% } }
+  - { timeToRecover: "< 8s" } # within two seconds of the end of the fault
 expect: pass

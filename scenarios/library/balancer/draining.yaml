@@ -20,5 +20,8 @@ faults:
   - { at: 9s, remove: { target: s3 } }
   - { at: 10s, for: 1s, crash: { target: s3 } }
   - { at: 11s, add: { target: s3 } }
-checks: [balancer, { availability: { atLeast: 100% } }]
+checks:
+  - balancer
+  - { availability: { atLeast: 100% } }
+  - { facts: { FoundDraining: ">= 3" } }
 expect: pass

@@ -16,5 +16,7 @@ network: { latency: 100us }
 workload: { clients: 4, rate: 400/s, work: { lognormal: { median: 18ms, p99: 50ms } }, timeout: 500ms }
 faults:
   - { at: 8s, for: 2s, crash: { target: [s1, s2, s3] } }
-checks: [balancer]
+checks:
+  - balancer
+  - { timeToRecover: "< 8s" }
 expect: pass

@@ -11,5 +11,7 @@ system:
     reportPeriod: 200ms
 network: { latency: 100us }
 workload: { clients: 8, rate: 4/s, work: { exponential: { mean: 1s } }, timeout: 5m }
-checks: [balancer, { latency: { mean: "< 3s" } }]
+checks:
+  - balancer
+  - { latency: { mean: "< 2.5s" } } # least-requests, which uses the clients' own counts, needs 2.6s
 expect: pass

@@ -12,5 +12,8 @@ network: { latency: 100us }
 workload: { clients: 4, rate: 250/s, work: { exponential: { mean: 10ms } }, timeout: 1s }
 faults:
   - { at: 3s, for: 6s, crash: { target: s1 } }
-checks: [balancer, { availability: { atLeast: 98.5% } }]
+checks:
+  - balancer
+  - { availability: { atLeast: 98.5% } }
+  - { timeToDetect: "< 750ms" }
 expect: pass

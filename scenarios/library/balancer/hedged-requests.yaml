@@ -14,5 +14,8 @@ faults:
   - { at: 2s, for: 800ms, pause: { target: s3 } }
   - { at: 5s, for: 800ms, pause: { target: s7 } }
   - { at: 8s, for: 800ms, pause: { target: s1 } }
-checks: [balancer, { latency: { p99: "< 80ms" } }]
+checks:
+  - balancer
+  - { latency: { p99: "< 80ms" } }
+  - { executedTwice: "<= 20" } # the cost, out of 4000 requests
 expect: pass

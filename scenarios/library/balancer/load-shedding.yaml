@@ -16,5 +16,11 @@ workload:
   mix: { critical: 20%, request: 35%, background: 45% }
   work: { exponential: { mean: 10ms } }
   timeout: 1s
-checks: [balancer, { availability: { atLeast: 100%, of: critical } }, { latency: { p99: "< 250ms" } }]
+checks:
+  - balancer
+  - { availability: { atLeast: 100%, of: critical } }
+  - { latency: { p99: "< 250ms" } }
+  - { outcomes: { failed: ">= 30%" } } # the load beyond the capacity
+# The overload is the subject.
+diagnostics: { ignore: [load/saturated] }
 expect: pass

@@ -13,5 +13,10 @@ system:
       outliers: { consecutiveErrors: 5, interval: 1s, baseEjectionTime: 2s }
 network: { latency: 100us }
 workload: { clients: 4, rate: 200/s, work: { exponential: { mean: 10ms } }, timeout: 1s }
-checks: [balancer, { availability: { atLeast: 98% } }]
+checks:
+  - balancer
+  - { availability: { atLeast: 98% } }
+  - { facts: { Ejected: ">= 3" } }
+  - { facts: { Ejected: "<= 5" } } # ejections of a constant 2s would be more frequent
+  - { outcomes: { failed: ">= 10" } } # the errors before each ejection
 expect: pass

@@ -14,5 +14,8 @@ network: { latency: 100us }
 workload: { clients: 4, rate: 250/s, work: { exponential: { mean: 10ms } }, timeout: 1s }
 faults:
   - { at: 2s, for: 12s, kill: { target: [s1, s2, s3] } }
-checks: [balancer, { availability: { atLeast: 100% } }]
+checks:
+  - balancer
+  - { availability: { atLeast: 100% } }
+  - { facts: { Repeated: "<= 20" } } # without passive checks, retries would hide hundreds of failures
 expect: pass

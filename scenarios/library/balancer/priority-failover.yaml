@@ -15,5 +15,8 @@ faults:
   - { at: 3s, for: 13s, crash: { target: s1 } }
   - { at: 7s, for: 9s, crash: { target: s2 } }
   - { at: 11s, for: 5s, crash: { target: [s3, s4] } }
-checks: [balancer, { availability: { atLeast: 90% } }]
+checks:
+  - balancer
+  - { availability: { atLeast: 90% } }
+  - { outcomes: { timedOut: ">= 2.5%" } } # until they are detected; half as many if all eight shared the load
 expect: pass

@@ -11,5 +11,8 @@ system:
     balancers: { retries: { attempts: 2, on: [error] } }
 network: { latency: 100us }
 workload: { clients: 4, rate: 200/s, work: { exponential: { mean: 10ms } }, timeout: 1s }
-checks: [balancer, { availability: { atLeast: 100% } }]
+checks:
+  - balancer
+  - { availability: { atLeast: 100% } }
+  - { facts: { Repeated: ">= 300" } } # about every fifth request
 expect: pass

@@ -13,4 +13,10 @@ network: { latency: 100us }
 workload: { clients: 4, rate: 700/s, work: { exponential: { mean: 1ms } }, timeout: 4s }
 faults:
   - { at: 5s, for: 5s, pause: { target: s1 } }
+checks:
+  - balancer
+  - { timeToRecover: "< 19s" } # the stall, and about twice its length
+  - { availability: { atLeast: 50% } }
+# The stall of the only server is the subject.
+diagnostics: { ignore: [faults/beyond-budget] }
 expect: pass

@@ -14,4 +14,6 @@ workload: { clients: 4, rate: 700/s, work: { exponential: { mean: 1ms } }, timeo
 faults:
   - { at: 5s, for: 5s, pause: { target: s1 } }
 fuzz: { keep: [system, network, workload, faults] }
+# The stall of the only server is the subject.
+diagnostics: { ignore: [faults/beyond-budget] }
 expect: { violation: liveness }

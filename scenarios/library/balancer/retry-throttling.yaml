@@ -13,4 +13,9 @@ system:
     balancers: { retries: { attempts: 3 }, throttle: { maxTokens: 10, tokenRatio: 0.1 } }
 network: { latency: 100us }
 workload: { clients: 4, rate: 200/s, work: 5ms, timeout: 1s }
+checks:
+  - balancer
+  - { outcomes: { failed: ">= 85%" } } # the errors reach the clients
+  - { availability: { atLeast: 8% } }
+  - { facts: { Repeated: "< 100" } } # retries on both hops, for 2000 requests
 expect: pass

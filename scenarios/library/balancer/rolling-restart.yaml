@@ -13,5 +13,8 @@ network: { latency: 100us }
 workload: { clients: 4, rate: 250/s, work: { exponential: { mean: 10ms } }, timeout: 1s }
 faults:
   - { at: 1s, rollingRestart: { target: servers, down: 1s, every: 2s } }
-checks: [balancer, { availability: { atLeast: 100% } }]
+checks:
+  - balancer
+  - { availability: { atLeast: 100% } }
+  - { facts: { Repeated: ">= 5" } } # the refused requests
 expect: pass

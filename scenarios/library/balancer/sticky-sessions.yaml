@@ -18,5 +18,8 @@ faults:
   - { at: 7s, for: 2s, crash: { target: s1 } }
   - { at: 11s, for: 2s, crash: { target: s1 } }
 measure: { from: 2s }
-checks: [balancer, { latency: { p95: "< 7ms" } }]
+checks:
+  - balancer
+  - { latency: { p95: "< 7ms" } }
+  - { latency: { mean: "< 19ms" } } # hashed sessions would time out and be loaded again after every crash
 expect: pass

@@ -23,5 +23,9 @@ workload:
   timeout: 1s
 faults:
   - { at: 9s, for: 8s, crash: { target: zone-a } }
-checks: [balancer, { availability: { atLeast: 97.5% } }, { latency: { p95: "< 400ms" } }]
+checks:
+  - balancer
+  - { availability: { atLeast: 97.5% } }
+  - { latency: { p95: "< 400ms" } }
+  - { outcomes: { timedOut: ">= 50" } } # the requests of zone-a, until its clients fail over
 expect: pass

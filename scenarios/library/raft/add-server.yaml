@@ -10,5 +10,9 @@ faults:
   - { at: 5s, for: 5s, add: { target: n4 } }
   - { at: 10s, for: 5s, add: { target: n5 } }
   - { at: 20s, for: 10s, crash: { target: [n1, n2] } }
-checks: [linearizable, raft, { availability: { atLeast: 95% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 95% } }
+  - { facts: { CaughtUp: ">= 2" } } # each spare gets the log before it votes
 expect: pass

@@ -8,5 +8,11 @@ network: { latency: 1ms..5ms }
 workload: { service: kv, clients: 8, rate: 200/s, keys: { count: 64 }, mix: { get: 30%, put: 70% }, timeout: 1s }
 faults:
   - { at: 2s, for: 40s, crash: { target: n3 } }
-  - { at: 43s, crash: { target: n1 } }
+  - { at: 42.01s, crash: { target: n1 } }
+checks:
+  - linearizable
+  - raft
+  - { facts: { Recovered: ">= 4" } } # three starts, and the return of n3
+  - { facts: { SnapshotInstalled: ">= 1" } }
+  - { availability: { atLeast: 99% } }
 expect: pass

@@ -8,4 +8,8 @@ network: { latency: 1ms..5ms, loss: 0.1%, duplicate: 0.1% }
 workload: { service: kv, clients: 8, rate: 100/s, keys: { count: 16, distribution: zipf }, mix: { get: 40%, put: 50%, cas: 10% }, timeout: 1s }
 faults:
   - { every: 6s, from: 4s, for: 1s, crash: { target: { random: 1 } } }
+checks:
+  - linearizable
+  - raft
+  - { facts: { SnapshotLoaded: ">= 10" } } # one for each restart
 expect: pass

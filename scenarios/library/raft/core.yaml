@@ -11,5 +11,9 @@ faults:
   - { at: 2s, for: 3s, partition: { isolate: leader } }
   - { at: 5s, partition: { links: [[n4, n1], [n4, n3], [n4, n5], [n5, n1], [n5, n2]] } }
   - { at: 8s, for: 10s, crash: { target: n5 } }
-checks: [linearizable, raft]
+checks:
+  - linearizable
+  - raft
+  - { facts: { LostQuorum: ">= 1" } } # check-quorum deposes the isolated leader
+  - { facts: { BecameCandidate: "<= 10" } } # pre-vote keeps the others from starting elections
 expect: pass

@@ -11,5 +11,8 @@ faults:
   - { on: { disk: after-sync, node: n2, nth: 200 }, for: 1s, crash: { target: n2 } }
   - { on: { disk: before-sync, node: n3, nth: 500 }, for: 1s, crash: { target: n3 } }
   - { on: { fact: BecameLeader, nth: 2, after: 2ms }, for: 1s, crash: { target: leader } }
-checks: [linearizable, raft]
+checks:
+  - linearizable
+  - raft
+  - { facts: { Recovered: ">= 8" } } # five starts, and a restart after each crash at a sync
 expect: pass

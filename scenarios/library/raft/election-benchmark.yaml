@@ -26,5 +26,9 @@ faults:
   - { at: 1250ms, for: 700ms, partition: { oneWay: { from: n2, to: n1 } } }
   # At any moment of a heartbeat interval.
   - { each: { fact: Appended, node: n2, after: 500ms..575ms }, from: 1.25s, until: 1.35s, for: 15s, crash: { target: n1 } }
-checks: [raft]
+checks:
+  - raft
+  - { facts: { BecameLeader: ">= 2" } }
+# The leader cannot commit the last two puts, and a retry would change the logs.
+diagnostics: { ignore: [load/timeout] }
 expect: pass

@@ -9,5 +9,9 @@ workload: { service: kv, clients: 8, rate: 200/s, keys: { count: 16, distributio
 faults:
   - { at: 8s, for: 5s, disk: { target: leader, fail: true } }
   - { at: 22s, for: 5s, disk: { target: follower, full: true } }
-checks: [linearizable, raft, { availability: { atLeast: 98% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 98% } }
+  - { facts: { Recovered: ">= 7" } } # five starts, and a restart of each server that stopped
 expect: pass

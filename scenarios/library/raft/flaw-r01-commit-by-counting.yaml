@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r01-commit-by-counting
-about: A leader that commits entries of earlier terms by counting replicas lets a later leader overwrite them (Ongaro's dissertation, figure 3.7).
+about: A leader commits an entry of an earlier term by counting replicas, which does not keep a later leader from overwriting it (Ongaro's dissertation, figure 3.7).
 seed: 1
 duration: 120s
 system: { protocol: raft, nodes: 5, flaw: R01, config: { electionTimeout: 150ms..300ms, heartbeat: 50ms, entriesPerAppend: 1 } }

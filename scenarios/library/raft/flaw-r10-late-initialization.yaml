@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r10-late-initialization
-about: A re-elected leader still uses the match indexes of its earlier term, and commits what a majority does not have (akka-raft#58).
+about: A new leader sends entries before it has reset its followers' progress, and the late reset discards a match index of its own term (akka-raft#58).
 seed: 1
 duration: 60s
 system: { protocol: raft, nodes: 3, flaw: R10, config: { electionTimeout: 150ms..200ms, pipeline: 4, entriesPerAppend: 1 } }

@@ -14,4 +14,7 @@ faults:
   - { on: { fact: SnapshotInstalled, nth: 1 }, crash: { target: n1 } }
 # Only the network, the disks and the clocks are randomized.
 fuzz: { faults: [], keep: [system, workload, faults] }
+# n1 crashes only after n3 is back, which the budget cannot tell from the triggers.
+# The flaw blocks the put, whatever its timeout.
+diagnostics: { ignore: [faults/beyond-budget, load/timeout] }
 expect: { violation: liveness }

@@ -9,4 +9,6 @@ workload: { service: kv, clients: 4, rate: 50/s, timeout: 1s }
 faults:
   - { at: 5s, for: 14s, partition: { isolate: follower } }
   - { at: 18s, crash: { target: leader } }
+# The leader must be gone before the follower is back, and clients wait from then on.
+diagnostics: { ignore: [faults/beyond-budget, load/clients-behind] }
 expect: { violation: liveness }

@@ -17,4 +17,6 @@ fuzz:
   nodes: { between: [5, 7] }
   config: { preVote: { oneOf: [true] }, checkQuorum: { oneOf: [true] } }
   faults: [partition, crash]
+# Clients fall behind in the outage that the flaw causes.
+diagnostics: { ignore: [load/clients-behind] }
 expect: { violation: availability }

@@ -25,4 +25,6 @@ faults:
 checks: [linearizable, raft, { availability: { atLeast: 80% } }]
 # Only the timing and placement of client requests, and the order of timers, are randomized.
 fuzz: { faults: [], keep: [system, network, disk, clocks, workload, faults, checks] }
+# Clients fall behind in the outage that the flaw causes.
+diagnostics: { ignore: [load/clients-behind] }
 expect: { violation: availability }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-flaw-r37-lost-disk
-about: A server comes back with a blank disk and responds under its old identity, as if it had promised nothing (Vanlightly, raft-tlaplus). Two of five servers are behind when a third loses its disk and the leader stops; an operator then adds the third again with its new disk.
+about: A server comes back with a blank disk and responds under its old identity, as if it had promised nothing (Vanlightly, raft-tlaplus). Two of five servers are behind when a third loses its disk and the leader stops. Without the flaw, the third stays inactive until an operator adds it again with its new disk.
 seed: 1
 duration: 42s
 system: { protocol: raft, nodes: 5, flaw: R37 }

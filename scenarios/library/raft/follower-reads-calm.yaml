@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-follower-reads-calm
-about: Servers take 400us for each message; follower reads, which batch many reads into one ReadIndex request, keep up where the leader alone could not.
+about: Servers take 400us for each message; follower reads, which batch several reads into one ReadIndex request, keep up where the leader alone could not.
 seed: 1
 duration: 20s
 system: { protocol: raft, nodes: 5, config: { followerReads: true }, serviceTime: 400us }

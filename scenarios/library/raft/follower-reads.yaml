@@ -10,5 +10,10 @@ faults:
   - { every: 5s, from: 2s, for: 1s, partition: { isolate: { random: 1 } } }
   - { every: 4s, from: 1s, for: 2s, transfer: { target: follower } }
   - { every: 7s, from: 3s, for: 500ms, crash: { target: { random: 1 } } }
-checks: [linearizable, raft, { availability: { atLeast: 90% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 90% } }
+  - { messages: { ReadIndex: ">= 1000" } }
+  - { facts: { TransferStarted: ">= 10" } }
 expect: pass

@@ -12,5 +12,9 @@ faults:
   - { at: 28s, replace: { target: n3, by: n6 } }
   - { at: 40s, for: 500ms, crash: { target: leader } }
   - { at: 50s, transfer: { target: n5 } }
-checks: [linearizable, raft, { availability: { atLeast: 97% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 97% } }
+  - { facts: { Removed: ">= 3" } }
 expect: pass

@@ -8,5 +8,11 @@ network: { latency: 5ms..20ms, loss: 1%, duplicate: 2% }
 workload: { service: kv, clients: 8, rate: 30/s, keys: { count: 64 }, mix: { get: 30%, put: 70% }, timeout: 2s }
 faults:
   - { every: 20s, from: 5s, for: 10s, partition: { isolate: follower } }
-checks: [linearizable, raft, { availability: { atLeast: 99.9% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 99.9% } }
+  - { facts: { BecameCandidate: ">= 50" } } # a follower that is cut off keeps timing out
+  - { facts: { SnapshotInstalled: ">= 3" } }
+  - { messages: { SnapshotWanted: ">= 100" } } # requests for the next chunk
 expect: pass

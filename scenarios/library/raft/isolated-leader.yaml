@@ -8,5 +8,9 @@ network: { latency: { lognormal: { median: 1ms, p99: 8ms } }, loss: 0.1%, duplic
 workload: { service: kv, clients: 8, rate: 200/s, keys: { count: 16, distribution: zipf }, mix: { get: 60%, put: 30%, cas: 10% }, timeout: 1s }
 faults:
   - { every: 10s, from: 5s, for: 4s, partition: { isolate: leader } }
-checks: [linearizable, raft, { availability: { atLeast: 90% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 90% } }
+  - { facts: { BecameLeader: ">= 7" } } # the first, and one for each partition
 expect: pass

@@ -11,5 +11,9 @@ faults:
   - { at: 0s, for: 2s, clock: { target: [n1, n2, n3, n5], drift: -60% } }
   - { at: 5s, for: 30s, crash: { target: n5 } }
   - { at: 6s, for: 29s, partition: { links: [[n4, n1], [n4, n3]] } }
-checks: [linearizable, raft, { availability: { atLeast: 90% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 90% } }
+  - { facts: { LostQuorum: ">= 1" } }
 expect: pass

@@ -12,5 +12,10 @@ faults:
   - { at: 15s, transfer: { target: n3 } }
   - { at: 20s, transfer: { target: n4 } }
   - { at: 25s, transfer: { target: n5 } }
-checks: [linearizable, raft, { availability: { atLeast: 99% } }, { latency: { p99: "< 150ms" } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 99% } }
+  - { latency: { p99: "< 150ms" } }
+  - { messages: { TimeoutNow: ">= 4" } } # n1 may lead already
 expect: pass

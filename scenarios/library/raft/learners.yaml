@@ -11,5 +11,11 @@ faults:
   - { at: 10s, for: 5s, add: { target: n5, learner: true } }
   - { at: 15s, for: 5s, crash: { target: [n4, n5] } }
   - { at: 25s, for: 5s, add: { target: n4 } }
-checks: [linearizable, raft, { availability: { atLeast: 99% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 99% } }
+  - { facts: { CaughtUp: ">= 1" } } # a learner catches up before it becomes a voter,
+  - { facts: { CaughtUp: "<= 1" } } # and the other one remains a learner
+  - { facts: { BecameLeader: "<= 1" } }
 expect: pass

@@ -12,6 +12,11 @@ faults:
   - { every: 4s, from: 1s, for: 2s, transfer: { target: follower } }
   - { every: 7s, from: 3s, for: 500ms, crash: { target: follower } }
   - { every: 3s, from: 1s, for: 1s, clock: { target: leader, drift: -20% } }
-# By read index, half of the reads would take longer: each waits for a round of heartbeats.
-checks: [linearizable, raft, { availability: { atLeast: 90% } }, { latency: { p50: "< 20ms" } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 90% } }
+  - { latency: { p50: "< 20ms" } } # by read index, each read would wait for a round of heartbeats
+  - { facts: { ReadByLease: ">= 10" } } # leaders that used their lease
+  - { facts: { TransferStarted: ">= 10" } }
 expect: pass

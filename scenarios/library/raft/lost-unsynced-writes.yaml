@@ -9,5 +9,10 @@ disk: { sync: { uniform: 1ms..10ms }, damage: 30% }
 workload: { service: kv, clients: 8, rate: 200/s, keys: { count: 16, distribution: zipf }, mix: { get: 60%, put: 30%, cas: 10% }, timeout: 1s }
 faults:
   - { every: 9s, from: 5s, for: 1s, crash: { target: all } }
-checks: [linearizable, raft]
+checks:
+  - linearizable
+  - raft
+  - { facts: { Recovered: ">= 35" } } # five starts, and five restarts after each power failure
+# Stopping all servers is the subject, and clients wait until the power is back.
+diagnostics: { ignore: [faults/beyond-budget, load/clients-behind] }
 expect: pass

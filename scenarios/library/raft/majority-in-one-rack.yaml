@@ -10,4 +10,6 @@ faults:
   - { at: 5s, for: 5s, crash: { target: small } }
   - { at: 15s, for: 5s, crash: { target: large } }
 checks: [linearizable, raft, { availability: { atLeast: 95% } }]
+# Losing the majority is the subject, and clients wait until it is back.
+diagnostics: { ignore: [faults/beyond-budget, load/clients-behind] }
 expect: { violation: availability }

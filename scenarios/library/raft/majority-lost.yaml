@@ -9,5 +9,11 @@ workload: { service: kv, clients: 8, rate: 200/s, keys: { count: 16, distributio
 faults:
   # No group holds a majority: whoever leads cannot commit, and nobody can be elected.
   - { at: 10s, for: 10s, partition: [[n1, n2], [n3, n4], [n5]] }
-checks: [linearizable, raft, { availability: { atLeast: 65% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 65% } }
+  - { outcomes: { timedOut: ">= 60" } } # each client once a second, for as long as the partition lasts
+# Losing the majority is the subject, and clients wait until it is back.
+diagnostics: { ignore: [faults/beyond-budget, load/clients-behind] }
 expect: pass

@@ -12,4 +12,10 @@ faults:
   - { every: 9s, from: 8s, for: 4s, replace: { target: { random: 1 } } }
   - { random: 15/m, stability: 500ms, for: 500ms..2s, crash: { target: { random: 1 } } }
   - { random: 15/m, stability: 500ms, for: 500ms..2s, partition: { isolate: { random: 1 } } }
+checks:
+  - linearizable
+  - raft
+  - { facts: { CaughtUp: ">= 5" } } # servers that became voters
+  - { facts: { Removed: ">= 5" } }
+  - { facts: { Recovered: ">= 10" } } # seven starts, and the restarts
 expect: pass

@@ -10,5 +10,10 @@ faults:
   - at: 5s
     for: 30s
     partition: { links: [[n4, n1], [n4, n3], [n4, n5], [n5, n1], [n5, n2]] }
-checks: [linearizable, raft, { latency: { p90: "< 20ms" } }]
+checks:
+  - linearizable
+  - raft
+  - { latency: { p90: "< 20ms" } }
+  - { facts: { BecamePreCandidate: ">= 50" } } # they keep trying
+  - { facts: { BecameLeader: "<= 2" } } # the first leader may be one of them
 expect: pass

@@ -9,5 +9,10 @@ workload: { service: kv, clients: 8, rate: 200/s, keys: { count: 16, distributio
 faults:
   - { every: 12s, from: 6s, for: 3s, pause: { target: leader } }
   - { at: 50s, for: 5s, pause: { target: follower } }
-checks: [linearizable, raft, { availability: { atLeast: 95% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 95% } }
+  - { facts: { BecameLeader: ">= 6" } } # the first, and one for each pause of a leader
+  - { facts: { Truncated: ">= 1" } } # a woken leader accepted writes that it could not commit
 expect: pass

@@ -8,5 +8,8 @@ network: { latency: { lognormal: { median: 1ms, p99: 8ms } }, loss: 0.1%, duplic
 workload: { service: register, clients: 16, keys: { count: 1, distribution: uniform }, mix: { read: 40%, write: 30%, cas: 30% }, timeout: 1s }
 faults:
   - { every: 5s, from: 3s, for: 1s, crash: { target: leader } }
-checks: [linearizable, raft]
+checks:
+  - linearizable
+  - raft
+  - { facts: { BecameLeader: ">= 5" } } # the first, and one for each crash
 expect: pass

@@ -11,5 +11,10 @@ faults:
   - { at: 10s, for: 5s, replace: { target: n2, by: n4 } }
   - { at: 20s, for: 1s, wipe: { target: n3 } }
   - { at: 25s, for: 5s, replace: { target: n3, by: n3 } }
-checks: [linearizable, raft, { availability: { atLeast: 95% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 95% } }
+  - { facts: { FoundBlankDisk: ">= 3" } } # the spare, n2 and n3
+  - { facts: { CaughtUp: ">= 2" } } # n4, and n3 with its new disk
 expect: pass

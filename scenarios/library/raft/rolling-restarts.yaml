@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../scenario.schema.json
 name: raft-rolling-restarts
-about: Every server is restarted in turn, as an upgrade does it; clients hardly notice.
+about: Every server is restarted in turn, as an upgrade does it; clients notice only a leader's restart, as a wait for the election.
 seed: 1
 duration: 60s
 system: { protocol: raft, nodes: 5, config: { electionTimeout: 150ms..300ms, heartbeat: 50ms } }
@@ -12,5 +12,10 @@ faults:
   - { at: 26s, for: 2s, crash: { target: n3 } }
   - { at: 34s, for: 2s, crash: { target: n4 } }
   - { at: 42s, for: 2s, crash: { target: n5 } }
-checks: [linearizable, raft, { availability: { atLeast: 99% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 99% } }
+  - { facts: { Recovered: ">= 10" } } # five starts and five restarts
+  - { timeToRecover: "< 1s" } # a leader's restart costs an election
 expect: pass

@@ -10,5 +10,10 @@ faults:
   - { at: 5s, for: 2s, upgrade: { target: n1 } }
   - { at: 15s, for: 2s, upgrade: { target: n2 } }
   - { at: 25s, for: 2s, upgrade: { target: n3 } }
-checks: [linearizable, raft, { availability: { atLeast: 95% } }]
+checks:
+  - linearizable
+  - raft
+  - { availability: { atLeast: 95% } }
+  - { facts: { Recovered: ">= 6" } } # three starts and three upgrades
+  - { facts: { BecamePreCandidate: ">= 1" } } # an upgraded server uses pre-vote
 expect: pass

@@ -8,4 +8,9 @@ network: { latency: 1ms..10ms, loss: 2%, duplicate: 5% }
 workload: { service: kv, clients: 16, rate: 60/s, keys: { count: 8 }, mix: { get: 30%, append: 50%, cas: 20% }, timeout: 1s }
 faults:
   - { every: 7s, from: 5s, for: 1s, crash: { target: leader } }
+checks:
+  - linearizable
+  - raft
+  - { messages: { SessionExpired: ">= 100" } }
+  - { outcomes: { timedOut: ">= 3%" } } # the commands whose outcome is unknown
 expect: pass

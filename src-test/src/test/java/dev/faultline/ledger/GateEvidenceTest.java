@@ -197,7 +197,10 @@ class GateEvidenceTest {
     Path file =
         Path.of(System.getProperty("faultline.root", "."), "scenarios/library", name + ".yaml");
     Run run =
-        Run.of(Files.readString(file), "checks=[{ availability: { atLeast: " + share + " } }]");
+        Run.of(
+            Files.readString(file),
+            "workload.open=1",
+            "checks=[{ availability: { atLeast: " + share + " } }]");
 
     assertGate(run, Verdict.PASS, "never started");
   }
