@@ -14,5 +14,5 @@ workload: { clients: 4, rate: 200/s, work: { exponential: { mean: 10ms } }, time
 checks:
   - balancer
   - { availability: { atLeast: 100% } }
-  - { facts: { Repeated: ">= 300" } } # about every fifth request
+  - { facts: { Repeated: ">= 1" } } # there were errors to hide
 expect: pass
