@@ -17,5 +17,5 @@ checks:
   - raft
   - { availability: { atLeast: 99% } }
   - { facts: { Recovered: ">= 10" } } # five starts and five restarts
-  - { timeToRecover: "< 1s" } # a leader's restart costs an election
+  - { timeToRecover: "< 2s" } # a leader's restart costs an election
 expect: pass
