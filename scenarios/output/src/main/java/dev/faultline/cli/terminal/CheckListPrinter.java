@@ -7,6 +7,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.metrics.StatedLimit;
+import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,10 +91,20 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
         ? new Line(
             Verdict.PASS,
             DurationRounder.in(
-                stated.figureInWords(run.result().ending()).orElseGet(() -> named(check, run)),
+                stated
+                    .figureInWords(run.result().ending())
+                    .or(() -> worstSpan(check))
+                    .orElseGet(() -> named(check, run)),
                 stated.limitInWords()),
             Optional.of(stated.limitInWords()))
         : line(Verdict.PASS, named(check, run));
+  }
+
+  private static Optional<String> worstSpan(CheckResult check) {
+    return check
+        .worst()
+        .map(
+            span -> RunSummaryFormatter.worstSpan(new WorstSloGateMeasurement(check.name(), span)));
   }
 
   private static String named(CheckResult check, CompletedRun run) {

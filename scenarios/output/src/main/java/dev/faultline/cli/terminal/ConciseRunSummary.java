@@ -109,7 +109,7 @@ public final class ConciseRunSummary {
   }
 
   private void faults(Rows rows) {
-    new FaultEffectPrinter(rows, result, run.names()).write();
+    new FaultEffectPrinter(rows, run).write();
   }
 
   private void figures(Rows rows) {

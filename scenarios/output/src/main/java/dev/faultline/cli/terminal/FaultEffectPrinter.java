@@ -1,7 +1,7 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.execution.CompletedRun;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.figures.Measurements;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Prints a line for each fault, with what the system did about it and what clients noticed. */
 final class FaultEffectPrinter {
@@ -34,14 +32,16 @@ final class FaultEffectPrinter {
   private final Rows rows;
   private final RunResult result;
   private final NodeNames names;
+  private final boolean isModel;
   private final ServiceLevels levels;
   private final InjectedFaultPrinter injected;
   private final LeaderChanges leaders;
 
-  FaultEffectPrinter(Rows rows, RunResult result, NodeNames names) {
+  FaultEffectPrinter(Rows rows, CompletedRun run) {
     this.rows = rows;
-    this.result = result;
-    this.names = names;
+    this.result = run.result();
+    this.names = run.names();
+    this.isModel = run.scope().isPresent();
     this.levels = result.traffic().serviceLevels();
     this.injected = new InjectedFaultPrinter(rows, result, names);
     this.leaders = new LeaderChanges(result.leaders());
@@ -66,7 +66,8 @@ final class FaultEffectPrinter {
             .max()
             .orElse(0);
     for (FaultSpan fault : shown) {
-      String effect = Optional.ofNullable(impacts.get(fault)).map(this::effect).orElse("");
+      List<String> effect =
+          Optional.ofNullable(impacts.get(fault)).map(this::clauses).orElse(List.of());
       line(Rows.pad(injected.when(fault), timeWidth + 2), name(fault), nameWidth + 2, effect);
     }
     if (shown.size() < all.size()) {
@@ -85,9 +86,14 @@ final class FaultEffectPrinter {
     injected.writeIdle();
   }
 
-  private void line(String time, String name, int nameWidth, String effect) {
+  private void line(String time, String name, int nameWidth, List<String> clauses) {
     int indent = 2 + time.length() + nameWidth;
-    List<String> lines = effect.isEmpty() ? List.of() : Rows.wrap(effect, Rows.WIDTH - indent);
+    List<String> lines = new ArrayList<>();
+    for (String clause : clauses) {
+      boolean fits =
+          !lines.isEmpty() && indent + lines.getLast().length() + clause.length() < Rows.WIDTH;
+      lines.add(fits ? lines.removeLast() + " " + clause : clause);
+    }
     boolean shares = !lines.isEmpty() && name.length() < nameWidth;
     rows.line(2, time + (shares ? Rows.pad(name, nameWidth) + lines.getFirst() : name));
     lines.stream().skip(shares ? 1 : 0).forEach(line -> rows.line(indent, line));
@@ -98,22 +104,33 @@ final class FaultEffectPrinter {
         + (leaders.isOfLeader(fault) ? " (leader)" : "");
   }
 
-  private String effect(FaultImpact impact) {
-    Optional<String> cause =
-        leaders.after(impact, injected.faults()).map(names::in).or(() -> detection(impact));
+  /** Returns the cause and the effects, with their punctuation. */
+  private List<String> clauses(FaultImpact impact) {
     List<String> effects = effects(impact);
-    if (effects.isEmpty() && impact.recover().equals(TimeTo.NO_DIP)) {
-      boolean isSlower = LatencyPhaseFormatter.briefly(impact, result).isPresent();
-      // A system's own figures can show what operations do not, such as a consumer that stalls.
-      Measurements own = result.measurements();
-      boolean hasOtherFigures = !own.values().isEmpty() || !own.aliasedValues().isEmpty();
-      effects =
-          List.of(
-              isSlower || hasOtherFigures ? "no operation lost or slow" : "no effect on clients");
+    if (effects.isEmpty()) {
+      withoutEffects(impact).ifPresent(effects::add);
     }
-    return Stream.concat(cause.stream(), Stream.of(String.join(", ", effects)))
-        .filter(part -> !part.isEmpty())
-        .collect(Collectors.joining("; "));
+    List<String> clauses = new ArrayList<>();
+    leaders
+        .after(impact, injected.faults())
+        .map(names::in)
+        .or(() -> detection(impact))
+        .ifPresent(cause -> clauses.add(cause + (effects.isEmpty() ? "" : ";")));
+    for (int i = 0; i < effects.size(); i++) {
+      clauses.add(effects.get(i) + (i < effects.size() - 1 ? "," : ""));
+    }
+    return clauses;
+  }
+
+  private Optional<String> withoutEffects(FaultImpact impact) {
+    if (!impact.recover().equals(TimeTo.NO_DIP)) {
+      return Optional.of("effect not measured").filter(any -> levels.measuresOutages());
+    }
+    if (LatencyPhaseFormatter.briefly(impact, result).isPresent()) {
+      return Optional.of("no outage or loss");
+    }
+    // The model of a real system has clients beyond the workload, such as consumers.
+    return Optional.of(isModel ? "no effect on availability or latency" : "no effect on clients");
   }
 
   private static Optional<String> detection(FaultImpact impact) {
@@ -170,7 +187,10 @@ final class FaultEffectPrinter {
     }
     return switch (time.kind()) {
       case NEVER -> Optional.of("not recovered at the end");
-      case CUT_SHORT -> Optional.of("not recovered after " + NumberFormats.duration(time.nanos()));
+      case CUT_SHORT ->
+          Optional.of(
+              "not recovered "
+                  + (impact.until() < result.end() ? "at the next fault" : "when the run stopped"));
       case MEASURED ->
           Optional.of(FaultImpactTable.recover(impact, levels))
               .filter(any -> time.nanos() > SLOW_RECOVERY_FACTOR * impact.outageNanos())

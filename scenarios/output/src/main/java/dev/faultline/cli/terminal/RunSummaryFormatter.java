@@ -283,7 +283,7 @@ public final class RunSummaryFormatter {
         .collect(Collectors.joining(", "));
   }
 
-  private static String worstSpan(WorstSloGateMeasurement figure) {
+  static String worstSpan(WorstSloGateMeasurement figure) {
     return figure.key()
         + ": "
         + figure.value()

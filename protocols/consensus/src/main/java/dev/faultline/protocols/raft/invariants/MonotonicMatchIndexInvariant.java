@@ -2,6 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
+import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
 import dev.faultline.protocols.raft.RaftFact.Configured;
 import dev.faultline.protocols.raft.RaftFact.Matched;
@@ -18,6 +19,11 @@ import java.util.Map;
  * starts anew if the follower leaves and rejoins.
  */
 public class MonotonicMatchIndexInvariant extends ConsensusInvariant {
+  private static final String LOWERED =
+      "in term %d, leader %s lowered the match index of %s from %d to %d";
+  private static final String REPEATED =
+      "in term %d, leader %s lowered the match index of %s from %d, and raised it to %d again";
+
   private final NodeIdMap<Map<NodeId, Sighting>> latest = new NodeIdMap<>();
 
   public MonotonicMatchIndexInvariant() {
@@ -46,12 +52,14 @@ public class MonotonicMatchIndexInvariant extends ConsensusInvariant {
           && matched.index() <= earlier.index()) {
         verdicts.violated(
             List.of(before, now),
-            "in term %d, leader %s lowered the match index of %s from %d to %d",
-            matched.term(),
-            node,
-            matched.follower(),
-            earlier.index(),
-            matched.index());
+            ViolationMessage.withSignature(
+                LOWERED,
+                matched.index() < earlier.index() ? LOWERED : REPEATED,
+                matched.term(),
+                node,
+                matched.follower(),
+                earlier.index(),
+                matched.index()));
       }
     }
   }
