@@ -101,20 +101,20 @@ class ReferencesTest {
 
   @Test
   void pagesOfTheManualHaveAtMost4000Words() throws IOException {
-    assertThat(manual().filter(page -> words(page) > 4000).map(Page::name))
+    assertThat(handWritten().filter(page -> words(page) > 4000).map(Page::name))
         .as("split these pages by topic")
         .isEmpty();
   }
 
   @Test
   void theHandWrittenManualHasAtMost90000Words() throws IOException {
-    assertThat(
-            manual()
-                .filter(page -> !page.text().contains("<!-- Generated "))
-                .mapToInt(ReferencesTest::words)
-                .sum())
+    assertThat(handWritten().mapToInt(ReferencesTest::words).sum())
         .as("words on the pages of docs that are not generated")
         .isBetween(1, 90_000);
+  }
+
+  private static Stream<Page> handWritten() throws IOException {
+    return manual().filter(page -> !page.text().contains("<!-- Generated "));
   }
 
   private static Stream<Page> manual() throws IOException {

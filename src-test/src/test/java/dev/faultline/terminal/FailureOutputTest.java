@@ -3,6 +3,8 @@ package dev.faultline.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.terminal.Terminal.Screen;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -81,6 +83,41 @@ class FailureOutputTest {
             .concat(" --no-canary --no-shrink")
             .split(" ");
     assertThat(terminal.type(again).lines().getFirst()).endsWith(CHECK);
+  }
+
+  @Test
+  void anErrorThatANodeLoggedBeforeIsShown() throws IOException {
+    Path node =
+        Files.writeString(
+            terminal.folder().resolve("node.py"),
+            """
+            import json, sys
+            for line in sys.stdin:
+                request = json.loads(line)
+                body = request["body"]
+                reply = {"type": body["type"] + "_ok", "in_reply_to": body["msg_id"], "id": 7}
+                if body["type"] == "generate":
+                    print("ERROR cannot read the counter", file=sys.stderr, flush=True)
+                print(json.dumps({"src": request["dest"], "dest": request["src"], "body": reply}), flush=True)
+            """);
+
+    Screen screen =
+        terminal.type(
+            "test",
+            "--bin",
+            "python3 " + node,
+            "--workload",
+            "unique-ids",
+            "--node-count",
+            "1",
+            "--time-limit",
+            "2",
+            "--out",
+            terminal.out());
+
+    assertThat(screen.text())
+        .startsWith("VIOLATION")
+        .containsOnlyOnce("ERROR cannot read the counter");
   }
 
   @Test

@@ -70,13 +70,11 @@ public record ConciseCampaignSummary(
     Optional<ExplainedFinding> more = Optional.ofNullable(explained.get(finding.name()));
     SummaryLayout layout =
         new SummaryLayout(ink, CampaignSummary.verdict(report, ink), answer(finding))
+            .context(report.scenario() + ": " + origin(finding))
             .context(
-                report.scenario()
-                    + ": "
-                    + origin(finding)
-                    + more.flatMap(ExplainedFinding::shrunk)
-                        .map(size -> "; shrunk to " + inWords(size))
-                        .orElse(""));
+                more.flatMap(ExplainedFinding::shrunk)
+                    .map(size -> "Shrunk to " + inWords(size))
+                    .orElse(""));
     if (more.isEmpty()) {
       return layout.evidence(rows -> finding.details().lines().forEach(line -> rows.line(0, line)));
     }
@@ -112,7 +110,7 @@ public record ConciseCampaignSummary(
   private static String inWords(Size size) {
     return NumberFormats.count(size.servers(), "server")
         + ", "
-        + NumberFormats.count(size.faults(), "fault")
+        + (size.faults() == 0 ? "no fault" : NumberFormats.count(size.faults(), "fault"))
         + (size.operations() > 0 ? ", " + NumberFormats.count(size.operations(), "operation") : "");
   }
 
@@ -131,7 +129,10 @@ public record ConciseCampaignSummary(
 
   private void remarks(Rows rows) {
     int inAnswer = report.findings().isEmpty() ? 1 : 0;
-    rows.sentences("undecided", report.verdict().doubts().stream().skip(inAnswer).toList());
+    // A campaign that stops at a failure is not meant to evaluate everything.
+    if (!(report.result().end() instanceof CampaignEnd.EnoughFailures)) {
+      rows.sentences("undecided", report.verdict().doubts().stream().skip(inAnswer).toList());
+    }
     DiagnosticPrinter.writeAll(rows, report.diagnostics().except(report.printed()::contains));
     rows.sentences("note", report.notes());
     report.scope().ifPresent(scope -> DiagnosticPrinter.write(rows, scope));
