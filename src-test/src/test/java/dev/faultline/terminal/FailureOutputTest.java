@@ -68,6 +68,20 @@ class FailureOutputTest {
   }
 
   @Test
+  void aRestartShowsWhatItDecided() {
+    assertThat(
+            terminal
+                .type(
+                    "explore",
+                    "two-phase-commit/exhaustive",
+                    "--set",
+                    "system.flaw=T03",
+                    "--no-files")
+                .lines())
+        .anyMatch(line -> line.contains("restarts") && line.endsWith("aborted T1.1"));
+  }
+
+  @Test
   void aCampaignWithoutFilesIsReproducedByItsSeed() {
     Screen found = fuzzFlaw("--no-files");
 

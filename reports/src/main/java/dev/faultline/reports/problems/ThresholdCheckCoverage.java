@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param outcomes how the measured operations of the run ended
  */
 record ThresholdCheckCoverage(List<Validation> gates, ClassCounts outcomes) {
-  static final String AVAILABILITY = "availability";
+  static final String AVAILABILITY = UncheckedProblem.AVAILABILITY;
   static final String TIME_TO_RECOVER = "timeToRecover";
   static final String WRITES_LOST = "writesLost";
   static final String EXECUTED_TWICE = "executedTwice";

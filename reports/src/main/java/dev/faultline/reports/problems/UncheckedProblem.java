@@ -20,6 +20,9 @@ public record UncheckedProblem(
     Optional<String> cause,
     Optional<String> precedingFault,
     Optional<String> gate) {
+  /** The kind for low availability, which is the name of its gate. */
+  public static final String AVAILABILITY = "availability";
+
   /** The kind for faults that had no effect. No gate applies: the scenario has to change. */
   public static final String IDLE_FAULTS = "idleFaults";
 

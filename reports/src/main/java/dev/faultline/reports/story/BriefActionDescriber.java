@@ -19,15 +19,22 @@ import java.util.stream.Stream;
 record BriefActionDescriber(HandlerDescriber full) {
   private static final int MAX_ITEMS = 2;
 
-  /** A longer message is named only by its type. */
-  private static final int MAX_MESSAGE_LENGTH = 40;
+  /** A longer message is named only by its type, and a longer fact of a restart is left out. */
+  private static final int MAX_PHRASE_LENGTH = 40;
 
   /** Returns a phrase that follows the names of one or several nodes. */
   String describe(NodeAction action, boolean isPlural) {
     Handler first = action.first();
     String s = isPlural ? "" : "s";
     if (full.graph().isRestart(first)) {
-      return joined("restart" + s, changes(action));
+      Stream<String> required =
+          action
+              .facts()
+              .filter(full.isRequired())
+              .map(full.facts()::words)
+              .filter(words -> words.length() <= MAX_PHRASE_LENGTH);
+      return joined(
+          "restart" + s, Stream.concat(changes(action).stream(), required).distinct().toList());
     }
     List<String> facts = facts(action);
     List<String> changes = facts.isEmpty() ? changes(action) : List.of();
@@ -54,7 +61,7 @@ record BriefActionDescriber(HandlerDescriber full) {
 
   private String message(Step step) {
     String text = full.formatter().message(step.type(), step.content());
-    return text.length() <= MAX_MESSAGE_LENGTH ? text : step.type();
+    return text.length() <= MAX_PHRASE_LENGTH ? text : step.type();
   }
 
   /** Returns the facts that the violation rests on, or else one about its values, or the first. */

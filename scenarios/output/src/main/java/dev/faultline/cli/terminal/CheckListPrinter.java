@@ -20,20 +20,24 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
 
   private record Line(Verdict verdict, String text, Optional<String> limit) {}
 
-  /** Returns the summary's answer for a violation, with rounded durations if it is a gate's. */
+  /** Returns the summary's answer for a violation. */
   static String missed(Violation violation, CompletedRun run) {
-    String answer = FailureSummary.answer(violation, run.names());
-    return run.scenario().thresholds().stream()
-        .filter(gate -> gate.name().equals(violation.check()) && gate instanceof StatedLimit)
-        .map(gate -> ((StatedLimit) gate).limitInWords())
-        .map(limit -> " expected " + limit)
-        .filter(answer::contains)
-        .findFirst()
-        .map(limit -> {
-          int end = answer.lastIndexOf(limit);
-          return DurationRounder.in(answer.substring(0, end), limit) + answer.substring(end);
-        })
-        .orElse(answer);
+    return FailureSummary.answer(headline(violation, run), violation.check());
+  }
+
+  /** Returns the headline of a violation, with rounded durations if it is a gate's. */
+  static String headline(Violation violation, CompletedRun run) {
+    String headline = run.names().in(violation.headline());
+    for (Validation gate : run.scenario().thresholds()) {
+      if (gate.name().equals(violation.check()) && gate instanceof StatedLimit stated) {
+        String limit = " expected " + stated.limitInWords();
+        if (headline.endsWith(limit)) {
+          String measured = headline.substring(0, headline.length() - limit.length());
+          return DurationRounder.in(measured, limit) + limit;
+        }
+      }
+    }
+    return headline;
   }
 
   /** Returns the summary's answer for a run that only its checks leave undecided. */

@@ -55,7 +55,7 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
     for (Violation violation : run.result().violations()) {
       if (seen.add(violation.check())) {
         checks
-            .computeIfAbsent(run.names().in(violation.headline()), unused -> new ArrayList<>())
+            .computeIfAbsent(CheckListPrinter.headline(violation, run), unused -> new ArrayList<>())
             .add(violation.check());
       }
     }
@@ -87,7 +87,7 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
         .filter(problem -> UncheckedProblem.hasOwnRows(problem.diagnostic()))
         // The table has the availability of each run.
         .map(problem ->
-            problem.kind().equals("availability")
+            problem.kind().equals(UncheckedProblem.AVAILABILITY)
                 ? "low availability, which no gate covers"
                 : problem.summary())
         .toList();

@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.history.ClassCounts;
+import dev.faultline.history.OperationClass;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.WindowedThreshold;
@@ -38,10 +39,12 @@ record OperationSummaryPrinter(Rows rows, CompletedRun run) {
 
   private List<String> figures() {
     List<String> items = new ArrayList<>();
+    long refused = result().traffic().measured().counts().of(OperationClass.REFUSED);
     boolean hasWarmUp = result().readings().period().from() > 0;
     items.add(
         NumberFormats.count(result().availability().due(), "operation")
-            + (hasWarmUp ? " after the warm-up" : ""));
+            + (hasWarmUp ? " after the warm-up" : "")
+            + (refused > 0 ? ", and " + NumberFormats.count(refused) + " refused" : ""));
     if (result().availability().due() > 0 && !isGated("availability")) {
       items.add(new ServiceLevelFormatter(result()).availability() + " succeeded");
     }

@@ -10,7 +10,6 @@ import java.util.Map;
 /** Prints the problems that no check covers, and the gates that would. */
 public final class UncheckedProblemPrinter {
   private static final String LABEL = "unchecked";
-  private static final String AVAILABILITY = "availability";
 
   private UncheckedProblemPrinter() {}
 
@@ -41,7 +40,8 @@ public final class UncheckedProblemPrinter {
                 each.gate().isPresent() || each.kind().equals(UncheckedProblem.LONG_START_UP))
             .filter(each ->
                 all.indexOf(each) >= named
-                    || (each.cause().isPresent() && !each.kind().equals(AVAILABILITY)))
+                    || (each.cause().isPresent()
+                        && !each.kind().equals(UncheckedProblem.AVAILABILITY)))
             .map(UncheckedProblem::sentence)
             .toList());
   }
