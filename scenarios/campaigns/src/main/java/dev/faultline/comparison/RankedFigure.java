@@ -111,24 +111,25 @@ public enum RankedFigure {
     if (seeds == 0 || !agreesWithLosses(better, worse)) {
       return false;
     }
-    SeedSpread low = spread(better);
-    SeedSpread high = spread(worse);
+    SeedSpread ahead = spread(better);
+    SeedSpread behind = spread(worse);
     if (this != P50
         && seeds < SEEDS_AGAINST_BAD_LUCK
         && worse.stream().anyMatch(Sample::mayBeUnlucky)) {
-      return this == AVAILABILITY && high.low() - low.high() > HUGE_LOST_SHARE;
+      return this == AVAILABILITY && behind.low() - ahead.high() > HUGE_LOST_SHARE;
     }
     boolean isSteady = Stream.concat(better.stream(), worse.stream()).allMatch(this::isSteady);
-    if (isLarge(low.high(), high.low(), isSteady)) {
+    if (isLarge(/* low= */ ahead.high(), /* high= */ behind.low(), isSteady)) {
       return true;
     }
     if (seeds >= SEEDS_FOR_RANK_TEST) {
-      return high.middle() > MIN_RATIO * low.middle() && ranksLower(costs(better), costs(worse));
+      return behind.middle() > MIN_RATIO * ahead.middle()
+          && ranksLower(costs(better), costs(worse));
     }
-    double widths = (low.high() - low.low()) + (high.high() - high.low());
+    double widths = (ahead.high() - ahead.low()) + (behind.high() - behind.low());
     return seeds >= MIN_SEEDS_FOR_SPREAD
-        && high.low() > MIN_RATIO_FEW_SEEDS * low.high()
-        && (high.low() - low.high()) * (seeds - 1) > MIN_GAP_IN_WIDTHS * widths;
+        && behind.low() > MIN_RATIO_FEW_SEEDS * ahead.high()
+        && (behind.low() - ahead.high()) * (seeds - 1) > MIN_GAP_IN_WIDTHS * widths;
   }
 
   /** A few operations prove nothing, and a system must not look faster by dropping slow ones. */

@@ -69,11 +69,12 @@ public record CountThreshold(Counted counted, String type, Threshold threshold)
     }
     long count = observed.get();
     String measured = subject() + ": " + count;
-    if (ending.duration() < ending.readings().period().until() && threshold.isOpenAt(count)) {
+    if (ending.duration() < ending.readings().period().until()
+        && threshold.isOpenAt((double) count)) {
       return ThresholdResultBuilder.undecided(measured + ", but the run stopped early");
     }
     return ThresholdResultBuilder.judgement(
-        name(), threshold.admits(count), 1, measured, threshold.toString(), ending);
+        name(), threshold.admits((double) count), 1, measured, threshold.toString(), ending);
   }
 
   private String subject() {
