@@ -104,7 +104,7 @@ final class SingleSeedRunner {
       environment.print(ResultJson.of(run, environment.version(), replay));
       environment.report(run.diagnosticsBesideJson());
     } else {
-      printer.evidence(run, account::get);
+      printer.evidence(run, account);
     }
     environment.listener().onFigures(() -> MainFigures.of(run));
     List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(run)));
@@ -136,7 +136,7 @@ final class SingleSeedRunner {
       printer.finish(run, findings, next);
     }
     int code = ExitCode.mostSevere(codes);
-    cases.ifPresent(all -> all.add(run, account::get, replay, code));
+    cases.ifPresent(all -> all.add(run, account, replay, code));
     return code;
   }
 
