@@ -54,6 +54,7 @@ class FailureOutputTest {
         .isEqualTo(explained.lines().getFirst());
     assertThat(steps(found)).anyMatch(step -> step.contains("crashes")).isEqualTo(steps(run));
     assertThat(steps(explained)).containsSubsequence(steps(found));
+    assertThat(List.of(found, run)).allMatch(screen -> screen.text().contains("Flaw R04: "));
     assertThat(Path.of(found.valueOf("Report"))).isRegularFile();
   }
 

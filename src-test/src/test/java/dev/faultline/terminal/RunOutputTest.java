@@ -85,6 +85,27 @@ class RunOutputTest {
     assertThat(screen.text()).containsPattern("latency p99 .* during, .* the fault at 6 s");
   }
 
+  @Test
+  void errorsThatEndWithTheirFaultAreNoRecovery() {
+    String balancer =
+        """
+        duration: 12s
+        system: { protocol: balancer, nodes: 5 }
+        workload: { clients: 4, rate: 200/s }
+        faults: [{ at: 4s, for: 5s, kill: { target: s2 } }]
+        """;
+
+    assertThat(terminal.run(balancer).text())
+        .containsPattern("kill s2 \\d+ lost, until the fault ended");
+  }
+
+  @Test
+  void slowOperationsComeWithTheirLimit() {
+    assertThat(terminal.run(RAFT, "--set", CRASH, "--set", "slo.latency=250ms").lines())
+        .contains("  slow means over 250 ms (slo.latency)");
+    assertThat(terminal.run(RAFT).text()).doesNotContain("slow means");
+  }
+
   @ParameterizedTest
   @CsvSource({"false, not retransmitted", "true, retransmitted by TCP"})
   void aLossyNetworkIsShown(boolean tcp, String words) {

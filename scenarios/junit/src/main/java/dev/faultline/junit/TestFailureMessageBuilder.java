@@ -73,7 +73,7 @@ final class TestFailureMessageBuilder {
       return RunSummaryFormatter.of(run, INK) + remarks + next.verbose();
     }
     SummaryLayout layout =
-        new ConciseRunSummary(run, INK, /* isAsWritten= */ false)
+        new ConciseRunSummary(run, INK)
             .withEvidence(() -> Objects.requireNonNull(account.get()))
             .evidence(rows -> remarks.toString().lines().forEach(line -> rows.line(0, line)));
     return next.addTo(layout).format(Verbosity.NORMAL);

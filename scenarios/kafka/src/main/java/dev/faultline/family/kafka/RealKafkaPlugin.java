@@ -99,7 +99,7 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
         new ResultPrinter(environment, request.verbosity())
             .summary(
                 () ->
-                    new ConciseRunSummary(real, ink, /* isAsWritten= */ false)
+                    new ConciseRunSummary(real, ink)
                         .withEvidence(Optional::empty)
                         .evidence(besideModel),
                 () -> verboseSummary(real, besideModel, ink));

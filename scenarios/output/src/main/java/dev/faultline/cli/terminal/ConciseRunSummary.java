@@ -26,12 +26,8 @@ public final class ConciseRunSummary {
   private final RunSummaryHeader header;
   private final SummaryLayout layout;
 
-  /**
-   * Starts with the answer, which for a violation does not need the run without faults.
-   *
-   * @param isAsWritten whether the scenario is unchanged, so that its {@code about} describes it
-   */
-  public ConciseRunSummary(CompletedRun run, Ink ink, boolean isAsWritten) {
+  /** Starts with the answer, which for a violation does not need the run without faults. */
+  public ConciseRunSummary(CompletedRun run, Ink ink) {
     this.run = run;
     this.result = run.result();
     this.ink = ink;
@@ -46,9 +42,6 @@ public final class ConciseRunSummary {
     if (answer.isEmpty()) {
       layout.context(
           expectation().isEmpty() ? "" : "Expected " + run.scenario().expect().inWords());
-    }
-    if (isAsWritten && run.asExpected()) {
-      layout.context(run.scenario().about());
     }
   }
 

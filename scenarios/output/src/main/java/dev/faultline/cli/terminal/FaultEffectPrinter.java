@@ -8,6 +8,7 @@ import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.ServiceLevelFormatter;
+import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
@@ -28,6 +29,9 @@ final class FaultEffectPrinter {
 
   /** A recovery is named if it took this many times as long as the outage. */
   private static final int SLOW_RECOVERY_FACTOR = 2;
+
+  /** A recovery ends with its fault if their lengths differ by at most one part in so many. */
+  private static final int SAME_LENGTH_ONE_IN = 50;
 
   private final Rows rows;
   private final RunResult result;
@@ -79,6 +83,16 @@ final class FaultEffectPrinter {
               + NumberFormats.count(all.size(), "fault"));
     }
 
+    if (shown.stream()
+        .map(impacts::get)
+        .anyMatch(
+            impact -> impact != null && FaultImpactAnalysis.slow(impact, result.ending()) > 0)) {
+      rows.line(
+          2,
+          "slow means over "
+              + NumberFormats.duration(levels.objective().nanos())
+              + " (slo.latency)");
+    }
     List<FaultImpact> overlapping = measured.stream().filter(FaultImpact::overlaps).toList();
     LatencyPhaseFormatter.of(FaultImpactTable.worst(overlapping, SHOWN), result)
         .ifPresent(words -> rows.row("latency", words));
@@ -174,10 +188,25 @@ final class FaultEffectPrinter {
     return Optional.of(
         NumberFormats.duration(extent.nanos())
             + " outage"
-            + (extent.isPartial() ? " of " + extent.shareInWords() + " of the load" : "")
+            + (extent.isPartial()
+                ? " of "
+                    + extent.shareInWords()
+                    + " of the load"
+                    + (isOfSeveralSubjects(impact) ? " on average" : "")
+                : "")
             + (FaultImpactTable.hasLateOutage(impact)
                 ? " from " + NumberFormats.since(impact.outages().getFirst().from())
                 : ""));
+  }
+
+  private static boolean lastedAsLong(FaultImpact impact) {
+    long length = impact.fault().to() - impact.fault().from();
+    return Math.abs(impact.recover().nanos() - length) <= length / SAME_LENGTH_ONE_IN;
+  }
+
+  private boolean isOfSeveralSubjects(FaultImpact impact) {
+    long from = impact.outages().getFirst().from();
+    return OutageGroup.of(levels.outages(from, impact.outages().getLast().to())).size() > 1;
   }
 
   private Optional<String> recovery(FaultImpact impact) {
@@ -194,7 +223,8 @@ final class FaultEffectPrinter {
       case MEASURED ->
           Optional.of(FaultImpactTable.recover(impact, levels))
               .filter(any -> time.nanos() > SLOW_RECOVERY_FACTOR * impact.outageNanos())
-              .map("recovered after "::concat);
+              .map(words ->
+                  lastedAsLong(impact) ? "until the fault ended" : "recovered after " + words);
       case UNTOLD, NO_DIP, UNNOTICED -> Optional.empty();
     };
   }

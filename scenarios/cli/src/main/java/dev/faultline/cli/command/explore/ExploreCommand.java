@@ -10,6 +10,7 @@ import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.ExplorationSummary;
+import dev.faultline.cli.terminal.FlawDescription;
 import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.SearchProgress;
 import dev.faultline.cli.terminal.SummaryLayout;
@@ -177,7 +178,9 @@ public final class ExploreCommand implements Callable<Integer> {
       environment.print(next.verbose().toString());
     } else {
       SummaryLayout layout =
-          summary.concise(each -> start.options().classPath().execution(each, protocols, false));
+          summary
+              .concise(each -> start.options().classPath().execution(each, protocols, false))
+              .context(FlawDescription.of(exploration.scenario(), protocols));
       environment.print(next.addTo(layout).format(detail));
     }
     return ExitCode.mostSevere(codes);

@@ -42,6 +42,7 @@ import dev.faultline.cli.support.ParallelJobLimit;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.sweep.CodeDigest;
+import dev.faultline.cli.terminal.FlawDescription;
 import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.cli.terminal.Verbosity;
@@ -512,7 +513,8 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     SummaryLayout layout =
         new ConciseCampaignSummary(
                 report, scenario, reporter.explained(), advice, environment.ink())
-            .layout();
+            .layout()
+            .context(FlawDescription.of(scenario, options.classPath.protocols()));
     boolean followsAnother = !reports.isEmpty() && verbosity == Verbosity.NORMAL;
     return (followsAnother ? "\n" : "")
         + options.classPath.protocols().secrets().redacted(layout.format(verbosity));

@@ -188,7 +188,8 @@ public final class ReplayCommand implements Callable<Integer> {
       environment.report(replayed.diagnosticsBesideJson());
     } else {
       RunResultPrinter printer =
-          new RunResultPrinter(environment, detail, /* isAsWritten= */ false);
+          new RunResultPrinter(
+              environment, detail, execution.protocols(), /* isAsWritten= */ false);
       printer.evidence(replayed, () -> RunRecorder.account(first, execution, environment));
       printer.finish(replayed, rows, next);
     }

@@ -2,6 +2,7 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.terminal.ConciseRunSummary;
+import dev.faultline.cli.terminal.FlawDescription;
 import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
@@ -9,6 +10,7 @@ import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.reports.story.Account;
+import dev.faultline.scenario.Protocols;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +19,19 @@ import org.jspecify.annotations.Nullable;
 final class RunResultPrinter {
   private final CliEnvironment environment;
   private final Verbosity verbosity;
+  private final Protocols protocols;
   private final boolean isAsWritten;
   private boolean hasPrintedVerdict;
   private @Nullable ConciseRunSummary concise;
 
-  /** See {@link ConciseRunSummary} for {@code isAsWritten}. */
-  RunResultPrinter(CliEnvironment environment, Verbosity verbosity, boolean isAsWritten) {
+  /**
+   * Creates a printer.
+   *
+   * @param isAsWritten whether the scenario is unchanged, so that its {@code about} describes it
+   */
+  RunResultPrinter(
+      CliEnvironment environment, Verbosity verbosity, Protocols protocols, boolean isAsWritten) {
+    this.protocols = protocols;
     this.environment = environment;
     this.verbosity = verbosity;
     this.isAsWritten = isAsWritten;
@@ -30,9 +39,17 @@ final class RunResultPrinter {
 
   private ConciseRunSummary concise(CompletedRun run) {
     if (concise == null) {
-      concise = new ConciseRunSummary(run, environment.ink(), isAsWritten);
+      concise = summary(run);
     }
     return concise;
+  }
+
+  private ConciseRunSummary summary(CompletedRun run) {
+    ConciseRunSummary summary = new ConciseRunSummary(run, environment.ink());
+    String about = run.scenario().about();
+    boolean isDescribed = isAsWritten && run.asExpected() && !about.isBlank();
+    summary.layout().context(isDescribed ? about : FlawDescription.of(run.scenario(), protocols));
+    return summary;
   }
 
   /** Prints the first lines, unless it has done so already. */
@@ -59,7 +76,7 @@ final class RunResultPrinter {
       environment.print(RunSummaryFormatter.details(run, environment.ink()));
     } else if (verbosity == Verbosity.NORMAL) {
       // The run of an early verdict lacks the diagnostics that were found since.
-      ConciseRunSummary summary = new ConciseRunSummary(run, environment.ink(), isAsWritten);
+      ConciseRunSummary summary = summary(run);
       concise = summary;
       environment.print(summary.withEvidence(account).evidence());
     }

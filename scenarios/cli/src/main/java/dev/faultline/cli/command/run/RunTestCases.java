@@ -24,9 +24,7 @@ final class RunTestCases {
   /** Adds a run, which passes if its exit code does. */
   void add(CompletedRun run, Supplier<Optional<Account>> account, String replay, int code) {
     SummaryLayout layout =
-        new ConciseRunSummary(run, PLAIN, /* isAsWritten= */ false)
-            .withEvidence(account)
-            .next("Reproduce", replay);
+        new ConciseRunSummary(run, PLAIN).withEvidence(account).next("Reproduce", replay);
     String message = layout.format(Verbosity.QUIET).strip();
     add(
         run.scenario(),

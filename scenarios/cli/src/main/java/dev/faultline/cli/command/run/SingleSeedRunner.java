@@ -78,7 +78,10 @@ final class SingleSeedRunner {
     Optional<PartialLogWriter> logs = partialLogs(selected.scenario());
     RunResultPrinter printer =
         new RunResultPrinter(
-            environment, settings.verbosity(), options.overrides().isEmpty() && !options.swarm());
+            environment,
+            settings.verbosity(),
+            execution.protocols(),
+            options.overrides().isEmpty() && !options.swarm());
     FirstRun first;
     try {
       first = execute(execution, logs, run -> printVerdict(run, printer));
