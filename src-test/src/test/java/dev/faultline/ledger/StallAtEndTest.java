@@ -108,6 +108,21 @@ class StallAtEndTest {
     assertThat(Run.of(cluster, faults).availability()).isLessThan(0.96);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void theRetriesOfALossyNetworkDoNotExcuseATotalStall(int seed) {
+    String stalled =
+        """
+        duration: 10s
+        system: { protocol: raft, nodes: 3 }
+        network: { loss: 1% }
+        workload: { clients: 10, open: 1, rate: 100/s }
+        faults: [{ at: 9700ms, pause: { target: servers } }]
+        """;
+
+    assertThat(Run.of(stalled, "seed=" + seed).availability()).isLessThan(0.99);
+  }
+
   /** The clients can no longer keep up, although no response is slower than earlier ones. */
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 4})

@@ -29,6 +29,8 @@ class BadNewsTest {
           raft, nodes: 3                  | { at: 2s, for: 2s, crash: { target: leader } }                  | outage
           balancer, nodes: 2              | { at: 2s, for: 1s, errors: { target: servers, share: 30% } }    | failed: server error
           two-phase-commit, nodes: 4      | { at: 2s, for: 6s, crash: { target: n3 } }                      | of the load
+          raft, nodes: 3, config: { electionTimeout: 2s..2200ms } | { at: 8s, clock: { target: n1, drift: 1% } } | of them lost
+          raft, nodes: 3                  | { every: 1s, for: 500ms, crash: { target: leader } }            | in all
           primary-backup, nodes: 3, config: { mode: asynchronous } | { at: 2s, partition: { isolate: n1 } }, { at: 2100ms, crash: { target: n1 } } | acknowledged writes
           """)
   void theDefaultSummaryHasIt(String system, String faults, String news) {

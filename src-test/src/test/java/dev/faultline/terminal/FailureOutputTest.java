@@ -143,7 +143,7 @@ class FailureOutputTest {
     assertThat(screen.lines()).hasSizeLessThanOrEqualTo(MAX_LINES);
     assertThat(screen.text())
         .containsPattern("injected \\d+ faults: .*crash \\d+")
-        .containsPattern("checked linearizable, liveness, \\d+ invariants of raft")
+        .containsPattern("checked linearizable.*, liveness.*, \\d+ invariants of raft")
         .contains("not checked availability", "never seen ");
   }
 }

@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -76,7 +75,7 @@ final class TestFailureMessageBuilder {
         new ConciseRunSummary(run, INK)
             .withEvidence(() -> Objects.requireNonNull(account.get()))
             .evidence(rows -> remarks.toString().lines().forEach(line -> rows.line(0, line)));
-    return next.addTo(layout).format(Verbosity.NORMAL);
+    return protocols.secrets().redacted(next.addTo(layout).format(Verbosity.NORMAL));
   }
 
   /** Describes and records a hang. */
@@ -96,7 +95,7 @@ final class TestFailureMessageBuilder {
     rows.whole("this seed", SeedSystemProperties.option(hang.scenario().seed()));
     return dev.faultline.cli.fuzz.FuzzFailureFormatter.of(hang, "the timeout of the test").strip()
         + "\n\n"
-        + changedSettings(hang.scenario())
+        + changedSettings(new Rows(INK), hang.scenario())
         + rows;
   }
 
@@ -106,13 +105,11 @@ final class TestFailureMessageBuilder {
         .violation()
         .flatMap(violation -> FaultBudgetExcess.of(failed.scenario(), failed.result(), protocols))
         .ifPresent(excess -> rows.row("budget", excess.describe()));
-    return rows.row(
-        ChangedSettings.LABEL, ChangedSettings.of(written, failed.scenario(), protocols).lines());
+    return changedSettings(rows, failed.scenario());
   }
 
-  private String changedSettings(Scenario failed) {
-    List<String> lines = ChangedSettings.of(written, failed, protocols).lines();
-    return new Rows(INK).row(ChangedSettings.LABEL, lines).toString();
+  private Rows changedSettings(Rows rows, Scenario failed) {
+    return rows.row(ChangedSettings.LABEL, ChangedSettings.of(written, failed, protocols).lines());
   }
 
   private void reproduction(Path folder, CompletedRun run, NextSteps next, Rows remarks) {

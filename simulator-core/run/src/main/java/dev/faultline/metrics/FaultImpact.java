@@ -23,7 +23,7 @@ import org.apiguardian.api.API;
  * @param outages the outages, clipped to the impact period
  * @param executedTwice duplicate executions, likewise; empty if the system does not report them
  * @param writesLost the lost writes that it adds to earlier faults; empty if the system does not
- *     report them
+ *     report them, or if the reruns did not suffice to tell
  */
 @API(status = API.Status.STABLE)
 public record FaultImpact(

@@ -22,6 +22,10 @@ final class OverdueOperationPolicy {
   private static final int MEAN_LATENCY_FACTOR = 3;
 
   private static final int RECENT_RESPONSES = 32;
+
+  /** No success for this many of their mean gaps is a stall, and no chance. */
+  private static final int GAPS_OF_A_STALL = 5;
+
   private static final long UNKNOWN = -1;
 
   private final long end;
@@ -42,6 +46,9 @@ final class OverdueOperationPolicy {
   /** A moving average of the latest response times. */
   private double recentNanos;
 
+  private long successes;
+  private long lastSuccess;
+
   OverdueOperationPolicy(long end) {
     this.end = end;
   }
@@ -58,6 +65,8 @@ final class OverdueOperationPolicy {
     if (now < end) {
 
       recentNanos += ((double) took - recentNanos) / RECENT_RESPONSES;
+      successes++;
+      lastSuccess = now;
     }
     if (now < end / 4 && now < firstFault) {
       // Only a p99 above half of LONG_WAIT matters; storing 0 for the rest keeps them in cache.
@@ -87,9 +96,15 @@ final class OverdueOperationPolicy {
     return Math.max(typical, Math.min(LONG_WAIT, end / (isUsual ? 10 : 100)));
   }
 
-  /** Returns whether the healthy system had such responses, and has not slowed down as a whole. */
+  /**
+   * Returns whether the healthy system had such responses, and as a whole has neither slowed down
+   * nor stalled.
+   */
   private boolean isInUsualTail(long responseTime, long typical) {
-    return responseTime < 2 * slowest && MEAN_LATENCY_FACTOR * recentNanos < 2 * (double) typical;
+    long longestGap = Math.max(typical, GAPS_OF_A_STALL * (end / Math.max(1, successes)));
+    return responseTime < 2 * slowest
+        && end - lastSuccess < longestGap
+        && MEAN_LATENCY_FACTOR * recentNanos < 2 * (double) typical;
   }
 
   /** Returns the age of a client's oldest operation from which its queue counts as a backlog. */

@@ -27,7 +27,19 @@ record CampaignCoveragePrinter(Rows rows, CampaignReport report, Scenario scenar
             .filter(check -> check.getValue() > 0)
             .map(Map.Entry::getKey)
             .toList();
-    rows.row("checked", checked.isEmpty() ? "nothing" : AbbreviatedLists.checks(checked));
+    // Most invariants apply only to some seeds, which is no news.
+    long seeds = report.result().counts().total();
+    List<String> named =
+        checked.stream()
+            .map(name ->
+                name.contains("/") || coverage.checks().getOrDefault(name, 0L) >= seeds
+                    ? name
+                    : name
+                        + " (in "
+                        + NumberFormats.count(coverage.checks().getOrDefault(name, 0L), "seed")
+                        + ")")
+            .toList();
+    rows.row("checked", checked.isEmpty() ? "nothing" : AbbreviatedLists.checks(named));
     List<String> gates =
         scenario.thresholds().stream()
             .map(Validation::name)

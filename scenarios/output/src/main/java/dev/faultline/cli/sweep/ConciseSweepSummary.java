@@ -118,7 +118,7 @@ public final class ConciseSweepSummary {
       }
     }
     rows.sentences("never acted", report.idleFaults());
-    rows.sentences("unchecked", report.problemSentences());
+    rows.sentences("unchecked", report.problemSentences(this::place));
     DiagnosticPrinter.write(
         rows,
         report.otherDiagnostics().except(report.beforeRuns().all()::contains),

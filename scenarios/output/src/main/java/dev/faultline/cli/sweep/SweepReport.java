@@ -164,6 +164,11 @@ public record SweepReport(
 
   /** Describes each kind of unchecked problem by its number of runs and its first occurrence. */
   List<String> problemSentences() {
+    return problemSentences(row -> "");
+  }
+
+  /** Like {@link #problemSentences()}, with words that say in which run that occurrence is. */
+  List<String> problemSentences(Function<SweepResult.Row, String> place) {
     String all = NumberFormats.count(result.rows().count(), "run");
     return problems().stream()
         .collect(
@@ -176,8 +181,17 @@ public record SweepReport(
                 + " of "
                 + all
                 + (same.size() > 1 ? ", such as: " : ": ")
+                + place.apply(firstWith(same.getFirst()))
                 + same.getFirst().summary())
         .toList();
+  }
+
+  private SweepResult.Row firstWith(UncheckedProblem problem) {
+    return result
+        .rows()
+        .filter(row -> row.run().problems().contains(problem))
+        .findFirst()
+        .orElseThrow();
   }
 
   boolean hasPartialOutages() {

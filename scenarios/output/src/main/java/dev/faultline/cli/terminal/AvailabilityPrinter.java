@@ -71,9 +71,24 @@ final class AvailabilityPrinter {
     if (!others.isEmpty()) {
       rows.row("outage", AbbreviatedLists.inLine(others, SHOWN_OUTAGES, AvailabilityPrinter::span));
     }
+    resolution().ifPresent(words -> rows.row("resolution", words));
+    if (levels.startUp().filter(startUp -> startUp.lost() > 0).isPresent()) {
+      texts.startUp().ifPresent(words -> rows.row("start-up", words));
+    }
     if (availability.due() > 0) {
       writeLosses(partialOutages().filter(words -> !answer.contains(words)), /* listsAll= */ true);
     }
+  }
+
+  /** Sums up the outages of a run, for a summary that does not show all of them. */
+  Optional<String> outagesInAll() {
+    List<SubjectOutage> total = outages.total();
+    return Optional.of(
+            NumberFormats.count(total.size(), "outage")
+                + " of "
+                + NumberFormats.duration(total.stream().mapToLong(SubjectOutage::length).sum())
+                + " in all")
+        .filter(any -> !total.isEmpty());
   }
 
   private boolean isOfFault(SubjectOutage outage) {
@@ -122,12 +137,7 @@ final class AvailabilityPrinter {
     if (total.size() > SHOWN_OUTAGES) {
       SubjectOutage longest =
           Collections.max(total, Comparator.comparingLong(SubjectOutage::length));
-      return Optional.of(
-          NumberFormats.count(total.size(), "outage")
-              + " of "
-              + NumberFormats.duration(total.stream().mapToLong(SubjectOutage::length).sum())
-              + " in all, the longest "
-              + span(longest));
+      return outagesInAll().map(words -> words + ", the longest " + span(longest));
     }
     return total.isEmpty()
         ? Optional.empty()

@@ -62,11 +62,9 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
       if (check.verdict() == Verdict.PASS && gate.isPresent()) {
         lines.add(passed(gate.get(), check));
       } else if (check.verdict() == Verdict.PASS) {
-        run.waiver(check)
+        waiver(check, run)
             .ifPresentOrElse(
-                why ->
-                    lines.add(line(Verdict.UNDECIDED, check.name() + " held only in part: " + why)),
-                () -> held.add(check.name()));
+                words -> lines.add(line(Verdict.UNDECIDED, words)), () -> held.add(check.name()));
       } else if (check.verdict() == Verdict.UNDECIDED) {
         lines.add(line(Verdict.UNDECIDED, named(check, run)));
       }
@@ -84,6 +82,26 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
             .toList());
     run.result().checks().forEach(this::allowedAnomalies);
     run.guaranteeShortfall().ifPresent(words -> rows.row("guarantees", words));
+  }
+
+  /** Adds the checks that were waived, or undecided in a run that went on to its end. */
+  void writeWithoutVerdict() {
+    boolean isWhole = run.result().end() >= run.result().duration();
+    write(
+        run.result().checks().stream()
+            .flatMap(check ->
+                waiver(check, run)
+                    .or(() ->
+                        Optional.of(named(check, run))
+                            .filter(any -> isWhole && check.verdict() == Verdict.UNDECIDED))
+                    .stream())
+            .map(text -> line(Verdict.UNDECIDED, text))
+            .toList());
+  }
+
+  /** Describes an invariant that held only because the settings excuse some of its cases. */
+  static Optional<String> waiver(CheckResult check, CompletedRun run) {
+    return run.waiver(check).map(why -> check.name() + " held only in part: " + why);
   }
 
   private static Line line(Verdict verdict, String text) {

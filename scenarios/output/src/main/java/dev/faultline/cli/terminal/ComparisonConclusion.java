@@ -117,8 +117,12 @@ final class ComparisonConclusion {
         .map(lead ->
             luckOfLeader(lead)
                 .orElseGet(() -> inWords(lead) + ONE_SEED + drawback(lead.ahead(), sides)))
-        .orElseGet(
-            () -> "No clear winner in availability or latency" + ONE_SEED + drawback(sides, sides));
+        .orElseGet(() ->
+            "No clear winner in availability or latency"
+                + ONE_SEED
+                + (sides.stream().anyMatch(ComparisonConclusion::hasProblems)
+                    ? "; see the problems"
+                    : ""));
   }
 
   /** The seed decides who leads, and so whether a fault on a named node hits the leader. */
@@ -136,7 +140,12 @@ final class ComparisonConclusion {
             .toList();
     return unlucky.isEmpty()
         ? Optional.empty()
-        : Optional.of("No winner, because a fault hit the leader only in " + Lead.names(unlucky));
+        : Optional.of(
+            "No winner, because "
+                + (hitsAhead == 0
+                    ? "a fault hit the leader only in "
+                    : "faults hit the leader more often in ")
+                + Lead.names(unlucky));
   }
 
   private static long leaderHits(Side side) {
@@ -156,7 +165,9 @@ final class ComparisonConclusion {
     boolean isOutageAgainstNone =
         lead.figure() == RankedFigure.AVAILABILITY
             && lead.coversAll()
-            && lead.ahead().stream().allMatch(side -> side.measures().longestOutage() == 0)
+            && lead.ahead().stream()
+                .map(Side::measures)
+                .allMatch(ahead -> ahead.longestOutage() == 0 && ahead.availability().share() == 1)
             && lead.behind().stream().allMatch(side -> side.measures().longestOutage() > 0);
     return isOutageAgainstNone
         ? "Only "
@@ -168,13 +179,23 @@ final class ComparisonConclusion {
   /** A system that is fast because it loses writes must not be named without that loss. */
   private static String drawback(List<Side> named, List<Side> all) {
     for (Side side : named) {
+      String prefix = named.size() == 1 ? ", but " : "; " + name(side) + ": ";
+      Optional<String> loss = OperationSummaryPrinter.dataLoss(side.run().result());
+      if (loss.isPresent()) {
+        return prefix + loss.get();
+      }
       for (UncheckedProblem problem : side.run().uncheckedProblems().all()) {
         if (!all.stream().allMatch(other -> has(other, problem.kind()))) {
-          return (named.size() == 1 ? ", but " : "; " + name(side) + ": ") + problem.summary();
+          return prefix + problem.summary();
         }
       }
     }
     return "";
+  }
+
+  private static boolean hasProblems(Side side) {
+    return !side.run().uncheckedProblems().isEmpty()
+        || OperationSummaryPrinter.dataLoss(side.run().result()).isPresent();
   }
 
   private static boolean has(Side side, String kind) {

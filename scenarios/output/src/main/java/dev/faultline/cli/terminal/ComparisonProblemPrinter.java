@@ -1,5 +1,6 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.comparison.Lead;
@@ -32,6 +33,8 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
   void write() {
     write("violated", attributed(ComparisonProblemPrinter::violations));
     write("undecided", attributed(ComparisonProblemPrinter::undecided));
+    write("held in part", attributed(ComparisonProblemPrinter::waived));
+    write("data loss", attributed(ComparisonProblemPrinter::gatedLosses));
     write("stopped early", attributed(ComparisonProblemPrinter::stoppedEarly));
     write(Severity.ERROR.word(), diagnostics(Severity.ERROR));
     write("unchecked", attributed(ComparisonProblemPrinter::unchecked));
@@ -70,6 +73,23 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
             run.result().checks().stream()
                 .filter(check -> check.verdict() == Verdict.UNDECIDED)
                 .flatMap(check -> check.why().map(why -> check.name() + ": " + why).stream()))
+        .toList();
+  }
+
+  private static List<String> waived(CompletedRun run) {
+    List<String> checks =
+        run.result().checks().stream()
+            .filter(check -> run.waiver(check).isPresent())
+            .map(CheckResult::name)
+            .toList();
+    return checks.isEmpty() ? List.of() : List.of(Lead.names(checks));
+  }
+
+  /** A gate that tolerates lost writes would keep them out of the unchecked problems. */
+  private static List<String> gatedLosses(CompletedRun run) {
+    return OperationSummaryPrinter.dataLoss(run.result())
+        .filter(any -> !run.scenario().thresholds().isEmpty())
+        .stream()
         .toList();
   }
 
@@ -128,7 +148,9 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
     }
     List<String> names = List.copyOf(byRun.keySet());
     String others =
-        names.size() == 1 ? "" : " (likewise " + Lead.names(names.subList(1, names.size())) + ")";
+        names.size() == 1
+            ? ""
+            : " (and with other numbers " + Lead.names(names.subList(1, names.size())) + ")";
     return first.stream().map(each -> names.getFirst() + others + ": " + each).toList();
   }
 }

@@ -84,6 +84,10 @@ public final class ConciseRunSummary {
           .map(recorded -> FailureSummary.of(recorded, run.names()))
           .orElseGet(() -> FailureSummary.of(result, run.names()))
           .addTo(layout);
+      layout.evidence(rows -> {
+        new CheckListPrinter(rows, run, ink).writeWithoutVerdict();
+        new OperationSummaryPrinter(rows, run).writeDuplicatesAndDataLoss();
+      });
     } else {
       layout.evidence(this::checks);
       if (result.schedule().isEmpty()) {

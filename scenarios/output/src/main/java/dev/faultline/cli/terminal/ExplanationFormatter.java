@@ -40,7 +40,7 @@ public final class ExplanationFormatter {
   public static Optional<SummaryLayout> concise(Account account, NodeNames names, Ink ink) {
     return account
         .violation()
-        .flatMap(violation -> {
+        .map(violation -> {
           FailureSummary failure = FailureSummary.of(account, names);
           Story story = failure.story().orElseThrow();
           SummaryLayout layout =
@@ -49,7 +49,7 @@ public final class ExplanationFormatter {
           failure.addTo(layout, Story.MAX_TOTAL_STEPS);
           layout.evidence(rows ->
               Rows.wrap(story.reason(), Rows.WIDTH - 2).forEach(line -> rows.line(2, line)));
-          return Optional.of(layout).filter(any -> !story.steps().isEmpty());
+          return layout;
         });
   }
 

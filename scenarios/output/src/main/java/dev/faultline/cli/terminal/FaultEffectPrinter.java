@@ -1,8 +1,11 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.OutageExtent;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Prints a line for each fault, with what the system did about it and what clients noticed. */
 final class FaultEffectPrinter {
@@ -53,7 +57,12 @@ final class FaultEffectPrinter {
 
   void write() {
     Map<FaultSpan, FaultImpact> impacts = new HashMap<>();
-    List<FaultSpan> all = injected.faults();
+    // Overlapping faults can share their figures, which must not blame one that never acted.
+    Set<String> idle = result.idleFaults().stream().map(IdleFault::id).collect(Collectors.toSet());
+    List<FaultSpan> all =
+        injected.faults().stream()
+            .filter(fault -> !idle.contains(FaultRule.idOf(fault.id())))
+            .toList();
     Set<FaultSpan> acted = Set.copyOf(all);
     List<FaultImpact> measured =
         result.impacts().stream().filter(impact -> acted.contains(impact.fault())).toList();
@@ -80,7 +89,13 @@ final class FaultEffectPrinter {
           (impacts.isEmpty() ? "the first " : "the worst ")
               + shown.size()
               + " of "
-              + NumberFormats.count(all.size(), "fault"));
+              + NumberFormats.count(all.size(), "fault")
+              + new AvailabilityPrinter(rows, result).outagesInAll().map("; "::concat).orElse(""));
+    }
+    if (measured.stream().mapToLong(FaultImpact::lost).sum()
+        > result.traffic().classes().total()
+            - result.traffic().classes().of(OperationClass.SUCCEEDED)) {
+      rows.line(2, "some of these losses are shared by overlapping faults");
     }
 
     if (shown.stream()
@@ -144,7 +159,7 @@ final class FaultEffectPrinter {
       return Optional.of("no outage or loss");
     }
     // The model of a real system has clients beyond the workload, such as consumers.
-    return Optional.of(isModel ? "no effect on availability or latency" : "no effect on clients");
+    return Optional.of("no effect on clients").filter(any -> !isModel);
   }
 
   private static Optional<String> detection(FaultImpact impact) {
@@ -166,6 +181,9 @@ final class FaultEffectPrinter {
         .writesLost()
         .filter(count -> count > 0)
         .ifPresent(count -> effects.add(NumberFormats.count(count, "write") + " lost"));
+    if (impact.writesLost().isEmpty() && result.readings().symptoms().writesLost().isPresent()) {
+      effects.add("lost writes unknown");
+    }
     // Latency is not net of other faults.
     LatencyPhaseFormatter.briefly(impact, result)
         .filter(any -> !impact.overlaps())
@@ -186,8 +204,12 @@ final class FaultEffectPrinter {
     }
     OutageExtent extent = OutageExtent.of(impact.outages(), levels);
     return Optional.of(
-        NumberFormats.duration(extent.nanos())
-            + " outage"
+        (impact.outages().size() == 1
+                ? NumberFormats.duration(extent.nanos()) + " outage"
+                : NumberFormats.duration(extent.nanos())
+                    + " in "
+                    + impact.outages().size()
+                    + " outages")
             + (extent.isPartial()
                 ? " of "
                     + extent.shareInWords()

@@ -88,19 +88,25 @@ record OperationSummaryPrinter(Rows rows, CompletedRun run) {
   }
 
   void writeDuplicatesAndDataLoss() {
-    Symptoms symptoms = result().readings().symptoms();
-    total("duplicates", symptoms.executedTwice(), "request", " executed twice");
-    result()
+    total(result().readings().symptoms().executedTwice(), "request", " executed twice")
+        .ifPresent(words -> rows.row("duplicates", words));
+    dataLoss(result()).ifPresent(words -> rows.row("data loss", words));
+  }
+
+  static Optional<String> dataLoss(RunResult result) {
+    return result
         .readings()
         .figures()
         .flatMap(LazyMeasurements::writes)
-        .ifPresent(writes -> total("data loss", symptoms.writesLost(), writes.noun(), " lost"));
+        .flatMap(
+            writes -> total(result.readings().symptoms().writesLost(), writes.noun(), " lost"));
   }
 
-  private void total(String name, Optional<Symptoms.Counts> counts, String thing, String fate) {
-    counts
+  private static Optional<String> total(
+      Optional<Symptoms.Counts> counts, String thing, String fate) {
+    return counts
         .map(Symptoms.Counts::total)
         .filter(total -> total > 0)
-        .ifPresent(total -> rows.row(name, NumberFormats.count(total, thing) + fate));
+        .map(total -> NumberFormats.count(total, thing) + fate);
   }
 }

@@ -78,7 +78,7 @@ final class RunResultPrinter {
       // The run of an early verdict lacks the diagnostics that were found since.
       ConciseRunSummary summary = summary(run);
       concise = summary;
-      environment.print(summary.withEvidence(account).evidence());
+      environment.print(protocols.secrets().redacted(summary.withEvidence(account).evidence()));
     }
   }
 

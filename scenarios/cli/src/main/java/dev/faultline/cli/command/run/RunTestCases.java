@@ -10,6 +10,7 @@ import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.reports.story.Account;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SecretVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,12 @@ final class RunTestCases {
   private final List<JUnitXml.Suite> suites = new ArrayList<>();
 
   /** Adds a run, which passes if its exit code does. */
-  void add(CompletedRun run, Supplier<Optional<Account>> account, String replay, int code) {
+  void add(
+      CompletedRun run,
+      Supplier<Optional<Account>> account,
+      String replay,
+      int code,
+      SecretVariables secrets) {
     SummaryLayout layout =
         new ConciseRunSummary(run, PLAIN).withEvidence(account).next("Reproduce", replay);
     String message = layout.format(Verbosity.QUIET).strip();
@@ -30,7 +36,7 @@ final class RunTestCases {
         run.scenario(),
         code,
         code == ExitCode.of(run) ? message : "exit code " + code + " after " + message,
-        layout.format(Verbosity.NORMAL),
+        secrets.redacted(layout.format(Verbosity.NORMAL)),
         run.wallNanos());
   }
 

@@ -139,7 +139,7 @@ final class SingleSeedRunner {
       printer.finish(run, findings, next);
     }
     int code = ExitCode.mostSevere(codes);
-    cases.ifPresent(all -> all.add(run, account, replay, code));
+    cases.ifPresent(all -> all.add(run, account, replay, code, execution.protocols().secrets()));
     return code;
   }
 
