@@ -3,7 +3,8 @@ name: saga-stock-is-away
 about: One service of a shop is down for three seconds. Use this scenario to compare the protocols that process orders.
 seed: 1
 duration: 20s
-system: { protocol: saga, nodes: 5 }
+# With a stated balance, two-phase commit runs the same steps at the same services.
+system: { protocol: saga, nodes: 5, config: { initialBalance: 100 } }
 network: { latency: { lognormal: { median: 5ms, p99: 10ms } } }
 workload: { service: orders, clients: 60, rate: 50/s, open: unlimited, timeout: 10s, keys: { count: 100 } }
 faults:

@@ -7,6 +7,7 @@ import dev.faultline.comparison.RankedFigure.Sample;
 import dev.faultline.comparison.Side;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.reports.problems.UncheckedProblem;
@@ -180,7 +181,9 @@ final class ComparisonConclusion {
   private static String drawback(List<Side> named, List<Side> all) {
     for (Side side : named) {
       String prefix = named.size() == 1 ? ", but " : "; " + name(side) + ": ";
-      Optional<String> loss = OperationSummaryPrinter.dataLoss(side.run().result());
+      Optional<String> loss =
+          OperationSummaryPrinter.dataLoss(side.run().result())
+              .filter(any -> all.stream().anyMatch(other -> writesLost(other) < writesLost(side)));
       if (loss.isPresent()) {
         return prefix + loss.get();
       }
@@ -191,6 +194,16 @@ final class ComparisonConclusion {
       }
     }
     return "";
+  }
+
+  private static long writesLost(Side side) {
+    return side.run()
+        .result()
+        .readings()
+        .symptoms()
+        .writesLost()
+        .map(Symptoms.Counts::total)
+        .orElse(0L);
   }
 
   private static boolean hasProblems(Side side) {

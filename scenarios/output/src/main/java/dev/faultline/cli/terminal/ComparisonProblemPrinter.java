@@ -10,6 +10,7 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblemFinder;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
 /** Prints what went wrong in the runs of a comparison, each thing once. */
 record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
   private static final int MAX_SENTENCES = 12;
+  private static final String WRITES_LOST = "writesLost";
 
   /** Their texts differ from run to run only in names and numbers. */
   private static final List<DiagnosticType> ALIKE =
@@ -34,7 +37,7 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
     write("violated", attributed(ComparisonProblemPrinter::violations));
     write("undecided", attributed(ComparisonProblemPrinter::undecided));
     write("held in part", attributed(ComparisonProblemPrinter::waived));
-    write("data loss", attributed(ComparisonProblemPrinter::gatedLosses));
+    write("data loss", attributed(ComparisonProblemPrinter::toleratedLosses));
     write("stopped early", attributed(ComparisonProblemPrinter::stoppedEarly));
     write(Severity.ERROR.word(), diagnostics(Severity.ERROR));
     write("unchecked", attributed(ComparisonProblemPrinter::unchecked));
@@ -85,10 +88,21 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
     return checks.isEmpty() ? List.of() : List.of(Lead.names(checks));
   }
 
-  /** A gate that tolerates lost writes would keep them out of the unchecked problems. */
-  private static List<String> gatedLosses(CompletedRun run) {
+  /**
+   * Lost writes are no unchecked problem if a gate tolerates them, or the scenario ignores them.
+   */
+  private static List<String> toleratedLosses(CompletedRun run) {
+    Optional<String> gate =
+        run.result()
+            .readings()
+            .figures()
+            .flatMap(LazyMeasurements::writes)
+            .map(writes -> writes.lost().name());
     return OperationSummaryPrinter.dataLoss(run.result())
-        .filter(any -> !run.scenario().thresholds().isEmpty())
+        .filter(any ->
+            run.uncheckedProblems().all().stream()
+                .map(UncheckedProblem::kind)
+                .noneMatch(kind -> kind.equals(WRITES_LOST) || gate.equals(Optional.of(kind))))
         .stream()
         .toList();
   }
@@ -147,10 +161,13 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
       return first.stream().map(Diagnostic::toString).toList();
     }
     List<String> names = List.copyOf(byRun.keySet());
-    String others =
-        names.size() == 1
-            ? ""
-            : " (and with other numbers " + Lead.names(names.subList(1, names.size())) + ")";
-    return first.stream().map(each -> names.getFirst() + others + ": " + each).toList();
+    String runs =
+        byRun.values().stream().allMatch(first::equals)
+            ? Lead.names(names)
+            : names.getFirst()
+                + " (and with other numbers "
+                + Lead.names(names.subList(1, names.size()))
+                + ")";
+    return first.stream().map(each -> runs + ": " + each).toList();
   }
 }

@@ -36,7 +36,7 @@ public final class ExplanationFormatter {
         + ProgramOutputFormatter.logs(NodeLogExcerpt.of(account, story), ink);
   }
 
-  /** Explains a violation with all its steps in brief; empty if the run has none, or no steps. */
+  /** Explains a violation with all its steps in brief; empty if the run has none. */
   public static Optional<SummaryLayout> concise(Account account, NodeNames names, Ink ink) {
     return account
         .violation()

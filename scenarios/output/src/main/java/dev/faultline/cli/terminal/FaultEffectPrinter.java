@@ -221,9 +221,10 @@ final class FaultEffectPrinter {
                 : ""));
   }
 
-  private static boolean lastedAsLong(FaultImpact impact) {
+  private boolean lastedAsLong(FaultImpact impact) {
     long length = impact.fault().to() - impact.fault().from();
-    return Math.abs(impact.recover().nanos() - length) <= length / SAME_LENGTH_ONE_IN;
+    long tolerance = Math.min(length / SAME_LENGTH_ONE_IN, levels.objective().nanos());
+    return Math.abs(impact.recover().nanos() - length) <= tolerance;
   }
 
   private boolean isOfSeveralSubjects(FaultImpact impact) {

@@ -20,7 +20,9 @@ import java.util.function.Supplier;
 final class RunTestCases {
   private static final Ink PLAIN = new Ink(false, true);
 
-  private final List<JUnitXml.Suite> suites = new ArrayList<>();
+  private final List<JUnitXml.Case> cases = new ArrayList<>();
+  private String name = "";
+  private long totalNanos;
 
   /** Adds a run, which passes if its exit code does. */
   void add(
@@ -52,11 +54,12 @@ final class RunTestCases {
           case ExitCode.NOT_AS_EXPECTED, ExitCode.NONDETERMINISM -> Verdict.VIOLATION;
           default -> Verdict.UNDECIDED;
         };
-    JUnitXml.Case test = new JUnitXml.Case("seed " + scenario.seed(), verdict, message, details);
-    suites.add(new JUnitXml.Suite(scenario.name(), List.of(test), wallNanos));
+    cases.add(new JUnitXml.Case("seed " + scenario.seed(), verdict, message, details));
+    name = scenario.name();
+    totalNanos += wallNanos;
   }
 
   String xml() {
-    return JUnitXml.ofSuites(suites);
+    return JUnitXml.ofSuites(List.of(new JUnitXml.Suite(name, cases, totalNanos)));
   }
 }
