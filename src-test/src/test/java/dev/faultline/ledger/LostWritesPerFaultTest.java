@@ -98,6 +98,25 @@ class LostWritesPerFaultTest {
   }
 
   @Test
+  void aFaultThatOnlyShiftsTheLossesOfAnotherIsNotCharged() {
+    String unqueued =
+        """
+        duration: 10s
+        system: { protocol: mqtt, config: { qos: 0 } }
+        network: { latency: 5ms, tcp: true }
+        workload: { clients: 2, rate: 100/s }
+        """;
+
+    RunResult result =
+        run(
+            unqueued,
+            "{ at: 1s, for: 4s, kill: { target: s1 } }, { at: 2s, network: { latency: 1ms..30ms } }");
+
+    assertThat(perFault(result).getFirst()).isBetween(total(result) - 10, total(result) - 1);
+    assertThat(perFault(result).getLast()).isZero();
+  }
+
+  @Test
   void frequentHarmlessFaultsDoNotUseUpTheReruns() {
     RunResult result =
         run(

@@ -114,6 +114,20 @@ class RunOutputTest {
   }
 
   @Test
+  void aWaivedInvariantIsNotCountedAmongThoseThatHeld() {
+    String unfinished =
+        """
+        duration: 15s
+        recovery: false
+        system: { protocol: kafka }
+        workload: { clients: 1, rate: 50/s }
+        """;
+
+    assertThat(terminal.run(unfinished).text())
+        .containsPattern("\\? kafka/\\S+ held only in part: waived because ");
+  }
+
+  @Test
   void theSuggestedChecksFailTheRun() {
     String outage = "faults=[{ at: 2s, for: 9s, partition: [[n1], [n2], [n3]] }]";
     Screen screen = terminal.run(RAFT, "--set", outage, "--set", "workload.timeout=1s");

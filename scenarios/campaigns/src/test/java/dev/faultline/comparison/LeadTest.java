@@ -103,6 +103,13 @@ class LeadTest {
   }
 
   @Test
+  void losingManyOperationsDoesNotWinByTheMedian() {
+    Sample dropping = new Sample(DUE, DUE * 7 / 10, 1, 100, true, false);
+
+    assertThat(lead(List.of(List.of(dropping), available(0.9)))).isEqualTo(NONE);
+  }
+
+  @Test
   void fewSeedsMustBeFarApartForTheirSpread() {
     assertThat(lead(List.of(p99(true, 100, 102, 104), p99(true, 140, 143, 146))))
         .isEqualTo("a has a lower p99 than b");

@@ -2,11 +2,21 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.campaign.tolerance.Assumption;
+import dev.faultline.campaign.tolerance.Cell;
+import dev.faultline.campaign.tolerance.Condition;
+import dev.faultline.campaign.tolerance.Row;
 import dev.faultline.cli.Shell.Answer;
 import dev.faultline.cli.support.ExitCode;
+import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.ToleranceSummary;
+import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -114,6 +124,38 @@ class ConciseAnalysisOutputTest {
         "--set=system.config.behaviour=forgetting",
         "--set=duration=3s",
         option);
+  }
+
+  @Test
+  void toleratesGivesNoAllClearIfOneSeedIsUndecided() {
+    Condition lossy = new Condition("20 %", List.of(), /* served= */ true);
+    Cell cell = new Cell(lossy, 5, 0, 0, /* undecided= */ 1, 1, Optional.empty());
+    Assumption assumption =
+        new Assumption("messages are lost", Optional.of(lossy), Optional.empty());
+    ToleranceSummary summary =
+        new ToleranceSummary(
+            new ScenarioLoader(Protocols.installed())
+                .parse("system: { protocol: raft }", "calm", List.of()),
+            cell.seeds(),
+            List.of(new Row(assumption, Optional.of(cell), Optional.empty())),
+            /* assumptions= */ 1,
+            /* interrupted= */ false,
+            new Ink(false, true));
+
+    assertThat(summary.concise("UNDECIDED").format(Verbosity.QUIET))
+        .isEqualTo("UNDECIDED  raft: no answer when messages are lost (20 %)\n");
+  }
+
+  @Test
+  void aFailingCampaignStillSaysWhatItNeverReached() {
+    Path throwing = shell.scenario(Behaviour.THROWING);
+
+    Answer answer =
+        shell.probe("fuzz", throwing, "--seeds=2", "--no-shrink", "--no-canary", "--no-files");
+
+    assertThat(answer.out())
+        .startsWith("VIOLATION")
+        .containsPattern("undecided +probe/wrote-often is required to happen");
   }
 
   @Test

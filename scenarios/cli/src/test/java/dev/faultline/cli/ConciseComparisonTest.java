@@ -121,6 +121,29 @@ class ConciseComparisonTest {
   }
 
   @Test
+  void theLimitOfOneRunIsNotShownAsThatOfAll() {
+    shell.write(
+        "library/gated.yaml", CLUSTER.replace("linearizable", "{ latency: { p50: '< 20ms' } }"));
+
+    assertThat(shell.run("compare", "gated", "cluster", "--no-files").out())
+        .startsWith("DONE")
+        .doesNotContainPattern("\n  limit ");
+  }
+
+  @Test
+  void aWarningThatCountsAsAnErrorFails() {
+    Answer answer =
+        compare(
+            "diagnostics.error=[faults]",
+            "--no-files",
+            "--set",
+            "faults=[{ at: 2s, for: 100ms, crash: { target: [n1, n2] } }]");
+
+    assertThat(answer.code()).isEqualTo(ExitCode.NOT_AS_EXPECTED);
+    assertThat(answer.out()).startsWith("FAILED  diagnostics.error=[faults] has an error\n");
+  }
+
+  @Test
   void aMissingViolationFails() {
     assertThat(compare("expect=violation", "--no-files", "--quiet").out())
         .isEqualTo("FAILED  expect=violation passes, but is expected not to\n");

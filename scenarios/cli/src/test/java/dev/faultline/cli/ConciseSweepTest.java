@@ -101,6 +101,16 @@ class ConciseSweepTest {
   }
 
   @Test
+  void aFasterSettingThatMissesAGateIsNoWinner() {
+    Answer answer =
+        sweep(
+            "--no-files --vary network.latency=1ms,50ms --vary workload.rate=50/s,100/s -q --set",
+            "checks=[{ latency: { p50: '> 50ms' } }]");
+
+    assertThat(answer.out()).startsWith("DONE  2 of 4 runs failed latency.p50; ");
+  }
+
+  @Test
   void aLimitIsStatedWithItsOneSeed() {
     assertThat(sweep("--no-files --vary workload.rate=100/s,600/s").out())
         .startsWith("DONE  All checks hold with rate up to 100/s (one seed)")
