@@ -69,6 +69,17 @@ class FailureOutputTest {
   }
 
   @Test
+  void manyFaultsDoNotFloodTheSteps() {
+    String command =
+        "fuzz raft/calm --set system.flaw=R35 --seeds 15..15 --no-canary --no-files --shrink-runs 200";
+
+    Screen screen = terminal.type(command.split(" "));
+
+    assertThat(steps(screen)).hasSize(12).last().asString().contains("restarts");
+    assertThat(screen.text()).containsPattern("after \\d+ earlier steps, which explain lists");
+  }
+
+  @Test
   void aRestartShowsWhatItDecided() {
     assertThat(
             terminal

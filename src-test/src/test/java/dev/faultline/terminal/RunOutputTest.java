@@ -100,6 +100,19 @@ class RunOutputTest {
   }
 
   @Test
+  void figuresThatSeveralFaultsShareAreMarked() {
+    String faults =
+        "faults=[{ every: 2s, for: 500ms, crash: { target: leader } }, { every: 2s, for: 1s, slow: { target: n1, factor: 1.001x } }]";
+
+    assertThat(
+            terminal
+                .run(RAFT, "--set", faults, "--set", "system.config=null", "--set", "duration=20s")
+                .text())
+        .contains("faults share some");
+    assertThat(terminal.run(RAFT, "--set", CRASH).text()).doesNotContain("faults share some");
+  }
+
+  @Test
   void slowOperationsComeWithTheirLimit() {
     assertThat(terminal.run(RAFT, "--set", CRASH, "--set", "slo.latency=250ms").lines())
         .contains("  slow means over 250 ms (slo.latency)");

@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The default output of {@code compare}. */
 class ConciseComparisonTest {
@@ -53,6 +55,26 @@ class ConciseComparisonTest {
         .endsWith("sweep cluster --vary system.config.heartbeat=50ms,40ms --seeds 10\n");
     assertThat(answer.out().lines()).hasSizeLessThanOrEqualTo(16).allMatch(it -> it.length() <= 96);
     assertThat(follow(answer).out()).startsWith("DONE  All checks hold; no clear winner");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"availability: { atLeast: 50% }", "writesLost: '<= 100'"})
+  void lostWritesAreListedOnceAndAreNoDrawbackOfTheRunThatLosesFewer(String gate) {
+    shell.write(
+        "library/cluster.yaml",
+        """
+        duration: 10s
+        system: { protocol: primary-backup, nodes: 3, config: { mode: asynchronous } }
+        network: { fifo: true, links: [{ from: [n1, n2, n3], to: [n1, n2, n3], latency: 50ms }] }
+        workload: { clients: 10, rate: 100/s, mix: { put: 100%% } }
+        faults: [{ at: 3s, for: 2s, crash: { target: leader } }]
+        checks: [{ %s }]
+        """
+            .formatted(gate));
+
+    assertThat(compare("network.latency=10ms").out())
+        .startsWith("DONE  cluster has a lower p50 than network.latency=10ms (one seed)\n")
+        .containsOnlyOnce("cluster: 7 acknowledged writes");
   }
 
   @Test

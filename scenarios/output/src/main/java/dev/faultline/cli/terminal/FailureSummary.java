@@ -28,6 +28,10 @@ import java.util.stream.Stream;
 public record FailureSummary(
     RunResult result, NodeNames names, Optional<Story> story, List<NodeLogExcerpt> errors) {
   private static final int USUAL_STEPS = 7;
+
+  /** A run that was not shrunk can need a step for each of many faults. */
+  private static final int MAX_STEPS = 12;
+
   private static final int SHOWN_ERRORS = 3;
   private static final int SHOWN_FRAMES = 6;
   private static final int SHOWN_VIOLATIONS = 3;
@@ -67,8 +71,19 @@ public record FailureSummary(
   /** Adds the evidence, with this many steps unless the explanation needs more. */
   void addTo(SummaryLayout layout, int total) {
     List<Story.Step> steps = story.map(all -> all.mainSteps(total)).orElse(List.of());
+    int omitted = Math.max(0, steps.size() - Math.max(total, MAX_STEPS));
     layout
-        .evidence(rows -> steps(rows, steps.isEmpty() ? faultsAndFacts() : steps, layout.ink()))
+        .evidence(rows -> {
+          if (omitted > 0) {
+            rows.line(
+                2,
+                "after " + NumberFormats.count(omitted, "earlier step") + ", which explain lists:");
+          }
+          steps(
+              rows,
+              steps.isEmpty() ? faultsAndFacts() : steps.subList(omitted, steps.size()),
+              layout.ink());
+        })
         .evidence(rows -> anomaly(rows, steps.isEmpty()))
         .evidence(this::stacks)
         .evidence(this::loggedErrors)

@@ -5,7 +5,9 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
+import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.OutageExtent;
@@ -92,10 +94,8 @@ final class FaultEffectPrinter {
               + NumberFormats.count(all.size(), "fault")
               + new AvailabilityPrinter(rows, result).outagesInAll().map("; "::concat).orElse(""));
     }
-    if (measured.stream().mapToLong(FaultImpact::lost).sum()
-        > result.traffic().classes().total()
-            - result.traffic().classes().of(OperationClass.SUCCEEDED)) {
-      rows.line(2, "some of these losses are shared by overlapping faults");
+    if (shareFigures(measured)) {
+      rows.line(2, "overlapping faults share some of these figures");
     }
 
     if (shown.stream()
@@ -113,6 +113,16 @@ final class FaultEffectPrinter {
         .ifPresent(words -> rows.row("latency", words));
     FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));
     injected.writeIdle();
+  }
+
+  /** Returns whether an outage or a loss counts for several faults, because no rerun told. */
+  private boolean shareFigures(List<FaultImpact> impacts) {
+    List<Availability.Outage> outages =
+        impacts.stream().flatMap(impact -> impact.outages().stream()).toList();
+    ClassCounts counts = result.traffic().classes();
+    return Set.copyOf(outages).size() < outages.size()
+        || impacts.stream().mapToLong(FaultImpact::lost).sum()
+            > counts.total() - counts.of(OperationClass.SUCCEEDED);
   }
 
   private void line(String time, String name, int nameWidth, List<String> clauses) {
