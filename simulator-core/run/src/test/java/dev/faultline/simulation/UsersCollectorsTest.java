@@ -36,6 +36,7 @@ import dev.faultline.values.RecordExtensions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,11 +48,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UsersCollectorsTest {
   private static final Metric METRIC = new Metric("own", "own count", MetricUnit.COUNT);
 
-  private record Measured<M>(Deployment<M> delegate, List<MetricCollector> own)
+  private record Measured<M>(Deployment<M> delegate, Supplier<List<MetricCollector>> own)
       implements ForwardingDeployment<M>, MetricCollector.Provider {
+    /** Gives all runs the same collectors, so that a test can inspect them. */
+    Measured(Deployment<M> delegate, List<MetricCollector> own) {
+      this(delegate, () -> own);
+    }
+
     @Override
     public List<MetricCollector> collectors(long warmUpNanos, long durationNanos) {
-      return own;
+      return own.get();
     }
   }
 
@@ -197,12 +203,17 @@ class UsersCollectorsTest {
   }
 
   private static RunResult run(Stage stage, MetricCollector collector, Validation... gates) {
+    return runWithNew(stage, () -> collector, gates);
+  }
+
+  private static RunResult runWithNew(
+      Stage stage, Supplier<MetricCollector> collector, Validation... gates) {
     Runs runs =
         new Runs()
             .workload(Runs.kv(1, Optional.of(new Rate(20))))
             .fault(fault("a", 2000, 1000, crash("n1")));
     return new Simulation(
-            new Measured<>(new CountsOnDemand<>(stage), List.of(collector)),
+            new Measured<>(new CountsOnDemand<>(stage), () -> List.of(collector.get())),
             runs.settings().with(Retention.SUMMARY),
             Options.DEFAULT.checking(Optional.empty(), List.of(gates)))
         .run();
@@ -210,7 +221,11 @@ class UsersCollectorsTest {
 
   @Test
   void writesLostLimitsTheMetricOfACollectorAndFaultsGetItsLosses() {
-    RunResult result = run(new LosesOnCrash(), new WritesLost(Threshold.parse("<= 0")));
+    Stage stage =
+        new Stage().serving((context, operation, done) -> done.accept(new Outcome.Failed<>("no")));
+
+    RunResult result =
+        runWithNew(stage, LosesOnCrash::new, new WritesLost(Threshold.parse("<= 0")));
 
     assertThat(result.violations())
         .extracting(Violation::message)
