@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Help;
@@ -78,7 +79,7 @@ final class ArgumentHelp {
     command.positionalParameters().stream()
         .filter(parameter -> !parameter.hidden())
         .forEach(parameter -> words.add(label(parameter, command)));
-    return "Usage: %s%n".formatted(String.join(" ", words));
+    return String.format(Locale.ROOT, "Usage: %s%n", String.join(" ", words));
   }
 
   private static String label(PositionalParamSpec parameter, CommandSpec command) {
@@ -129,11 +130,15 @@ final class ArgumentHelp {
   }
 
   private static String reference(ArgGroupSpec family, CommandSpec command) {
-    return "%n%s see '%s %s --help'.%n"
-        .formatted(family.heading().formatted().strip(), command.root().name(), FAMILY_COMMAND);
+    return String.format(
+        Locale.ROOT,
+        "%n%s see '%s %s --help'.%n",
+        String.format(Locale.ROOT, family.heading()).strip(),
+        command.root().name(),
+        FAMILY_COMMAND);
   }
 
   private static String section(String heading, String lines) {
-    return lines.isEmpty() ? "" : "%n%s:%n%s".formatted(heading, lines);
+    return lines.isEmpty() ? "" : String.format(Locale.ROOT, "%n%s:%n%s", heading, lines);
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.cli.terminal.Rows;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -37,11 +38,15 @@ final class CommandListHelp {
       return "";
     }
     if (help.commandSpec().parent() != null) {
-      return "%nCommands:%n%s".formatted(described(commands.values()));
+      return String.format(Locale.ROOT, "%nCommands:%n%s", described(commands.values()));
     }
     List<Help> common =
         COMMON_COMMANDS.stream().map(commands::get).filter(Objects::nonNull).toList();
-    return "%nCommon commands:%n%s%nOther commands:%n%s".formatted(described(common), others(help));
+    return String.format(
+        Locale.ROOT,
+        "%nCommon commands:%n%s%nOther commands:%n%s",
+        described(common),
+        others(help));
   }
 
   private static String described(Collection<Help> commands) {
@@ -50,11 +55,12 @@ final class CommandListHelp {
 
   private static String described(Help command) {
     String name = command.commandSpec().name();
-    return "  %s%s%s%n"
-        .formatted(
-            command.colorScheme().commandText(name),
-            " ".repeat(Math.max(1, NAME_WIDTH - name.length())),
-            command.commandSpec().usageMessage().description()[0]);
+    return String.format(
+        Locale.ROOT,
+        "  %s%s%s%n",
+        command.colorScheme().commandText(name),
+        " ".repeat(Math.max(1, NAME_WIDTH - name.length())),
+        command.commandSpec().usageMessage().description()[0]);
   }
 
   private static String others(Help help) {
@@ -75,6 +81,8 @@ final class CommandListHelp {
         commands.stream()
             .map(name -> help.colorScheme().commandText(name).toString())
             .collect(Collectors.joining(", "));
-    return names.isEmpty() ? "" : "  %s%s%n".formatted(Rows.pad(purpose, PURPOSE_WIDTH), names);
+    return names.isEmpty()
+        ? ""
+        : String.format(Locale.ROOT, "  %s%s%n", Rows.pad(purpose, PURPOSE_WIDTH), names);
   }
 }

@@ -59,12 +59,19 @@ final class ScenarioSuggestion {
       return Optional.empty();
     }
     return Optional.of(
-        "is a protocol, and the library has no scenario for it ('%s list protocols %s' describes it)"
-            .formatted(program, name));
+        String.format(
+            Locale.ROOT,
+            "is a protocol, and the library has no scenario for it ('%s list protocols %s' describes it)",
+            program,
+            name));
   }
 
   private String advice(String start, String query) {
-    return "start with %s, or list more: %s list scenarios %s"
-        .formatted(start, program, ShellCommand.quoted(query));
+    return String.format(
+        Locale.ROOT,
+        "start with %s, or list more: %s list scenarios %s",
+        start,
+        program,
+        ShellCommand.quoted(query));
   }
 }

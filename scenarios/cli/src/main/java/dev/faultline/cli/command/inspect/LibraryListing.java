@@ -3,6 +3,7 @@ package dev.faultline.cli.command.inspect;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.scenario.search.ProtocolScenarios;
 import java.util.List;
+import java.util.Locale;
 
 /** Formats the output of {@code list scenarios} without a query: a line for each protocol. */
 final class LibraryListing {
@@ -18,7 +19,9 @@ final class LibraryListing {
   }
 
   private static void add(String protocol, String count, String start, Rows rows) {
-    rows.line(INDENT, "%s%9s  %s".formatted(Rows.pad(protocol, NAME_WIDTH), count, start));
+    rows.line(
+        INDENT,
+        String.format(Locale.ROOT, "%s%9s  %s", Rows.pad(protocol, NAME_WIDTH), count, start));
   }
 
   /** Returns the commands that lead on from the summaries. */
