@@ -233,7 +233,7 @@ class ProgramDowntimeTest {
   @Test
   void anUpgradeThatChangesALimitOrAStepGivesAWarning() {
     String step = "{main: " + ProgramShell.PACKAGE + "Store}";
-    String drawn = "fuzz.faults=[upgrade]";
+    String drawn = "faults=[{ at: 1ms, upgrade: { target: n1 } }]";
     assertThat(warnings(drawn, "system.upgrade={init: " + step + ", maxDown: 1}"))
         .satisfiesExactly(
             init -> assertThat(init).contains("upgrade.init", "only to an empty disk"),

@@ -75,8 +75,11 @@ class RaftRunTest {
 
     assertThat(busy).isPositive();
     assertThat(failed).as("waited for a server behind the partition").isPositive();
+    // The distant client's last queue is under a second old, and it responds as it always has.
+    long ended =
+        ok + failed + unknown + busy - result.get("ledger").findValue("openAtEnd").asLong();
     assertThat(result.get("availability").get("share").asDouble())
-        .isCloseTo((double) ok / (ok + failed + unknown + busy), within(0.005));
+        .isCloseTo((double) ok / ended, within(0.005));
     assertThat(answer.err())
         .startsWith("faultline: warning: 3 clients did not keep up with 34/s: ")
         .hasLineCount(1);
