@@ -242,7 +242,8 @@ class OwnProtocolTest {
     DynamicTest broken = tests(STALE, 1).getFirst();
     assertThat(broken.getDisplayName()).isEqualTo("seed 41");
     assertThatThrownBy(broken.getExecutable()::execute)
-        .hasMessageStartingWith("linearizable: Stale read");
+        .hasMessageStartingWith("VIOLATION  Stale read")
+        .hasMessageContaining("(linearizable)");
 
     for (int seeds : List.of(1, 5)) {
       for (DynamicTest test : tests(STALE.replace(", flaw: Q1", ""), seeds)) {

@@ -54,12 +54,13 @@ class ExhaustiveSearchTest {
     assertThatThrownBy(ExhaustiveSearch.of(TOLD_EARLY)::check)
         .isInstanceOf(AssertionFailedError.class)
         .hasMessageStartingWith("VIOLATION")
-        .hasMessageContainingAll("c1 invokes Update", "@" + folder.resolve("cli") + " run " + file);
+        .hasMessageContainingAll(
+            "decided to commit T1.1", "@" + folder.resolve("cli") + " run " + file);
     assertThat(folder.resolve("cli")).exists();
     assertThatThrownBy(
             Simulations.of(file).seeds(1).tests().findFirst().orElseThrow().getExecutable()
                 ::execute)
-        .hasMessageStartingWith("two-phase-commit/recorded-first");
+        .hasMessageContaining("(two-phase-commit/recorded-first)");
   }
 
   @Test
@@ -103,7 +104,7 @@ class ExhaustiveSearchTest {
   @Test
   void itCanStartAfterAnEventOfTheRun() {
     assertThatThrownBy(ExhaustiveSearch.of(TOLD_EARLY).afterEvent(8)::check)
-        .hasMessageContainingAll("VIOLATION", "steps of the schedule");
+        .hasMessageContainingAll("VIOLATION", "of 14 steps");
   }
 
   @Test

@@ -47,8 +47,8 @@ class SimulationTestTest {
         .allSatisfy(seed -> {
           assertThat(seed.name()).matches("seed 1[0-9][0-9]");
           assertThat(seed.failure().orElseThrow())
-              .startsWith("raft/one-vote-per-term: ")
-              .contains("VIOLATION  forgotten-vote  " + seed.name())
+              .startsWith("VIOLATION  ")
+              .contains("(raft/one-vote-per-term)\nforgotten-vote, " + seed.name(), "crashes")
               .contains("-Dfaultline.seed=" + seed.name().substring(5));
         });
     assertThat(invocations.getLast().name()).matches("[0-9]+ seeds from 100, 2 failed");
@@ -90,17 +90,17 @@ class SimulationTestTest {
   void theCommandsOfAFailureReplayItAndMakeItSmall() throws IOException, InterruptedException {
     String message = Invocations.of(Fixture.Factory.class).getFirst().failure().orElseThrow();
 
-    assertThat(type(row(message, "replay")))
-        .startsWith("1: VIOLATION  forgotten-vote")
+    assertThat(type(row(message, "Reproduce")))
+        .startsWith("1: " + message.lines().findFirst().orElseThrow())
         .contains("the same run");
-    assertThat(type(row(message, "shrink") + " --shrink-runs 50")).startsWith("0: ");
-    assertThat(Path.of(row(message, "files")).resolve("minimal.yaml"))
+    assertThat(type(row(message, "Shrink") + " --shrink-runs 50")).startsWith("0: ");
+    assertThat(Path.of(row(message, "Report")).resolveSibling("minimal.yaml"))
         .content()
         .contains("check: raft/one-vote-per-term");
   }
 
   private static String row(String message, String name) {
-    Matcher row = Pattern.compile("(?m)^  " + name + " +(.*)$").matcher(message);
+    Matcher row = Pattern.compile("(?m)^" + name + ": +(.*)$").matcher(message);
     assertThat(row.find()).as(message).isTrue();
     return row.group(1);
   }
@@ -129,7 +129,9 @@ class SimulationTestTest {
     assertThat(invocations)
         .extracting(Invocation::name)
         .containsExactly("seed 1", "seed 2", "seed 3", "3 seeds from 1, 3 failed");
-    assertThat(invocations.getFirst().failure().orElseThrow()).startsWith("no check was violated");
+    assertThat(invocations.getFirst().failure().orElseThrow())
+        .startsWith("PASS, not as expected")
+        .contains("expected violation: exception");
     assertThat(invocations.getLast().failure()).isEmpty();
   }
 
@@ -177,7 +179,7 @@ class SimulationTestTest {
     List<Invocation> invocations = Invocations.of(Fixture.Factory.class);
     assertThat(invocations).hasSize(2);
     assertThat(invocations.getFirst().failure().orElseThrow())
-        .startsWith("raft/one-vote-per-term: ")
+        .contains("(raft/one-vote-per-term)")
         .contains(folder.resolve("forgotten-vote").toString());
     assertThat(invocations.getLast().name()).isEqualTo("seed 100, 1 failed");
   }
@@ -215,7 +217,9 @@ class SimulationTestTest {
         .contains(new Invocation("20 seeds from 1", Optional.empty()))
         .anySatisfy(flawed -> {
           assertThat(flawed.name()).matches("seed [0-9]+");
-          assertThat(flawed.failure().orElseThrow()).contains("VIOLATION  raft  seed ");
+          assertThat(flawed.failure().orElseThrow())
+              .startsWith("VIOLATION  ")
+              .contains("\nraft, seed ");
         });
   }
 }
