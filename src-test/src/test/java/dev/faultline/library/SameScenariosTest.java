@@ -38,7 +38,11 @@ class SameScenariosTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
 
   /** A check of the whole protocol, in a list of checks. */
-  private static final Pattern CHECK = Pattern.compile("(checks:.*)\\braft\\b");
+  private static final Pattern CHECK = Pattern.compile("(?m)(checks:.*|^  - )\\braft\\b");
+
+  /** A gate on what only Raft reports or sends, or on how many messages it needs. */
+  private static final Pattern COUNT_GATE =
+      Pattern.compile("(?m)^  - \\{ (facts|messages|messagesPerOperation):.*\\n");
 
   @TempDir private Path folder;
 
@@ -76,7 +80,8 @@ class SameScenariosTest {
   }
 
   private Scenario renamed(Path file, String text) throws IOException {
-    String renamed = text.replace("protocol: raft", "protocol: multi-paxos");
+    String renamed =
+        COUNT_GATE.matcher(text).replaceAll("").replace("protocol: raft", "protocol: multi-paxos");
     Path copy = folder.resolve(file.getFileName());
     Files.writeString(copy, CHECK.matcher(renamed).replaceAll("$1multi-paxos"));
     return new ScenarioLoader(PROTOCOLS).load(copy, List.of());
