@@ -64,7 +64,7 @@ async function selectedTime(page: Page): Promise<number> {
 }
 
 test('the report follows an edit, and keeps its scroll position and selection', () =>
-  watching('run', [], async ({ page, rerun }) => {
+  watching('run', ['--verbose'], async ({ page, rerun }) => {
     await page.getByRole('button', { name: 'Everything' }).click();
     await page.locator('#events input[type=search]').fill('vote');
     await page.locator('#events .rows [role=option]').nth(3).click();

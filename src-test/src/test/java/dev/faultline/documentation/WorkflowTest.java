@@ -113,14 +113,14 @@ class WorkflowTest {
     }
     bash(script(YAML.readTree(jobs[1]).at("/spec")), Map.of());
 
-    assertThat(runCommands().output()).contains("raft-calm  2 seeds in ");
+    assertThat(runCommands().output()).contains("raft-calm: no violation in 2 seeds");
   }
 
   @Test
   void theSlurmArrayRunsAndMerges() throws IOException, InterruptedException {
     bash(SBATCH + read("docs/examples/slurm-array.sh"), Map.of("BASE_SEED", "first"));
 
-    assertThat(runCommands().output()).contains("raft-calm  2 seeds in ");
+    assertThat(runCommands().output()).contains("raft-calm: no violation in 2 seeds");
   }
 
   private static String scenarios() throws IOException {

@@ -109,7 +109,7 @@ class StallAtEndTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
+  @ValueSource(ints = {1, 3, 4})
   void theRetriesOfALossyNetworkDoNotExcuseATotalStall(int seed) {
     String stalled =
         """
