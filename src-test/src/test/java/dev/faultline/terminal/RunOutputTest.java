@@ -108,8 +108,9 @@ class RunOutputTest {
             terminal
                 .run(RAFT, "--set", faults, "--set", "system.config=null", "--set", "duration=20s")
                 .text())
-        .contains("faults share some");
-    assertThat(terminal.run(RAFT, "--set", CRASH).text()).doesNotContain("faults share some");
+        .containsPattern("slow \\+ [\\d.–]+ s slow n1 shares the outage above")
+        .contains("+ includes the effects of overlapping faults");
+    assertThat(terminal.run(RAFT, "--set", CRASH).text()).doesNotContain("overlapping faults");
   }
 
   @Test

@@ -97,9 +97,16 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
                             .map(writes ->
                                 NumberFormats.count(writes, "acknowledged write") + " lost")
                             .orElse(""),
-                        impact.overlaps() ? "overlaps another fault" : "")
+                        overlap(impact, result))
                     .filter(part -> !part.isEmpty())
                     .toList()));
+  }
+
+  private static String overlap(FaultImpact impact, RunResult result) {
+    if (FaultImpactAnalysis.isShared(impact, result.ending())) {
+      return "including the effects of overlapping faults";
+    }
+    return impact.overlaps() ? "overlaps another fault" : "";
   }
 
   private static String outage(FaultImpact impact, ServiceLevels levels) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 record ThresholdCheckCoverage(List<Validation> gates, ClassCounts outcomes) {
   static final String AVAILABILITY = UncheckedProblem.AVAILABILITY;
   static final String TIME_TO_RECOVER = "timeToRecover";
-  static final String WRITES_LOST = "writesLost";
+  static final String WRITES_LOST = UncheckedProblem.WRITES_LOST;
   static final String EXECUTED_TWICE = "executedTwice";
 
   /** Returns whether a gate has this name, or bounds the losses if that is {@code availability}. */

@@ -23,6 +23,9 @@ public record UncheckedProblem(
   /** The kind for low availability, which is the name of its gate. */
   public static final String AVAILABILITY = "availability";
 
+  /** The kind for lost writes, which is the name of their gate. */
+  public static final String WRITES_LOST = "writesLost";
+
   /** The kind for faults that had no effect. No gate applies: the scenario has to change. */
   public static final String IDLE_FAULTS = "idleFaults";
 

@@ -78,17 +78,21 @@ public final class FaultInjector {
       this.to = span.to();
     }
 
-    FaultSpan toSpan() {
+    FaultSpan toSpan(boolean isIdle) {
       String label = end.isEmpty() ? span.label() : span.label() + ": " + end;
       String skipped = span.skipped().isEmpty() ? undo.skipped() : span.skipped();
       RecordExtensions extensions = RecordExtensions.in(span.nodes());
+      if (undo.settled() > to) {
+        extensions = extensions.with(new FaultSpan.Settled(undo.settled()));
+      }
+      if (isIdle) {
+        extensions = extensions.with(new FaultSpan.Idle());
+      }
       return new FaultSpan(
           span.id(),
           span.kind(),
           label,
-          undo.settled() > to
-              ? extensions.with(new FaultSpan.Settled(undo.settled())).storedIn(span.nodes())
-              : span.nodes(),
+          extensions.storedIn(span.nodes()),
           span.from(),
           to,
           skipped,
@@ -617,7 +621,9 @@ public final class FaultInjector {
 
   /** Returns the faults as they happened, in order. */
   public List<FaultSpan> spans() {
-    return Stream.concat(scheduled.stream(), records.stream().map(FaultRecord::toSpan)).toList();
+    return Stream.concat(
+            scheduled.stream(), records.stream().map(each -> each.toSpan(!whyIdle(each).isEmpty())))
+        .toList();
   }
 
   /** Returns the scenario's faults that had no effect, in scenario order. */

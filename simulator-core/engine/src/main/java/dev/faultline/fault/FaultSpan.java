@@ -114,6 +114,18 @@ public record FaultSpan(
   /** Stores {@link #settled}. It follows from the run, so equality ignores it. */
   record Settled(long time) {}
 
+  /**
+   * Returns whether the fault had an effect on the system. One that was injected can still have
+   * none, such as a clock jump on a node that never reads its clock.
+   */
+  @API(status = API.Status.INTERNAL)
+  public boolean hasActed() {
+    return skipped.isEmpty() && RecordExtensions.in(nodes).get(Idle.class).isEmpty();
+  }
+
+  /** Marks a fault that has not {@linkplain #hasActed acted}. Equality ignores it too. */
+  record Idle() {}
+
   /** Returns the admin command of this span if it was refused or given up. */
   Optional<FailedAdminCommand> failedCommand() {
     return FailedAdminCommand.ofLabel(label);

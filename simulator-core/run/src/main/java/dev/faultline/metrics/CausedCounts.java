@@ -127,6 +127,9 @@ final class CausedCounts {
     NavigableSet<Long> periodsOver = new TreeSet<>(List.of(-1L));
     NavigableMap<Long, Long> dipEnds = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
     for (int i = 0; i < faults.size(); i++) {
+      if (!faults.get(i).hasActed()) {
+        continue;
+      }
       long from = faults.get(i).from();
       long dipEnd = Math.min(from, dipEnds.lowerEntry(from).getValue());
       long since = Math.max(dipEnd, Objects.requireNonNull(periodsOver.lower(from)));
@@ -167,6 +170,9 @@ final class CausedCounts {
    * @param shared present if the difference must be significant
    */
   private long excess(int fault, long from, long to, Counter counter, Optional<Counter> shared) {
+    if (!faults.get(fault).hasActed()) {
+      return 0;
+    }
     // What the next fault adds in its dips must not make up for what it spares afterwards.
     long split =
         earlier

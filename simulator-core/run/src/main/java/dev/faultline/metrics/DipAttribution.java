@@ -56,9 +56,16 @@ final class DipAttribution {
   static DipAttribution of(
       List<FaultSpan> faults, ServiceLevels levels, EarlierFaults earlier, Dips dips) {
     List<Dip> interrupted = InterruptedDips.find(faults, levels, earlier);
-    DipAttribution all = new DipAttribution(faults, levels, earlier, dips, interrupted, Set.of());
+    // The search begins with the first fault, so that one stays.
+    Set<String> idle =
+        faults.stream()
+            .skip(1)
+            .filter(fault -> !fault.hasActed())
+            .map(FaultSpan::id)
+            .collect(Collectors.toSet());
+    DipAttribution all = new DipAttribution(faults, levels, earlier, dips, interrupted, idle);
     Set<String> harmless = all.findHarmless();
-    return harmless.isEmpty()
+    return harmless.isEmpty() || harmless.equals(idle)
         ? all
         : new DipAttribution(faults, levels, earlier, dips, interrupted, harmless);
   }
@@ -77,7 +84,7 @@ final class DipAttribution {
     this.dips = dips;
     this.timeline = levels.faults();
     for (int i = 0; i < faults.size(); i++) {
-      if (!harmless.contains(faults.get(i).id())) {
+      if (faults.get(i).hasActed() && !harmless.contains(faults.get(i).id())) {
         byStart.computeIfAbsent(faults.get(i).from(), time -> new ArrayList<>()).add(i);
         byEnd.computeIfAbsent(faults.get(i).spent(), time -> new ArrayList<>()).add(i);
       }

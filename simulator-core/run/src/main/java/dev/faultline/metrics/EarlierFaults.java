@@ -9,17 +9,20 @@ import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
  * The runs that show what a fault, given by its index, adds to earlier ones. Each is simulated at
  * most once, and only if it is needed. Faults that begin during another fault or a dip get theirs
- * first.
+ * first, and those that never acted need none.
  */
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
@@ -35,6 +38,9 @@ final class EarlierFaults {
   /** The faults that are compared with a rerun instead of the baseline. */
   private final NavigableSet<Integer> withRerun = new TreeSet<>();
 
+  /** Those of them that begin during another fault or a dip. */
+  private final Set<Integer> overlapping = new HashSet<>();
+
   private final int lastWithOwnRun;
   private final Map<Integer, Optional<ServiceLevels>> runs = new HashMap<>();
 
@@ -47,38 +53,68 @@ final class EarlierFaults {
     this.faults = faults;
     this.levels = levels;
     this.duplicates = duplicates;
+    int[] acting =
+        IntStream.range(0, faults.size()).filter(i -> faults.get(i).hasActed()).toArray();
+    if (acting.length > 0) {
+      chooseReruns(acting);
+    }
+    lastWithOwnRun = withRerun.stream().limit(MAX_RUNS).reduce(0, Math::max);
+    groups = IntStream.range(0, faults.size()).toArray();
+    for (int i = 1; i < acting.length; i++) {
+      if (areSimultaneous(acting[i - 1], acting[i]) && !hasOwnRerun(acting[i])) {
+        groups[acting[i]] = groups[acting[i - 1]];
+      }
+    }
+  }
+
+  private void chooseReruns(int[] acting) {
     List<Integer> separate = new ArrayList<>();
     List<Integer> afterBacklog = new ArrayList<>();
-    FaultSpan lastToEnd = faults.getFirst();
+    FaultSpan lastToEnd = faults.get(acting[0]);
     FaultSpan lastWithEffect = lastToEnd;
-    for (int i = 1; i < faults.size(); i++) {
-      FaultSpan fault = faults.get(i);
+    for (int i = 1; i < acting.length; i++) {
+      FaultSpan fault = faults.get(acting[i]);
       boolean overlaps =
-          isSimultaneous(i) || lastToEnd.spent() > fault.from() || isInDip(fault.from());
+          areSimultaneous(acting[i - 1], acting[i])
+              || lastToEnd.spent() > fault.from()
+              || isInDip(fault.from());
       // A repetition is as likely a cause as the fault before it.
       boolean differs =
           lastToEnd.effectKind() != fault.effectKind()
               || lastWithEffect.effectKind() != fault.effectKind();
       if ((overlaps || differs) && hasBadOperations(fault)) {
-        (overlaps ? withRerun : separate).add(i);
+        (overlaps ? overlapping : separate).add(acting[i]);
         lastWithEffect = fault;
       } else if (levels.hasBacklogAt(fault.from())) {
         // Only a rerun shows whether it would have kept growing.
-        afterBacklog.add(i);
+        afterBacklog.add(acting[i]);
       }
       lastToEnd = fault.spent() > lastToEnd.spent() ? fault : lastToEnd;
     }
     separate.addAll(afterBacklog);
+    withRerun.addAll(overlapping);
     separate.stream().limit(Math.max(0, MAX_RUNS - withRerun.size())).forEach(withRerun::add);
-    lastWithOwnRun = withRerun.stream().limit(MAX_RUNS).reduce(0, Math::max);
-    groups = new int[faults.size()];
-    for (int i = 1; i < faults.size(); i++) {
-      groups[i] = isSimultaneous(i) && !hasOwnRerun(i) ? groups[i - 1] : i;
-    }
   }
 
-  private boolean isSimultaneous(int fault) {
-    return faults.get(fault - 1).from() == faults.get(fault).from();
+  private boolean areSimultaneous(int one, int other) {
+    return faults.get(one).from() == faults.get(other).from();
+  }
+
+  /**
+   * Returns whether a fault overlaps another from which no rerun separates it.
+   *
+   * @param until the end of its impact period
+   */
+  boolean isUnseparated(int fault, long until) {
+    return lacksRerun(fault)
+        || nextWithRerun(fault)
+            .filter(next -> areSimultaneous(fault, next) || faults.get(next).from() < until)
+            .filter(this::lacksRerun)
+            .isPresent();
+  }
+
+  private boolean lacksRerun(int fault) {
+    return overlapping.contains(fault) && !hasOwnRerun(fault);
   }
 
   /** Returns the first of the faults that share their figures with this one. */
@@ -91,6 +127,9 @@ final class EarlierFaults {
    * late effect, there is nothing to attribute.
    */
   private boolean hasBadOperations(FaultSpan fault) {
+    if (!fault.hasActed()) {
+      return false;
+    }
     long from = fault.from();
     long to = levels.faults().startAfterEndOf(fault);
     return dipEndingAfter(from)
@@ -104,7 +143,7 @@ final class EarlierFaults {
   boolean addsBadOperations(int index) {
     FaultSpan fault = faults.get(index);
     long to = levels.faults().startAfterEndOf(fault);
-    if (bad(levels, fault, to) == 0) {
+    if (!fault.hasActed() || bad(levels, fault, to) == 0) {
       return false;
     }
     ServiceLevels with = withoutLater(index);

@@ -81,6 +81,21 @@ public final class FaultImpactAnalysis {
     return all.counts.slow(all.indexOf(impact));
   }
 
+  /**
+   * Returns whether the figures of a fault include what overlapping faults caused, because no rerun
+   * separates them.
+   */
+  public static boolean isShared(FaultImpact impact, Ending ending) {
+    FaultImpactAnalysis all = of(ending).orElseThrow();
+    int index = all.indexOf(impact);
+    boolean hasFigures =
+        !all.dips.dipsOf(index).isEmpty()
+            || impact.lost() > 0
+            || impact.executedTwice().orElse(0L) > 0
+            || all.counts.slow(index) > 0;
+    return hasFigures && all.earlier.isUnseparated(index, impact.until());
+  }
+
   /** Counts also the successes that became slow because the fault began while they were open. */
   long slowOrDelayed(FaultImpact impact) {
     return counts.slowOrDelayed(indexOf(impact));
@@ -145,7 +160,7 @@ public final class FaultImpactAnalysis {
         detections.of(fault, until, recovery),
         recovery,
         symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
-        writesLost.flatMap(caused -> caused.get(index)));
+        writesLost.flatMap(caused -> fault.hasActed() ? caused.get(index) : Optional.of(0L)));
   }
 
   private long impactPeriodEnd(int index) {

@@ -3,6 +3,7 @@ package dev.faultline.cli.record;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.reports.page.JsonValues;
@@ -27,7 +28,7 @@ final class FaultImpactJson {
 
     ErrorBudgetJson budget = new ErrorBudgetJson(json, result);
     budget.run();
-    Consumer<FaultImpact> members = impact -> fault(json, impact, result.traffic().serviceLevels());
+    Consumer<FaultImpact> members = impact -> fault(json, impact, result);
     members = members.andThen(new ServiceLevelJson(json, result)::phases).andThen(budget::fault);
     for (RunOutputPlugin plugin : PluginLoader.providers(RunOutputPlugin.class)) {
       members = members.andThen(plugin.faultMembers(json, result));
@@ -35,10 +36,14 @@ final class FaultImpactJson {
     JsonHelpers.objects(json, "faults", result.impacts(), members);
   }
 
-  private static void fault(JsonGenerator json, FaultImpact impact, ServiceLevels levels) {
+  private static void fault(JsonGenerator json, FaultImpact impact, RunResult result) {
+    ServiceLevels levels = result.traffic().serviceLevels();
     span(json, impact.fault());
     json.writeNumberProperty("untilMillis", JsonValues.millis(impact.until()));
     json.writeBooleanProperty("overlaps", impact.overlaps());
+    if (FaultImpactAnalysis.isShared(impact, result.ending())) {
+      json.writeBooleanProperty("shared", true);
+    }
     json.writeNumberProperty("served", impact.served());
     json.writeNumberProperty("lost", impact.lost());
     json.writeName("share");

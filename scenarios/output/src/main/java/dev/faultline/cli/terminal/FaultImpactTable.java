@@ -23,9 +23,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The table of fault impact, with one row per fault, or only the worst if there are many. */
 public final class FaultImpactTable {
+  /** Marks the figures that several faults share. */
+  static final String SHARED = "+";
+
+  static final String SHARED_LEGEND = SHARED + " includes the effects of overlapping faults";
+
   private static final int SHOWN = 10;
   private static final long LATE_NANOS = 1_000_000_000;
 
@@ -44,13 +50,23 @@ public final class FaultImpactTable {
     }
     List<FaultImpact> shown = worst(impacts, SHOWN);
     String lost = result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
-    table(shown, lost, result).write(rows, ink, "impact", impact -> nodes.in(name(impact)));
+    Predicate<FaultImpact> isShared =
+        impact -> FaultImpactAnalysis.isShared(impact, result.ending());
+    table(shown, lost, result)
+        .write(
+            rows,
+            ink,
+            "impact",
+            impact -> nodes.in(isShared.test(impact) ? name(SHARED + " ", impact) : name(impact)));
     List<String> notes = new ArrayList<>();
     if (shown.size() < impacts.size()) {
       notes.add("the worst " + SHOWN + " of " + NumberFormats.count(impacts.size()));
     }
-    if (shown.stream().anyMatch(FaultImpact::overlaps)) {
+    if (shown.stream().filter(isShared.negate()).anyMatch(FaultImpact::overlaps)) {
       notes.add("* overlaps another fault");
+    }
+    if (shown.stream().anyMatch(isShared)) {
+      notes.add(SHARED_LEGEND);
     }
     shown.stream()
         .filter(FaultImpactTable::hasLateOutage)
@@ -153,9 +169,11 @@ public final class FaultImpactTable {
   }
 
   public static String name(FaultImpact impact) {
-    return Rows.pad(
-            (impact.overlaps() ? "* " : GAP) + NumberFormats.since(impact.fault().from()),
-            Rows.NAME)
+    return name(impact.overlaps() ? "* " : GAP, impact);
+  }
+
+  private static String name(String mark, FaultImpact impact) {
+    return Rows.pad(mark + NumberFormats.since(impact.fault().from()), Rows.NAME)
         + impact.fault().title();
   }
 }

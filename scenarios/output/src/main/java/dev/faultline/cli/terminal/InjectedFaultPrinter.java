@@ -1,5 +1,6 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.simulation.RunResult;
@@ -7,6 +8,8 @@ import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Prints the faults that were injected, and those that had no effect. */
 public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names) {
@@ -35,6 +38,12 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
 
   List<FaultSpan> faults() {
     return result.faults().stream().filter(fault -> !isIdle(fault)).toList();
+  }
+
+  /** Also leaves out those that were injected, but that {@link #writeIdle} lists. */
+  List<FaultSpan> withoutIdle() {
+    Set<String> idle = result.idleFaults().stream().map(IdleFault::id).collect(Collectors.toSet());
+    return faults().stream().filter(fault -> !idle.contains(FaultRule.idOf(fault.id()))).toList();
   }
 
   private boolean isIdle(FaultSpan fault) {
