@@ -30,11 +30,7 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
     String headline = run.names().in(violation.headline());
     for (Validation gate : run.scenario().thresholds()) {
       if (gate.name().equals(violation.check()) && gate instanceof StatedLimit stated) {
-        String limit = " expected " + stated.limitInWords();
-        if (headline.endsWith(limit)) {
-          String measured = headline.substring(0, headline.length() - limit.length());
-          return DurationRounder.in(measured, limit) + limit;
-        }
+        return DurationRounder.in(headline, stated.limitInWords());
       }
     }
     return headline;
@@ -80,7 +76,9 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
             .distinct()
             .filter(line -> !answer.equals(Optional.of(line.text())))
             .toList());
-    run.result().checks().forEach(this::allowedAnomalies);
+    run.result().checks().stream()
+        .flatMap(check -> allowedAnomalies(check, Rows.WIDTH - 4).stream())
+        .forEach(line -> rows.line(4, line));
     run.guaranteeShortfall().ifPresent(words -> rows.row("guarantees", words));
   }
 
@@ -129,7 +127,7 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
             span -> RunSummaryFormatter.worstSpan(new WorstSloGateMeasurement(check.name(), span)));
   }
 
-  private static String named(CheckResult check, CompletedRun run) {
+  static String named(CheckResult check, CompletedRun run) {
     return check.name() + check.why().map(why -> ": " + run.names().in(why)).orElse("");
   }
 
@@ -160,9 +158,10 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
     };
   }
 
-  private void allowedAnomalies(CheckResult check) {
-    ConsistencyRemarks.of(check).allowed().stream()
-        .flatMap(why -> Rows.wrap(check.name() + ": " + why, Rows.WIDTH - 4).stream())
-        .forEach(line -> rows.line(4, line));
+  /** Returns lines on the anomalies that a check found, but that its model allows. */
+  static List<String> allowedAnomalies(CheckResult check, int width) {
+    return ConsistencyRemarks.of(check).allowed().stream()
+        .flatMap(why -> Rows.wrap(check.name() + ": " + why, width).stream())
+        .toList();
   }
 }

@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 /** Prints what went wrong in the runs of a comparison, each thing once. */
 record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
   private static final int MAX_SENTENCES = 12;
-  private static final String WRITES_LOST = "writesLost";
 
   /** Their texts differ from run to run only in names and numbers. */
   private static final List<DiagnosticType> ALIKE =
@@ -75,7 +74,8 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
             run.result().undecided().stream(),
             run.result().checks().stream()
                 .filter(check -> check.verdict() == Verdict.UNDECIDED)
-                .flatMap(check -> check.why().map(why -> check.name() + ": " + why).stream()))
+                .filter(check -> check.why().isPresent())
+                .map(check -> CheckListPrinter.named(check, run)))
         .toList();
   }
 
@@ -102,7 +102,8 @@ record ComparisonProblemPrinter(Rows rows, List<Side> sides) {
         .filter(any ->
             run.uncheckedProblems().all().stream()
                 .map(UncheckedProblem::kind)
-                .noneMatch(kind -> kind.equals(WRITES_LOST) || gate.equals(Optional.of(kind))))
+                .noneMatch(kind ->
+                    kind.equals(UncheckedProblem.WRITES_LOST) || gate.equals(Optional.of(kind))))
         .stream()
         .toList();
   }

@@ -20,9 +20,13 @@ final class DurationRounder {
   /**
    * Returns a text with rounded durations, unless that would change their order.
    *
-   * @param limit is not rounded, but the durations must stay on their side of it
+   * @param limit is not rounded where the text ends with it, and the durations stay on their side
+   *     of it
    */
   static String in(String text, String limit) {
+    if (!limit.isEmpty() && text.endsWith(limit)) {
+      return in(text.substring(0, text.length() - limit.length()), limit) + limit;
+    }
     List<MatchResult> values = DURATION.matcher(text).results().toList();
     List<MatchResult> limits = DURATION.matcher(limit).results().toList();
     for (MatchResult value : values) {

@@ -18,6 +18,11 @@ public final class NextSteps {
   /** Adds a step to both summaries; its label is in lower case. */
   public NextSteps add(String label, String text) {
     verbose.whole(label, text);
+    return addToConcise(label, text);
+  }
+
+  /** Adds a step that the verbose summary leaves out, or has in another form. */
+  public NextSteps addToConcise(String label, String text) {
     main.add(new Step(label.substring(0, 1).toUpperCase(Locale.ROOT) + label.substring(1), text));
     return this;
   }

@@ -1,7 +1,6 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.ConsistencyRemarks;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
 import dev.faultline.diagnostic.Diagnostics;
@@ -271,8 +270,7 @@ public final class RunSummaryFormatter {
 
   /** Returns the allowed anomalies of a consistency model that held. */
   private static List<String> allowedAnomalies(CheckResult check) {
-    return ConsistencyRemarks.of(check).allowed().stream()
-        .flatMap(why -> Rows.wrap(check.name() + ": " + why, Rows.VALUE_WIDTH - 2).stream())
+    return CheckListPrinter.allowedAnomalies(check, Rows.VALUE_WIDTH - 2).stream()
         .map("  "::concat)
         .toList();
   }

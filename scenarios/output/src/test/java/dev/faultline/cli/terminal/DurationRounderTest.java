@@ -11,6 +11,7 @@ class DurationRounderTest {
     "recovery after 5.173816s,     < 10s,   recovery after 5.17 s",
     "in 1.177857s..11.177857s,     < 800ms, in 1.18 s..11.18 s",
     "p99 is 626.9ms,               < 1s,    p99 is 627 ms",
+    "p99 626.9ms is not < 600.55ms, < 600.55ms, p99 627 ms is not < 600.55ms",
     "n1s and 100.5ms,              < 1s,    n1s and 101 ms"
   })
   void roundsEachDuration(String text, String limit, String rounded) {

@@ -8,6 +8,7 @@ import dev.faultline.cli.support.ClassPathOption;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.HangTimeoutOption;
+import dev.faultline.cli.support.ResultPrinter;
 import dev.faultline.cli.support.SeedConverter;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.VerbosityOptions;
@@ -15,7 +16,7 @@ import dev.faultline.cli.terminal.ComparisonSummary;
 import dev.faultline.cli.terminal.ConciseComparisonSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.MainFigures;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.watch.WatchOption;
@@ -43,7 +44,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -167,60 +167,45 @@ public final class CompareCommand implements Callable<Integer> {
     String command = ShellCommand.of(environment.command(), classPath, words(seed(sides)));
     String result = ComparisonJson.of(sides, Optional.empty(), environment.version(), command);
     environment.listener().onFigures(() -> MainFigures.of(sides));
-    if (!json && verbosity.in(environment) != Verbosity.VERBOSE) {
-      return reportConcisely(sides, result, protocols);
-    }
-    environment.print(json ? result : ComparisonSummary.of(sides, notes, environment.ink()));
+    ResultPrinter printer = new ResultPrinter(environment, verbosity.in(environment));
     if (json) {
-      for (Side side : sides) {
-        side.run()
-            .diagnosticsBesideJson()
-            .lines()
-            .forEach(line -> environment.remark(side.name() + ": " + line));
-      }
+      printJson(sides, result);
+      return finish(sides, result, protocols, printer.next());
     }
-    Rows rows = new Rows(environment.ink());
-    int code = finish(sides, result, protocols, rows, folder -> {});
-    if (!json) {
-      environment.print(rows.whole("replay", command).toString());
+    printer.summary(
+        () -> conciseSummary(sides), () -> ComparisonSummary.of(sides, notes, environment.ink()));
+    int code = finish(sides, result, protocols, printer.next());
+    printer.next().replay(command, false);
+    if (sides.size() == count && verbosity.in(environment) == Verbosity.NORMAL) {
+      addMoreSeeds(printer.next(), sides, protocols);
     }
+    printer.finish();
     return code;
   }
 
-  private int reportConcisely(List<Side> sides, String result, Protocols protocols) {
+  private void printJson(List<Side> sides, String result) {
+    environment.print(result);
+    for (Side side : sides) {
+      side.run()
+          .diagnosticsBesideJson()
+          .lines()
+          .forEach(line -> environment.remark(side.name() + ": " + line));
+    }
+  }
+
+  private SummaryLayout conciseSummary(List<Side> sides) {
     // The name of a variant already says how it differs.
     List<String> notes =
         sides.stream()
             .limit(scenarios.size())
             .flatMap(side -> ownSections(sides.getFirst(), side).stream())
             .toList();
-    SummaryLayout summary =
-        ConciseComparisonSummary.of(
-            sides, scenarios.size() + variants.size(), notes, environment.ink());
-    boolean isQuiet = verbosity.in(environment) == Verbosity.QUIET;
-    environment.print(isQuiet ? summary.format(Verbosity.QUIET) : summary.head());
-    int code =
-        finish(
-            sides,
-            result,
-            protocols,
-            new Rows(environment.ink()),
-            folder ->
-                page(folder)
-                    .ifPresentOrElse(
-                        page -> summary.next("Report", page.toString()),
-                        () -> summary.next("Files", folder.toString())));
-    if (!isQuiet) {
-      if (sides.size() == scenarios.size() + variants.size()) {
-        addMoreSeeds(summary, sides, protocols);
-      }
-      environment.print(summary.tail());
-    }
-    return code;
+    return ConciseComparisonSummary.of(
+        sides, scenarios.size() + variants.size(), notes, environment.ink());
   }
 
   /** Adds a sweep of the same scenarios, or else this comparison under another seed. */
-  private void addMoreSeeds(SummaryLayout summary, List<Side> sides, Protocols protocols) {
+  private void addMoreSeeds(NextSteps steps, List<Side> sides, Protocols protocols) {
     List<String> variations =
         scenarios.size() > 1
             ? List.of()
@@ -232,14 +217,15 @@ public final class CompareCommand implements Callable<Integer> {
                     sides.stream().map(side -> side.run().scenario()).toList());
     if (variations.isEmpty()) {
       long next = Math.max(0, seed(sides) + 1);
-      summary.next("Next seed", ShellCommand.of(environment.command(), classPath, words(next)));
+      steps.addToConcise(
+          "next seed", ShellCommand.of(environment.command(), classPath, words(next)));
       return;
     }
     List<String> words = new ArrayList<>(List.of("sweep", scenarios.getFirst()));
     settings.forEach(each -> words.addAll(List.of("--set", each)));
     variations.forEach(each -> words.addAll(List.of("--vary", each)));
     words.addAll(List.of("--seeds", Integer.toString(RankedFigure.SUGGESTED_SEEDS)));
-    summary.next("More seeds", ShellCommand.of(environment.command(), classPath, words));
+    steps.addToConcise("more seeds", ShellCommand.of(environment.command(), classPath, words));
   }
 
   private static Optional<Path> page(Path folder) {
@@ -299,14 +285,8 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Writes the comparison's files and returns the exit code.
-   *
-   * @param rows receives the list of files
-   * @param onWritten receives their folder
-   */
-  private int finish(
-      List<Side> sides, String result, Protocols protocols, Rows rows, Consumer<Path> onWritten) {
+  /** Writes the comparison's files and returns the exit code. */
+  private int finish(List<Side> sides, String result, Protocols protocols, NextSteps steps) {
     List<Integer> codes = new ArrayList<>();
     sides.forEach(side -> codes.add(ExitCode.of(side.run())));
     if (sides.size() < scenarios.size() + variants.size()) {
@@ -319,7 +299,11 @@ public final class CompareCommand implements Callable<Integer> {
               .resolve("comparison-seed-" + first.result().seed());
       codes.add(
           new ComparisonOutputFiles(
-                  environment, classPath, protocols, rows, onWritten.andThen(this::openPage))
+                  environment,
+                  classPath,
+                  protocols,
+                  steps.verbose(),
+                  written -> announce(written, steps))
               .write(
                   folder,
                   title(sides),
@@ -331,7 +315,11 @@ public final class CompareCommand implements Callable<Integer> {
     return ExitCode.mostSevere(codes);
   }
 
-  private void openPage(Path folder) {
+  private void announce(Path folder, NextSteps steps) {
+    page(folder)
+        .ifPresentOrElse(
+            page -> steps.addToConcise("report", page.toString()),
+            () -> steps.addToConcise("files", folder.toString()));
     if (open && !watch.isSet()) {
       page(folder).ifPresent(page -> BrowserLauncher.show(page, environment));
     }

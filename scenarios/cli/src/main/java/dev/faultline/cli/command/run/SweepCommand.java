@@ -15,6 +15,7 @@ import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.HangTimeoutOption;
 import dev.faultline.cli.support.ParallelJobLimit;
+import dev.faultline.cli.support.ResultPrinter;
 import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.sweep.ConciseSweepSummary;
@@ -23,9 +24,9 @@ import dev.faultline.cli.sweep.SweepJson;
 import dev.faultline.cli.sweep.SweepReport;
 import dev.faultline.cli.sweep.SweepSummary;
 import dev.faultline.cli.terminal.AbbreviatedLists;
+import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
@@ -311,10 +312,19 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   private void report(SweepReport report, SweepRunner runner, Optional<SweepFolder> folder)
       throws IOException {
     environment.listener().onFigures(() -> SweepSummary.mainFigures(report.result()));
-    if (json || verbosity.in(environment) == Verbosity.VERBOSE) {
-      reportInFull(report, runner, folder);
+    ResultPrinter printer = new ResultPrinter(environment, verbosity.in(environment));
+    if (json) {
+      environment.print(SweepJson.of(report));
     } else {
-      reportConcisely(report, folder);
+      printer.summary(
+          () -> conciseSummary(report),
+          () -> SweepSummary.of(report, environment.ink(), failOnMiss).toString());
+    }
+    if (folder.isPresent()) {
+      write(report, runner, folder.get(), printer.next());
+    }
+    if (!json) {
+      printer.finish();
     }
     folder.ifPresent(written -> environment.listener().onFolder(written.path()));
     runner
@@ -327,62 +337,39 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
                     + replay(stuck.run())));
   }
 
-  private void reportInFull(SweepReport report, SweepRunner runner, Optional<SweepFolder> folder)
-      throws IOException {
-    environment.print(
-        json
-            ? SweepJson.of(report)
-            : SweepSummary.of(report, environment.ink(), failOnMiss).toString());
-    if (folder.isPresent()) {
-      String files = write(report, runner, folder.get());
-      environment.print(json ? "" : files);
-    }
+  private SummaryLayout conciseSummary(SweepReport report) {
+    return ConciseSweepSummary.of(
+        report,
+        environment.ink(),
+        failOnMiss,
+        seeds -> options.commandWithSeeds(environment.command(), report.result().sweep(), seeds));
   }
 
-  private void reportConcisely(SweepReport report, Optional<SweepFolder> folder)
+  /** Writes the files, and adds the steps that lead to them. */
+  private void write(SweepReport report, SweepRunner runner, SweepFolder folder, NextSteps steps)
       throws IOException {
-    SummaryLayout summary =
-        ConciseSweepSummary.of(
-            report,
-            environment.ink(),
-            failOnMiss,
-            seeds ->
-                options.commandWithSeeds(environment.command(), report.result().sweep(), seeds));
-    boolean isQuiet = verbosity.in(environment) == Verbosity.QUIET;
-    environment.print(isQuiet ? summary.format(Verbosity.QUIET) : summary.head());
-    if (folder.isPresent()) {
-      if (environment.isCancelled()) {
-        summary.next("Resume", "repeat the command");
-      }
-      writeFiles(report, folder.get()).ifPresent(chart -> summary.next("Chart", chart.toString()));
-      summary.next("Report", folder.get().markdown().toString());
-    }
-    environment.print(isQuiet ? "" : summary.tail());
-  }
-
-  /** Writes the files and returns the rows that list them. */
-  private String write(SweepReport report, SweepRunner runner, SweepFolder folder)
-      throws IOException {
-    Rows rows = new Rows(environment.ink());
+    Rows rows = steps.verbose();
     if (runner.reused() > 0) {
       rows.row("reused", NumberFormats.count(runner.reused(), "run") + " from before");
     }
     if (environment.isCancelled()) {
       rows.row("interrupted", "repeat the command to resume");
+      steps.addToConcise("resume", "repeat the command");
     }
-    writeFiles(report, folder).ifPresent(picture -> rows.whole("picture", picture.toString()));
-    folder.goodput().ifPresent(picture -> rows.whole("over time", picture.toString()));
-    rows.row("own figures", folder.figures().stream().map(Path::toString).toList());
-    return rows.whole("files", folder.path().toString()).toString();
-  }
-
-  /** Returns the main chart, if there is one. */
-  private Optional<Path> writeFiles(SweepReport report, SweepFolder folder) throws IOException {
     Optional<Path> chart = folder.write(report, environment::complain);
     if (open && !watch.isSet()) {
       BrowserLauncher.show(chart.orElseGet(folder::markdown), environment);
     }
-    return chart;
+    chart
+        .map(Path::toString)
+        .ifPresent(path -> {
+          rows.whole("picture", path);
+          steps.addToConcise("chart", path);
+        });
+    folder.goodput().ifPresent(picture -> rows.whole("over time", picture.toString()));
+    rows.row("own figures", folder.figures().stream().map(Path::toString).toList());
+    rows.whole("files", folder.path().toString());
+    steps.addToConcise("report", folder.markdown().toString());
   }
 
   private String replay(Sweep.Run run) {
