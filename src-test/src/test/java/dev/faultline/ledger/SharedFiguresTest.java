@@ -64,4 +64,54 @@ class SharedFiguresTest {
       assertThat(figures(together, "crash").getLast()).endsWith("shared: true");
     }
   }
+
+  @Test
+  void soAreTheFiguresOfFaultsThatFollowEachOtherAtOnce() {
+    String scenario =
+        """
+        duration: 42s
+        system: { protocol: raft, nodes: 3 }
+        workload: { clients: 4, rate: 50/s, timeout: 100ms, open: unlimited }
+        faults:
+          - { every: 5s, from: 3s, for: 20ms, crash: { target: all } }
+          - { every: 5s, from: 3030ms, for: 1s, delay: { by: 1us } }
+        """;
+
+    List<JsonNode> faults = Run.of(scenario).json().path("faults").valueStream().toList();
+
+    assertThat(faults.getLast().has("shared")).isTrue();
+    assertThat(faults)
+        .filteredOn(fault -> !fault.has("shared"))
+        .isNotEmpty()
+        .allMatch(fault ->
+            (fault.path("recoverMillis").asLong() > 100)
+                == fault.path("kind").asString().equals("crash"));
+  }
+
+  @Test
+  void aServiceThatNobodyCallsCanStillCauseLosses() {
+    String scenario =
+        """
+        duration: 70s
+        system:
+          protocol: services
+          nodes: 1
+          config:
+            services:
+              api:
+                replicas: 1
+                resources: { requests: { cpu: 1 } }
+                autoscaler: { minReplicas: 1, maxReplicas: 2, cpuUtilization: 50 }
+                threads: 1
+                queue: 5
+                endpoints: { order: { cpu: 10ms } }
+              batch: { replicas: 1, readinessProbe: {}, resources: { requests: { cpu: 1400m } } }
+            ingress: { routes: { api/order: 100% } }
+        workload: { clients: 2, rate: 110/s, timeout: 2s }
+        faults: [{ at: 1s, for: 60s, rollout: { target: batch, neverReady: true } }]
+        """;
+
+    // The rollout's pod takes the room that the autoscaler needs.
+    assertThat(Run.of(scenario).json().at("/faults/0/lost").asLong()).isGreaterThan(500);
+  }
 }

@@ -109,8 +109,8 @@ class RunOutputTest {
                 .run(RAFT, "--set", faults, "--set", "system.config=null", "--set", "duration=20s")
                 .text())
         .containsPattern("slow \\+ [\\d.–]+ s slow n1 shares the outage above")
-        .contains("+ includes the effects of overlapping faults");
-    assertThat(terminal.run(RAFT, "--set", CRASH).text()).doesNotContain("overlapping faults");
+        .contains("+ too close to another fault");
+    assertThat(terminal.run(RAFT, "--set", CRASH).text()).doesNotContain("too close");
   }
 
   @Test

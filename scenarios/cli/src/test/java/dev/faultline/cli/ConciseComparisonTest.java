@@ -73,7 +73,8 @@ class ConciseComparisonTest {
             .formatted(gate));
 
     assertThat(compare("network.latency=10ms").out())
-        .startsWith("DONE  cluster has a lower p50 than network.latency=10ms (one seed)\n")
+        .startsWith(
+            "DONE  cluster has a lower p50 than network.latency=10ms (one seed); all lose acknowledged writes\n")
         .containsOnlyOnce("cluster: 7 acknowledged writes");
   }
 

@@ -79,8 +79,8 @@ final class Effects {
     }
 
     /**
-     * Returns why the fault has had no effect so far, or an empty string. Unlike {@link #skipped},
-     * this is only reported, and changes no figure and no verdict.
+     * Returns why the fault has had no effect so far, or an empty string. An idle fault is charged
+     * with no loss, so a reason must prove that the fault changed nothing.
      */
     default String idle() {
       return skipped();

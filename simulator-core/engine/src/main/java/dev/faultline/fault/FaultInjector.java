@@ -78,14 +78,15 @@ public final class FaultInjector {
       this.to = span.to();
     }
 
-    FaultSpan toSpan(boolean isIdle) {
+    FaultSpan toSpan() {
       String label = end.isEmpty() ? span.label() : span.label() + ": " + end;
       String skipped = span.skipped().isEmpty() ? undo.skipped() : span.skipped();
       RecordExtensions extensions = RecordExtensions.in(span.nodes());
       if (undo.settled() > to) {
         extensions = extensions.with(new FaultSpan.Settled(undo.settled()));
       }
-      if (isIdle) {
+      // Not whyIdle: the pods of a service that nobody calls still take room from others.
+      if (!undo.idle().isEmpty()) {
         extensions = extensions.with(new FaultSpan.Idle());
       }
       return new FaultSpan(
@@ -621,9 +622,7 @@ public final class FaultInjector {
 
   /** Returns the faults as they happened, in order. */
   public List<FaultSpan> spans() {
-    return Stream.concat(
-            scheduled.stream(), records.stream().map(each -> each.toSpan(!whyIdle(each).isEmpty())))
-        .toList();
+    return Stream.concat(scheduled.stream(), records.stream().map(FaultRecord::toSpan)).toList();
   }
 
   /** Returns the scenario's faults that had no effect, in scenario order. */

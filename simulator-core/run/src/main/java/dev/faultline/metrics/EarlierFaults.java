@@ -9,15 +9,14 @@ import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The runs that show what a fault, given by its index, adds to earlier ones. Each is simulated at
@@ -38,8 +37,8 @@ final class EarlierFaults {
   /** The faults that are compared with a rerun instead of the baseline. */
   private final NavigableSet<Integer> withRerun = new TreeSet<>();
 
-  /** Those of them that begin during another fault or a dip. */
-  private final Set<Integer> overlapping = new HashSet<>();
+  /** The faults that begin during another fault or a dip, or just after one of another kind. */
+  private final NavigableSet<Integer> close = new TreeSet<>();
 
   private final int lastWithOwnRun;
   private final Map<Integer, Optional<ServiceLevels>> runs = new HashMap<>();
@@ -83,7 +82,10 @@ final class EarlierFaults {
           lastToEnd.effectKind() != fault.effectKind()
               || lastWithEffect.effectKind() != fault.effectKind();
       if ((overlaps || differs) && hasBadOperations(fault)) {
-        (overlaps ? overlapping : separate).add(acting[i]);
+        (overlaps ? withRerun : separate).add(acting[i]);
+        if (overlaps || fault.from() < lastToEnd.spent() + BRIEF) {
+          close.add(acting[i]);
+        }
         lastWithEffect = fault;
       } else if (levels.hasBacklogAt(fault.from())) {
         // Only a rerun shows whether it would have kept growing.
@@ -92,7 +94,6 @@ final class EarlierFaults {
       lastToEnd = fault.spent() > lastToEnd.spent() ? fault : lastToEnd;
     }
     separate.addAll(afterBacklog);
-    withRerun.addAll(overlapping);
     separate.stream().limit(Math.max(0, MAX_RUNS - withRerun.size())).forEach(withRerun::add);
   }
 
@@ -100,21 +101,20 @@ final class EarlierFaults {
     return faults.get(one).from() == faults.get(other).from();
   }
 
-  /**
-   * Returns whether a fault overlaps another from which no rerun separates it.
-   *
-   * @param until the end of its impact period
-   */
-  boolean isUnseparated(int fault, long until) {
-    return lacksRerun(fault)
-        || nextWithRerun(fault)
-            .filter(next -> areSimultaneous(fault, next) || faults.get(next).from() < until)
-            .filter(this::lacksRerun)
-            .isPresent();
+  /** Returns whether a fault is close to an earlier one, from which no rerun separates it. */
+  boolean lacksRerun(int fault) {
+    return close.contains(fault) && !hasOwnRerun(fault);
   }
 
-  private boolean lacksRerun(int fault) {
-    return overlapping.contains(fault) && !hasOwnRerun(fault);
+  /**
+   * Returns the later faults that begin during a fault's impact period or just after the fault, as
+   * far as no rerun separates them from it.
+   */
+  Stream<Integer> unseparatedAfter(int fault, long until) {
+    long end = Math.max(until + 1, faults.get(fault).spent() + BRIEF);
+    int separated = nextWithRerun(fault).filter(this::hasOwnRerun).orElse(faults.size());
+    return close.subSet(fault, false, separated, false).stream()
+        .takeWhile(next -> faults.get(next).from() < end);
   }
 
   /** Returns the first of the faults that share their figures with this one. */

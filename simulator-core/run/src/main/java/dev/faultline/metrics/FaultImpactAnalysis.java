@@ -35,7 +35,7 @@ public final class FaultImpactAnalysis {
   private final CausedCounts counts;
   private final CausedOutages causedOutages;
   private final DetectionTimes detections;
-  private final Optional<List<Optional<Long>>> writesLost;
+  private final Optional<Map<FaultSpan, Optional<Long>>> writesLost;
   private final List<FaultImpact> perFault;
   private final UnattributedLosses unattributed;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
@@ -82,18 +82,31 @@ public final class FaultImpactAnalysis {
   }
 
   /**
-   * Returns whether the figures of a fault include what overlapping faults caused, because no rerun
-   * separates them.
+   * Returns whether a fault's figures may include the effects of a fault that is close to it, or
+   * lack its own, because no rerun separates them.
    */
   public static boolean isShared(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
-    int index = all.indexOf(impact);
-    boolean hasFigures =
-        !all.dips.dipsOf(index).isEmpty()
-            || impact.lost() > 0
-            || impact.executedTwice().orElse(0L) > 0
-            || all.counts.slow(index) > 0;
-    return hasFigures && all.earlier.isUnseparated(index, impact.until());
+    return impact.fault().hasActed() && all.isShared(all.indexOf(impact));
+  }
+
+  private boolean isShared(int fault) {
+    boolean hasFigures = hasFigures(fault);
+    // A later fault that starts after this one has ended can get all of its dip.
+    return (hasFigures && earlier.lacksRerun(fault))
+        || earlier
+            .unseparatedAfter(fault, periodEnds[fault])
+            .anyMatch(next ->
+                hasFigures
+                    || (faults.get(next).from() >= faults.get(fault).spent() && hasFigures(next)));
+  }
+
+  private boolean hasFigures(int fault) {
+    FaultImpact impact = perFault.get(fault);
+    return !dips.dipsOf(fault).isEmpty()
+        || impact.lost() > 0
+        || impact.executedTwice().orElse(0L) > 0
+        || counts.slow(fault) > 0;
   }
 
   /** Counts also the successes that became slow because the fault began while they were open. */
@@ -160,7 +173,7 @@ public final class FaultImpactAnalysis {
         detections.of(fault, until, recovery),
         recovery,
         symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
-        writesLost.flatMap(caused -> fault.hasActed() ? caused.get(index) : Optional.of(0L)));
+        writesLost.flatMap(caused -> caused.getOrDefault(fault, Optional.of(0L))));
   }
 
   private long impactPeriodEnd(int index) {

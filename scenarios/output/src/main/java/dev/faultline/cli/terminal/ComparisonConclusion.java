@@ -193,7 +193,9 @@ final class ComparisonConclusion {
         }
       }
     }
-    return "";
+    return !named.isEmpty() && all.stream().allMatch(side -> writesLost(side) > 0)
+        ? "; all lose acknowledged writes"
+        : "";
   }
 
   private static long writesLost(Side side) {

@@ -59,10 +59,13 @@ final class FaultEffectFormatter {
     Optional<String> latency = LatencyPhaseFormatter.briefly(impact, result);
     // Latency is not net of other faults.
     List<String> effects = effects(impact, latency.filter(any -> !impact.overlaps()));
-    if (effects.isEmpty()) {
+    if (isShared(impact)) {
+      effects.add(
+          (effects.isEmpty() ? "effect unknown" : effects.removeLast())
+              + " "
+              + FaultImpactTable.SHARED);
+    } else if (effects.isEmpty()) {
       withoutEffects(impact, latency.isPresent()).ifPresent(effects::add);
-    } else if (isShared(impact)) {
-      effects.add(effects.removeLast() + " " + FaultImpactTable.SHARED);
     }
     List<String> clauses = new ArrayList<>();
     leaders

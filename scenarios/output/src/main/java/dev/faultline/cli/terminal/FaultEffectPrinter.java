@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Prints a line for each fault, with what the system did about it and what clients noticed. */
 final class FaultEffectPrinter {
@@ -42,7 +44,7 @@ final class FaultEffectPrinter {
     List<FaultSpan> shown =
         all.size() <= SHOWN || impacts.isEmpty()
             ? all.stream().limit(SHOWN).toList()
-            : FaultImpactTable.worst(measured, SHOWN - 1).stream().map(FaultImpact::fault).toList();
+            : worst(measured);
     int timeWidth = shown.stream().mapToInt(each -> injected.when(each).length()).max().orElse(0);
     int nameWidth =
         shown.stream()
@@ -76,6 +78,26 @@ final class FaultEffectPrinter {
         .ifPresent(words -> rows.row("latency", words));
     FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));
     injected.writeIdle();
+  }
+
+  /** A fault with shared figures comes with the one before it, which may be their cause. */
+  private List<FaultSpan> worst(List<FaultImpact> impacts) {
+    List<FaultImpact> worst = FaultImpactTable.worst(impacts, SHOWN - 1);
+    IntPredicate isWorst = i -> i < impacts.size() && worst.contains(impacts.get(i));
+    IntPredicate isShared = i -> FaultImpactAnalysis.isShared(impacts.get(i), result.ending());
+    return IntStream.range(0, impacts.size())
+        .filter(i ->
+            isWorst.test(i)
+                || (isWorst.test(i + 1)
+                    && isShared.test(i + 1)
+                    && isShared.test(i)
+                    && isJustBefore(impacts.get(i), impacts.get(i + 1))))
+        .mapToObj(i -> impacts.get(i).fault())
+        .toList();
+  }
+
+  private static boolean isJustBefore(FaultImpact one, FaultImpact next) {
+    return next.fault().from() < one.fault().spent() + FaultImpactTable.LATE_NANOS;
   }
 
   private void writeLegend(List<FaultImpact> shown) {

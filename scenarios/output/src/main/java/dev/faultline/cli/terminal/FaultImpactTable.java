@@ -30,10 +30,11 @@ public final class FaultImpactTable {
   /** Marks the figures that several faults share. */
   static final String SHARED = "+";
 
-  static final String SHARED_LEGEND = SHARED + " includes the effects of overlapping faults";
+  static final String SHARED_LEGEND =
+      SHARED + " too close to another fault to tell their effects apart";
 
   private static final int SHOWN = 10;
-  private static final long LATE_NANOS = 1_000_000_000;
+  static final long LATE_NANOS = 1_000_000_000;
 
   private FaultImpactTable() {}
 

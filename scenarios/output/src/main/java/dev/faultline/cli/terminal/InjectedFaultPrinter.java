@@ -40,10 +40,12 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
     return result.faults().stream().filter(fault -> !isIdle(fault)).toList();
   }
 
-  /** Also leaves out those that were injected, but that {@link #writeIdle} lists. */
+  /** Also leaves out those that were injected without effect, if {@link #writeIdle} lists them. */
   List<FaultSpan> withoutIdle() {
     Set<String> idle = result.idleFaults().stream().map(IdleFault::id).collect(Collectors.toSet());
-    return faults().stream().filter(fault -> !idle.contains(FaultRule.idOf(fault.id()))).toList();
+    return faults().stream()
+        .filter(fault -> fault.hasActed() || !idle.contains(FaultRule.idOf(fault.id())))
+        .toList();
   }
 
   private boolean isIdle(FaultSpan fault) {
