@@ -91,8 +91,8 @@ public final class DistributionChart {
     JFreeChart chart = new JFreeChart(null, null, plot, false);
     chart.setBackgroundPaint(ChartStyle.BACKGROUND);
     chart.setPadding(new RectangleInsets(8, 0, 6, 0));
-    chart.addSubtitle(ChartLayout.text(title, ChartStyle.TITLE_FONT, ChartStyle.BLACK));
-    chart.addSubtitle(ChartLayout.text(subtitle, ChartStyle.SUBTITLE_FONT, ChartStyle.MUTED_TEXT));
+    chart.addSubtitle(ChartHeading.line(title, ChartStyle.TITLE_FONT, ChartStyle.BLACK));
+    chart.addSubtitle(ChartHeading.line(subtitle, ChartStyle.SUBTITLE_FONT, ChartStyle.MUTED_TEXT));
     chart.addSubtitle(ChartLayout.legend(plot));
     return chart;
   }

@@ -8,8 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -61,13 +64,30 @@ record AnnotationLaneLayout(
     SECOND_LEADER,
     OUTAGE,
     PARTIAL_OUTAGE,
+    /** Stands for the outages of a compared run that had none. */
+    NO_OUTAGE,
+    /** Windows in which some operations did not succeed. */
+    LOSS,
     VIOLATION
   }
 
-  /** A labelled time interval; {@code kind} is the kind of a fault or the name of a leader. */
-  record Span(SpanType type, String kind, String label, double from, double to) {
+  /**
+   * A labelled time interval.
+   *
+   * @param kind the kind of a fault or the name of a leader
+   * @param run in a comparison, the index of the only run that has it
+   */
+  record Span(SpanType type, String kind, String label, double from, double to, OptionalInt run) {
     Span {
       to = Math.max(to, from + MIN_WIDTH);
+    }
+
+    Span(SpanType type, String kind, String label, double from, double to) {
+      this(type, kind, label, from, to, OptionalInt.empty());
+    }
+
+    Span inRun(int index) {
+      return new Span(type, kind, label, from, to, OptionalInt.of(index));
     }
   }
 
@@ -131,6 +151,7 @@ record AnnotationLaneLayout(
       addFaultsAndPhases(spans);
       addLeaders("leader (term)", only(spans, SpanType.LEADER));
       addLeaders("second leader", only(spans, SpanType.SECOND_LEADER));
+      byRun(spans, SpanType.LEADER).forEach((run, own) -> addLeaders(run + ": leader", own));
       List<GaugeSparkline> shown = curves.subList(0, Math.min(curves.size(), maxGauges));
       if (compact) {
         addCompactGauges(shown);
@@ -142,13 +163,27 @@ record AnnotationLaneLayout(
       }
       addCrowded("outages", only(spans, SpanType.OUTAGE), 1);
       addCrowded("partial outages", only(spans, SpanType.PARTIAL_OUTAGE), MAX_OUTAGE_LANES);
+      byRun(spans, SpanType.OUTAGE, SpanType.PARTIAL_OUTAGE, SpanType.NO_OUTAGE)
+          .forEach((run, own) -> addCrowded(run + ": outages", own, 1));
+      addCrowded("not successful", only(spans, SpanType.LOSS), 1);
       addCrowded("violations", only(spans, SpanType.VIOLATION), MAX_VIOLATION_LANES);
       return new AnnotationLaneLayout(
           List.copyOf(names), List.copyOf(bars), List.copyOf(gauges), List.copyOf(captions));
     }
 
     private static List<Span> only(List<Span> spans, SpanType... types) {
-      return spans.stream().filter(span -> List.of(types).contains(span.type())).toList();
+      return spans.stream()
+          .filter(span -> span.run().isEmpty() && List.of(types).contains(span.type()))
+          .toList();
+    }
+
+    /** Groups the spans of compared runs by the numbers that the legend gives them. */
+    private static Map<Integer, List<Span>> byRun(List<Span> spans, SpanType... types) {
+      return spans.stream()
+          .filter(span -> span.run().isPresent() && List.of(types).contains(span.type()))
+          .collect(
+              Collectors.groupingBy(
+                  span -> span.run().orElseThrow() + 1, TreeMap::new, Collectors.toList()));
     }
 
     private void addFaultsAndPhases(List<Span> spans) {
@@ -219,7 +254,7 @@ record AnnotationLaneLayout(
     }
 
     /**
-     * Shortens a name that is too wide, {@code sessionsPerClient} to {@code sessions/client}, or
+     * Shortens a name that is too wide, {@code requestsPerServer} to {@code requests/server}, or
      * else breaks it after its first word.
      */
     private List<String> nameLines(GaugeSparkline curve) {

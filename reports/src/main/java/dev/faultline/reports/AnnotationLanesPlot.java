@@ -97,8 +97,10 @@ final class AnnotationLanesPlot {
       case FAULT -> fill(g2, box, ChartStyle.FAULT_BAR);
       case WARM_UP -> fill(g2, box, ChartStyle.WARM_UP_BAR);
       case RECOVERY -> fill(g2, box, ChartStyle.RECOVERY_BAR);
-      case LEADER -> fill(g2, box, ChartStyle.LEADER_BAR);
-      case SECOND_LEADER, OUTAGE, PARTIAL_OUTAGE -> fill(g2, box, ChartStyle.OUTAGE_BAR);
+      case LEADER -> fill(g2, box, color(span, ChartStyle.LEADER_BAR, 50));
+      case SECOND_LEADER, OUTAGE, PARTIAL_OUTAGE, LOSS ->
+          fill(g2, box, color(span, ChartStyle.OUTAGE_BAR, 130));
+      case NO_OUTAGE -> {}
       case VIOLATION -> fill(g2, box, ChartStyle.VERMILION);
       case SKIPPED_FAULT -> {
         g2.setStroke(DASHED);
@@ -113,6 +115,13 @@ final class AnnotationLanesPlot {
               : ChartStyle.TEXT);
       g2.drawString(bar.text(), (float) (left + bar.textX()), (float) (top + BAR_HEIGHT - 3));
     }
+  }
+
+  /** A bar of a compared run has that run's colour. */
+  private static Color color(AnnotationLaneLayout.Span span, Color usual, int alpha) {
+    return span.run().isEmpty()
+        ? usual
+        : ChartStyle.translucent(ComparisonChart.color(span.run().getAsInt()), alpha);
   }
 
   private static void fill(Graphics2D g2, Rectangle2D box, Color color) {

@@ -8,7 +8,6 @@ import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.awt.Color;
@@ -33,7 +32,6 @@ import org.jfree.chart.ui.RectangleEdge;
  * under load, it also shows the offered load and the attempts that reached servers.
  */
 final class AvailabilityChart {
-  private static final double NANOS_PER_SECOND = 1e9;
   private static final SeriesStyle SHARE = new SeriesStyle(ChartStyle.BLUE, 1.6f, true);
   private static final Color SLOW = ChartStyle.translucent(ChartStyle.YELLOW, 190);
   private static final SeriesStyle THROUGHPUT = new SeriesStyle(ChartStyle.GREEN, 1.6f, true);
@@ -56,11 +54,12 @@ final class AvailabilityChart {
     this.outcomes = TransactionOutcomeSeries.of(result.traffic());
   }
 
-  static ChartWithHeight of(
-      RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
+  static ChartWithHeight of(RunResult result, ChartContext context) {
+    ChartThresholds limits = context.limits();
     AvailabilityChart chart = new AvailabilityChart(result);
-    RunAnnotations annotations = new RunAnnotations(result, chart.scale, chart.outages, names);
-    return new ChartLayout(result, scenario, chart.finding(limits), annotations)
+    RunAnnotations annotations =
+        new RunAnnotations(result, chart.scale, chart.outages, context.names());
+    return new ChartLayout(result, context, chart.finding(limits), annotations)
         .chart(
             chart.numbers(),
             ChartTimeWindows.hasOperations(result)
@@ -188,7 +187,8 @@ final class AvailabilityChart {
       }
     }
     NumberAxis axis =
-        rateAxis("outcomes/s, when due", Arrays.stream(tops[outcomes.size()]).max().orElse(0));
+        AxisTicks.rate(
+            "outcomes/s, when due", Arrays.stream(tops[outcomes.size()]).max().orElse(0));
     XYPlot plot = new XYPlot(null, null, axis, new StepRenderer(List.of()));
     ChartLayout.clear(plot);
     plot.addAnnotation(
@@ -217,10 +217,13 @@ final class AvailabilityChart {
     StepSeries steps = new StepSeries(timeline, scale);
     double most = 0;
     for (int window = 0; window < timeline.windows().count(); window++) {
-      double rate = rate(window);
+      double rate = timeline.throughput(counts, window);
       most = Double.isNaN(rate) ? most : Math.max(most, rate);
     }
-    return plot(rateAxis("operations/s", most), steps.add("throughput", this::rate), THROUGHPUT);
+    return plot(
+        AxisTicks.rate("operations/s", most),
+        steps.add("throughput", window -> timeline.throughput(counts, window)),
+        THROUGHPUT);
   }
 
   private boolean isUnderLoad() {
@@ -234,22 +237,9 @@ final class AvailabilityChart {
       steps.add(line.label(), flow.values(line)::get);
     }
     return plot(
-        rateAxis("requests/s", flow.height()),
+        AxisTicks.rate("requests/s", flow.height()),
         steps,
         Stream.of(Flow.Line.values()).map(Flow.Line::style).toArray(SeriesStyle[]::new));
-  }
-
-  private static NumberAxis rateAxis(String name, double most) {
-    double top = 1.1 * (most > 0 ? most : 1);
-    return AxisTicks.linear(name, 0, top, AxisTicks.upTo(top, 4));
-  }
-
-  /** Returns a window's successes per second; NaN (too noisy) if it has under half its length. */
-  private double rate(int window) {
-    long length = timeline.end(window) - timeline.windows().start(window);
-    return length < timeline.windows().length() / 2.0
-        ? Double.NaN
-        : counts.get(window).completed() * NANOS_PER_SECOND / length;
   }
 
   private static XYPlot plot(NumberAxis axis, StepSeries steps, SeriesStyle... styles) {

@@ -157,4 +157,10 @@ final class AxisTicks {
       return state;
     }
   }
+
+  /** Returns an axis from 0 with some room above the highest rate. */
+  static NumberAxis rate(String name, double highest) {
+    double top = 1.1 * (highest > 0 ? highest : 1);
+    return linear(name, 0, top, upTo(top, 4));
+  }
 }

@@ -4,12 +4,10 @@ import dev.faultline.metrics.Windows;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.awt.Color;
-import java.awt.Font;
 import java.awt.Shape;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jfree.chart.LegendItem;
@@ -20,8 +18,6 @@ import org.jfree.chart.block.BlockBorder;
 import org.jfree.chart.plot.CombinedDomainXYPlot;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.title.LegendTitle;
-import org.jfree.chart.title.TextTitle;
-import org.jfree.chart.ui.HorizontalAlignment;
 import org.jfree.chart.ui.RectangleEdge;
 import org.jfree.chart.ui.RectangleInsets;
 
@@ -31,10 +27,10 @@ final class ChartLayout {
   static final String UNMEASURED = "stopped in the warm-up";
 
   /** The total height of a chart's plots, in pixels; the rest of the image is text. */
-  private static final int PLOTS_HEIGHT = 460;
+  private static final int PLOTS_HEIGHT = 444;
 
   /** The height of the titles and the time axis, in pixels. */
-  private static final int TEXT_HEIGHT = 104;
+  private static final int TEXT_HEIGHT = 120;
 
   private static final int LEGEND_HEIGHT = 20;
   private static final int GAP = 8;
@@ -42,19 +38,19 @@ final class ChartLayout {
   /** The gap between short plots, whose axis labels would otherwise touch. */
   private static final int WIDE_GAP = 16;
 
-  private final String title;
-  private final String subtitlePrefix;
+  /** Each of several plots is at least this high, in pixels. */
+  private static final int MIN_PLOT_HEIGHT = 105;
+
+  private final ChartHeading heading;
   private final RunAnnotations annotations;
   private final AnnotationLaneLayout lanes;
 
-  ChartLayout(RunResult result, String scenario, String finding, RunAnnotations annotations) {
-    this(joinTitle(scenario, finding), subtitle(result), annotations);
+  ChartLayout(RunResult result, ChartContext context, String finding, RunAnnotations annotations) {
+    this(ChartHeading.of(result, joinTitle(context.name(), finding), context), annotations);
   }
 
-  /** Lays out a chart whose subtitle is {@code subtitlePrefix} and then the measured figures. */
-  ChartLayout(String title, String subtitlePrefix, RunAnnotations annotations) {
-    this.title = title;
-    this.subtitlePrefix = subtitlePrefix;
+  ChartLayout(ChartHeading heading, RunAnnotations annotations) {
+    this.heading = heading;
     this.annotations = annotations;
     this.lanes = annotations.lanes();
   }
@@ -75,7 +71,9 @@ final class ChartLayout {
           items(legend),
           heightOfStack(List.of()) + LEGEND_HEIGHT);
     }
-    int whole = Math.max(ChartStyle.HEIGHT, minHeight());
+    int readable =
+        ChartStyle.HEIGHT - PLOTS_HEIGHT + lanesHeight() + MIN_PLOT_HEIGHT * plots.size();
+    int whole = Math.max(ChartStyle.HEIGHT, Math.max(readable, minHeight()));
     int height = (PLOTS_HEIGHT + whole - ChartStyle.HEIGHT - lanesHeight()) / plots.size();
     plots.forEach(annotations::mark);
     List<Panel> panels = plots.stream().map(plot -> new Panel(plot, height)).toList();
@@ -169,12 +167,7 @@ final class ChartLayout {
     ChartWithHeight chart = new ChartWithHeight(combined, height);
     chart.setBackgroundPaint(ChartStyle.BACKGROUND);
     chart.setPadding(new RectangleInsets(8, 0, 6, 0));
-    chart.addSubtitle(text(title(), ChartStyle.TITLE_FONT, ChartStyle.BLACK));
-    chart.addSubtitle(
-        text(
-            subtitlePrefix + ChartStyle.DOT + numbers,
-            ChartStyle.SUBTITLE_FONT,
-            ChartStyle.MUTED_TEXT));
+    heading.lines(numbers).forEach(chart::addSubtitle);
     chart.addSubtitle(legend(combined));
     return chart;
   }
@@ -205,27 +198,6 @@ final class ChartLayout {
     legend.setFrame(BlockBorder.NONE);
     legend.setBackgroundPaint(null);
     return legend;
-  }
-
-  static TextTitle text(String text, Font font, Color color) {
-    TextTitle title = new TextTitle(text, font);
-    title.setPaint(color);
-    title.setHorizontalAlignment(HorizontalAlignment.LEFT);
-    title.setTextAlignment(HorizontalAlignment.LEFT);
-    title.setPadding(new RectangleInsets(1, ChartStyle.LEFT, 1, ChartStyle.RIGHT));
-    return title;
-  }
-
-  private String title() {
-    return LabelTextFitter.shorten(
-        LabelTextFitter.printable(title),
-        ChartStyle.PLOT_WIDTH,
-        text -> LabelTextFitter.width(text, ChartStyle.TITLE_FONT));
-  }
-
-  private static String subtitle(RunResult result) {
-    String verdict = result.verdict().name().toLowerCase(Locale.ROOT);
-    return "seed " + result.seed() + ChartStyle.DOT + "verdict: " + verdict;
   }
 
   private LegendItemCollection items(List<LegendItem> data) {

@@ -47,7 +47,7 @@ final class ChartStyle {
   static final Color LEADER_BAR = new Color(0xC3DDEF);
   static final Color GAUGE_AREA = new Color(0xE6BFD6);
   static final Color GAUGE_LINE = new Color(0x8E3768);
-  static final Color WARM_UP_BAR = new Color(0xF5E6AE);
+  static final Color WARM_UP_BAR = new Color(0xDAD5EE);
   static final Color WARM_UP_BAND = translucent(WARM_UP_BAR, 80);
   static final Color OUTAGE_BAR = new Color(0xEDB68F);
   static final Color OUTAGE_BAND = translucent(VERMILION, 50);

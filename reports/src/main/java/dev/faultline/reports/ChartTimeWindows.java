@@ -47,6 +47,16 @@ record ChartTimeWindows(Windows windows, long until) {
     return Math.min(until, windows.start(window + 1));
   }
 
+  /**
+   * Returns the successes per second that ended in a window; NaN if it has under half its length.
+   */
+  double throughput(List<Availability.Counts> counts, int window) {
+    long length = end(window) - windows.start(window);
+    return length < windows.length() / 2.0
+        ? Double.NaN
+        : counts.get(window).completed() * 1e9 / length;
+  }
+
   /** Returns the latency per window; an entry is empty if no operation succeeded. */
   List<Optional<Latency>> latencies(RunResult result) {
     return result.hasHistory()

@@ -2,7 +2,6 @@ package dev.faultline.reports;
 
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NodeNames;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,39 +29,28 @@ public final class Charts {
    *     writing itself failed
    */
   public static List<Path> write(RunResult result, String scenario, Path directory) {
-    return write(result, scenario, ChartThresholds.NONE, NodeNames.NONE, directory);
-  }
-
-  /** Like {@link #write(RunResult, String, Path)}, with threshold lines and node display names. */
-  public static List<Path> write(
-      RunResult result, String scenario, ChartThresholds limits, NodeNames names, Path directory) {
     try (ParallelTasks tasks = new ParallelTasks()) {
-      return start(result, scenario, limits, names, tasks).write(directory);
+      return start(result, ChartContext.of(scenario), tasks).write(directory);
     }
   }
 
   /** Starts drawing the charts of a run, so that the caller can do other work in the meantime. */
-  public static ChartFiles start(
-      RunResult result,
-      String scenario,
-      ChartThresholds limits,
-      NodeNames names,
-      ParallelTasks tasks) {
+  public static ChartFiles start(RunResult result, ChartContext context, ParallelTasks tasks) {
     return new ChartFiles(
-        scenario,
+        context.name(),
         tasks,
         files -> {
-          files.add("latency", LatencyChart.of(result, scenario, limits, names));
-          files.add("availability", AvailabilityChart.of(result, scenario, limits, names));
+          files.add("latency", LatencyChart.of(result, context));
+          files.add("availability", AvailabilityChart.of(result, context));
           if (!result.readings().servers().isEmpty()) {
-            files.add("servers", new ServerLoadChart(result, scenario, names).chart());
+            files.add("servers", new ServerLoadChart(result, context).chart());
           }
-          List<Subject> run = List.of(new Subject(scenario, result));
+          List<Subject> run = List.of(new Subject(context.name(), result));
           for (MetricReportSection.Chart chart : result.measurements().charts(false)) {
-            String title = ChartLayout.joinTitle(scenario, chart.finding());
-            files.add(chart.file(), MetricsChart.of(run, List.of(chart)).chart(title, names));
+            String title = ChartLayout.joinTitle(context.name(), chart.finding());
+            files.add(chart.file(), MetricsChart.of(run, List.of(chart)).chart(title, context));
           }
-          files.add("figures", MetricsChart.of(run).chart(scenario, names));
+          files.add("figures", MetricsChart.of(run).chart(context.name(), context));
         });
   }
 
@@ -79,38 +67,25 @@ public final class Charts {
    * @throws ReportException as for {@link #write(RunResult, String, Path)}
    */
   public static List<Path> compare(String title, List<Subject> subjects, Path directory) {
-    return compare(title, subjects, ChartThresholds.NONE, NodeNames.NONE, directory);
-  }
-
-  /** Like {@link #compare(String, List, Path)}, with threshold lines and node display names. */
-  public static List<Path> compare(
-      String title,
-      List<Subject> subjects,
-      ChartThresholds limits,
-      NodeNames names,
-      Path directory) {
     try (ParallelTasks tasks = new ParallelTasks()) {
-      return startComparison(title, subjects, limits, names, tasks).write(directory);
+      return startComparison(subjects, ChartContext.of(title), tasks).write(directory);
     }
   }
 
   /** Like {@link #start}, for the charts of a comparison. */
   public static ChartFiles startComparison(
-      String title,
-      List<Subject> subjects,
-      ChartThresholds limits,
-      NodeNames names,
-      ParallelTasks tasks) {
+      List<Subject> subjects, ChartContext context, ParallelTasks tasks) {
     return new ChartFiles(
-        title,
+        context.name(),
         tasks,
         files -> {
-          files.add("comparison", ComparisonChart.of(title, subjects, limits, names));
+          files.add("comparison", ComparisonChart.of(subjects, context));
           for (List<MetricReportSection.Chart> charts : sharedCharts(subjects)) {
             files.add(
-                charts.getFirst().file(), MetricsChart.of(subjects, charts).chart(title, names));
+                charts.getFirst().file(),
+                MetricsChart.of(subjects, charts).chart(context.name(), context));
           }
-          files.add("comparison-figures", MetricsChart.of(subjects).chart(title, names));
+          files.add("comparison-figures", MetricsChart.of(subjects).chart(context.name(), context));
         });
   }
 

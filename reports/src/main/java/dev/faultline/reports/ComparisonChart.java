@@ -2,25 +2,29 @@ package dev.faultline.reports;
 
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
-import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.awt.Color;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.SeriesRenderingOrder;
 import org.jfree.chart.plot.XYPlot;
 
 /**
- * Charts latency, availability and comparable gauges over time for several runs with the same fault
- * rules. Each run has its own colour and line width, so overlapping lines stay visible.
+ * Charts latency, availability, throughput and comparable gauges over time for several runs with
+ * the same fault rules. Each run has its own colour and line width, so overlapping lines stay
+ * visible.
  */
 final class ComparisonChart {
   /** The size of the colour-blind-safe palette. */
@@ -55,20 +59,16 @@ final class ComparisonChart {
   }
 
   /** Builds the chart for 1 to {@link #MAX_RUNS} runs. */
-  static ChartWithHeight of(
-      String title, List<Subject> subjects, ChartThresholds limits, NodeNames names) {
+  static ChartWithHeight of(List<Subject> subjects, ChartContext context) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
       throw new IllegalArgumentException(
           "a comparison chart needs 1 to " + MAX_RUNS + " runs, got " + subjects.size());
     }
     ComparisonChart chart = new ComparisonChart(subjects);
     RunAnnotations annotations =
-        RunAnnotations.common(subjects.getFirst().result(), chart.scale, names);
-    String subtitlePrefix =
-        LabelTextFitter.shorten(
-                LabelTextFitter.printable(title), 2 * MAX_NAME_LENGTH, String::length)
-            + ChartStyle.DOT
-            + Subject.conditions(subjects);
+        RunAnnotations.ofComparison(
+            subjects.stream().map(Subject::result).toList(), chart.scale, context.names());
+    ChartThresholds limits = context.limits();
     List<XYPlot> plots = new ArrayList<>();
     if (subjects.stream().anyMatch(subject -> subject.result().traffic().anySucceeded())) {
       plots.add(chart.latency("p99", Latency::p99, limits));
@@ -76,16 +76,23 @@ final class ComparisonChart {
     }
     if (subjects.stream().anyMatch(subject -> ChartTimeWindows.hasOperations(subject.result()))) {
       plots.add(chart.availability(limits.availability()));
+      plots.add(chart.throughput());
     }
     for (ComparisonGaugeSeries gauge :
         ComparisonGaugeSeries.of(subjects, chart.timeline.windows())) {
       plots.add(chart.plot(gauge.axis(subjects), gauge::averages));
     }
-    return new ChartLayout(ComparisonHeadline.of(subjects), subtitlePrefix, annotations)
+    String name =
+        LabelTextFitter.shorten(
+            LabelTextFitter.printable(context.name()), MAX_NAME_LENGTH, String::length);
+    String windows = NumberFormats.scaledDuration(chart.timeline.windows().length());
+    return new ChartLayout(
+            ChartHeading.of(subjects, ComparisonHeadline.of(subjects), context), annotations)
         .chart(
-            "values of "
-                + NumberFormats.scaledDuration(chart.timeline.windows().length())
-                + " windows",
+            ChartHeading.join(
+                name,
+                windows
+                    + " windows; operations count when they were scheduled, and for throughput when they ended"),
             plots,
             legend(subjects));
   }
@@ -139,6 +146,27 @@ final class ComparisonChart {
     return plot;
   }
 
+  /** Unlike the share of successes, this does not rise before an outage has ended. */
+  private XYPlot throughput() {
+    Map<Subject, List<Double>> rates = new IdentityHashMap<>();
+    for (Subject subject : subjects) {
+      List<Availability.Counts> counts = timeline.counts(subject.result());
+      rates.put(
+          subject,
+          IntStream.range(0, counts.size())
+              .mapToObj(window -> timeline.throughput(counts, window))
+              .toList());
+    }
+    double highest =
+        rates.values().stream()
+            .flatMap(List::stream)
+            .filter(Double::isFinite)
+            .reduce(0.0, Math::max);
+    return plot(
+        AxisTicks.rate("successes/s", highest),
+        subject -> Objects.requireNonNull(rates.get(subject))::get);
+  }
+
   /** Plots one line per run. The first run is drawn at the back, with the widest line. */
   private XYPlot plot(ValueAxis axis, Function<Subject, IntToDoubleFunction> values) {
     StepSeries steps = new StepSeries(timeline, scale);
@@ -152,6 +180,10 @@ final class ComparisonChart {
     ChartLayout.clear(plot);
     plot.setSeriesRenderingOrder(SeriesRenderingOrder.FORWARD);
     return plot;
+  }
+
+  static Color color(int run) {
+    return COLORS.get(run);
   }
 
   static StepRenderer.SeriesStyle style(int run, int runs) {
@@ -168,7 +200,9 @@ final class ComparisonChart {
           LabelTextFitter.shortenInMiddle(
               LabelTextFitter.printable(subject.name()), MAX_NAME_LENGTH, String::length);
       String work = subject.differentWork().isEmpty() ? "" : ", different work";
-      legend.add(ChartLayout.line(name + ": " + verdict + work, COLORS.get(i), 4));
+      String but = subject.hasUncheckedProblems() ? " with unchecked problems" : "";
+      legend.add(
+          ChartLayout.line((i + 1) + ": " + name + " (" + verdict + but + work + ")", color(i), 4));
     }
     return legend;
   }

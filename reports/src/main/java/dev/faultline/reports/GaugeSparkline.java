@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.figures.MetricValue;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.LevelCurve.Change;
 import dev.faultline.simulation.RunResult;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
  *     phase, in which all clients start at once, may exceed it
  * @param steps the non-zero segments, from left to right
  * @param line a second curve, drawn over the first; usually empty
- * @param note a caption that names the servers that the curves belong to; may be empty
+ * @param note a caption, such as the servers that the curves belong to; may be empty
  */
 record GaugeSparkline(
     String name, String greatest, List<Step> steps, List<Step> line, String note) {
@@ -30,7 +31,8 @@ record GaugeSparkline(
    */
   record Step(int from, int to, double height) {}
 
-  static GaugeSparkline of(LevelCurve level, long greatest, TimeAxisScale scale) {
+  static GaugeSparkline of(LevelCurve level, RunResult result, TimeAxisScale scale) {
+    long greatest = result.summary(level).greatest();
     long[] columns = new long[ChartStyle.PLOT_WIDTH];
     List<Change> changes = level.changes();
     for (int i = 0; i < changes.size(); i++) {
@@ -46,7 +48,18 @@ record GaugeSparkline(
         NumberFormats.count(greatest),
         steps(columns, Math.max(1, greatest)),
         List.of(),
-        "");
+        leftAtEnd(level, result));
+  }
+
+  /** A figure of the same name counts what is left, which the maximum would seem to contradict. */
+  private static String leftAtEnd(LevelCurve level, RunResult result) {
+    return result
+        .measurements()
+        .value(level.name())
+        .flatMap(MetricValue::knownAmount)
+        .filter(amount -> amount < result.summary(level).greatest())
+        .map(amount -> NumberFormats.count(amount.longValue()) + " at the end")
+        .orElse("");
   }
 
   static GaugeSparkline of(LoadCurve load, RunResult result, TimeAxisScale scale) {

@@ -6,13 +6,16 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
+import dev.faultline.reports.AnnotationLaneLayout.Span;
+import dev.faultline.reports.AnnotationLaneLayout.SpanType;
 import dev.faultline.reports.ScatterRenderer.MarkerStyle;
 import dev.faultline.reports.StepRenderer.SeriesStyle;
 import dev.faultline.servicelevel.MeasuredOutages;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
+import java.awt.Color;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.jfree.chart.LegendItem;
@@ -31,7 +35,7 @@ import org.jfree.data.xy.XYDataset;
 /**
  * Plots the latency of each operation at its scheduled time, with a marker for its outcome, and the
  * quantiles of the successes per window. Without a history, it marks the slowest operation of each
- * window, and puts a cross at the top if some did not succeed.
+ * window, and counts in a lane those that did not succeed, whose latency is unknown.
  */
 final class LatencyChart {
   /** The indexes of the plot's data sets, in drawing order, so that failures are drawn on top. */
@@ -45,6 +49,14 @@ final class LatencyChart {
           new Quantile("p50", Latency::p50, new SeriesStyle(ChartStyle.BLACK, 1.8f, false)),
           new Quantile("p95", Latency::p95, new SeriesStyle(ChartStyle.BLUE, 1.6f, false)),
           new Quantile("p99", Latency::p99, new SeriesStyle(ChartStyle.PURPLE, 3f, false)));
+
+  private static final List<Color> REGION_COLORS =
+      List.of(
+          ChartStyle.BLACK,
+          ChartStyle.GREEN,
+          ChartStyle.VERMILION_TEXT,
+          ChartStyle.GAUGE_LINE,
+          ChartStyle.AXIS);
 
   /** The outcomes of operations that have their own marker in the chart. */
   private enum PlottedOutcome {
@@ -69,10 +81,6 @@ final class LatencyChart {
 
     String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    }
-
-    String labelOfWindow() {
-      return this == OK ? "slowest" : "some did not succeed";
     }
 
     MarkerStyle style() {
@@ -110,13 +118,16 @@ final class LatencyChart {
     }
   }
 
+  /** A line with a value for each time window; NaN where it has none. */
+  private record Curve(String label, SeriesStyle style, IntToDoubleFunction nanos) {}
+
   /** The position of a marker; time and latency are in nanoseconds. */
   private record Point(PlottedOutcome outcome, long time, double latency) {}
 
   private LatencyChart() {}
 
-  static ChartWithHeight of(
-      RunResult result, String scenario, ChartThresholds limits, NodeNames names) {
+  static ChartWithHeight of(RunResult result, ChartContext context) {
+    ChartThresholds limits = context.limits();
     TimeAxisScale scale = TimeAxisScale.of(result);
     ChartTimeWindows timeline = ChartTimeWindows.of(List.of(result), scale);
     List<Optional<Latency>> perWindow = timeline.latencies(result);
@@ -132,8 +143,11 @@ final class LatencyChart {
     plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
     plot.setDataset(SUCCESSES, marks(points, scale, List.of(PlottedOutcome.OK)));
     plot.setRenderer(SUCCESSES, new ScatterRenderer(List.of(PlottedOutcome.OK.style())));
-    plot.setDataset(QUANTILES, quantiles(perWindow, timeline, scale));
-    plot.setRenderer(QUANTILES, new StepRenderer(SHOWN.stream().map(Quantile::style).toList()));
+    List<Curve> curves = curves(result, perWindow, timeline);
+    StepSeries steps = new StepSeries(timeline, scale);
+    curves.forEach(curve -> steps.add(curve.label(), curve.nanos()));
+    plot.setDataset(QUANTILES, steps.dataset());
+    plot.setRenderer(QUANTILES, new StepRenderer(curves.stream().map(Curve::style).toList()));
     plot.setDataset(FAILURES, marks(points, scale, UNSUCCESSFUL));
     plot.setRenderer(
         FAILURES, new ScatterRenderer(UNSUCCESSFUL.stream().map(PlottedOutcome::style).toList()));
@@ -145,10 +159,12 @@ final class LatencyChart {
     checked.ifPresent(figure ->
         WorstSloIntervalMarker.add(
             plot, figure, scale, nanos -> Math.clamp(nanos, latencies.from(), latencies.to())));
-    List<LegendItem> legend = legend(points, result.hasHistory(), timeline.windows());
+    List<LegendItem> legend = legend(points, curves, result.hasHistory(), timeline.windows());
     checked.ifPresent(figure -> legend.add(WorstSloIntervalMarker.legend()));
-    RunAnnotations annotations = new RunAnnotations(result, scale, MeasuredOutages.NONE, names);
-    return new ChartLayout(result, scenario, finding(result, limits), annotations)
+    RunAnnotations annotations =
+        new RunAnnotations(result, scale, MeasuredOutages.NONE, context.names())
+            .with(result.hasHistory() ? List.of() : losses(result, timeline, scale));
+    return new ChartLayout(result, context, finding(result, limits), annotations)
         .chart(
             numbers(result),
             ChartTimeWindows.hasOperations(result) ? List.of(plot) : List.of(),
@@ -172,10 +188,7 @@ final class LatencyChart {
             .flatMap(Optional::stream)
             .flatMapToLong(latency -> LongStream.of(latency.p50(), latency.max()))
             .summaryStatistics();
-    // Leaves room for the crosses above the slowest operation.
-    return all.getCount() == 0
-        ? LatencyScale.EMPTY
-        : LatencyScale.of(all.getMin(), all.getMax() + all.getMax() / 3);
+    return all.getCount() == 0 ? LatencyScale.EMPTY : LatencyScale.of(all.getMin(), all.getMax());
   }
 
   private static List<Point> operations(RunResult result, TimeAxisScale scale) {
@@ -192,20 +205,46 @@ final class LatencyChart {
   private static List<Point> windows(
       RunResult result, ChartTimeWindows timeline, LatencyScale axis) {
     List<Optional<Latency>> latencies = timeline.latencies(result);
-    List<Availability.Counts> counts = timeline.counts(result);
-    double nearTop = axis.to() * StrictMath.pow(axis.from() / axis.to(), 0.02);
     List<Point> points = new ArrayList<>();
-    for (int i = 0; i < counts.size(); i++) {
+    for (int i = 0; i < latencies.size(); i++) {
       long middle = (timeline.windows().start(i) + timeline.end(i)) / 2;
-      if (latencies.get(i).isPresent()) {
-        double slowest = (double) latencies.get(i).get().max();
-        points.add(new Point(PlottedOutcome.OK, middle, Math.max(axis.from(), slowest)));
-      }
-      if (counts.get(i).succeeded() < counts.get(i).due()) {
-        points.add(new Point(PlottedOutcome.FAILED, middle, nearTop));
-      }
+      latencies
+          .get(i)
+          .ifPresent(latency ->
+              points.add(
+                  new Point(
+                      PlottedOutcome.OK, middle, Math.max(axis.from(), (double) latency.max()))));
     }
     return points;
+  }
+
+  /** Returns a span for each series of windows in which some operations did not succeed. */
+  private static List<Span> losses(
+      RunResult result, ChartTimeWindows timeline, TimeAxisScale scale) {
+    List<Availability.Counts> counts = timeline.counts(result);
+    List<Span> spans = new ArrayList<>();
+    int first = 0;
+    long lost = 0;
+    for (int i = 0; i <= counts.size(); i++) {
+      long inWindow = i < counts.size() ? counts.get(i).due() - counts.get(i).succeeded() : 0;
+      if (inWindow > 0) {
+        lost += inWindow;
+        continue;
+      }
+      if (lost > 0) {
+        spans.add(
+            RunAnnotations.span(
+                scale,
+                SpanType.LOSS,
+                "",
+                NumberFormats.count(lost),
+                timeline.windows().start(first),
+                timeline.end(i - 1)));
+      }
+      first = i + 1;
+      lost = 0;
+    }
+    return spans;
   }
 
   private static XYDataset marks(
@@ -223,14 +262,37 @@ final class LatencyChart {
     return dataset;
   }
 
-  private static XYDataset quantiles(
-      List<Optional<Latency>> latencies, ChartTimeWindows timeline, TimeAxisScale scale) {
-    StepSeries steps = new StepSeries(timeline, scale);
+  /** The median of clients in several regions would jump between theirs, so each has its own. */
+  private static List<Curve> curves(
+      RunResult result, List<Optional<Latency>> latencies, ChartTimeWindows timeline) {
+    List<Curve> curves = new ArrayList<>();
     for (Quantile quantile : SHOWN) {
-      steps.add(
-          quantile.label(), window -> latencies.get(window).map(quantile::of).orElse(Double.NaN));
+      curves.add(
+          new Curve(
+              quantile.label(),
+              quantile.style(),
+              window -> latencies.get(window).map(quantile::of).orElse(Double.NaN)));
     }
-    return steps.dataset();
+    ServiceLevels levels = result.traffic().serviceLevels();
+    List<String> regions = levels.clientRegions();
+    if (!regions.isEmpty() && regions.size() <= REGION_COLORS.size()) {
+      Curve median = curves.removeFirst();
+      for (int i = 0; i < regions.size(); i++) {
+        String region = regions.get(i);
+        curves.add(
+            i,
+            new Curve(
+                median.label() + " in " + LabelTextFitter.printable(region),
+                new SeriesStyle(REGION_COLORS.get(i), median.style().width(), false),
+                window ->
+                    Latency.of(
+                            levels.latencies(
+                                region, timeline.windows().start(window), timeline.end(window)))
+                        .map(SHOWN.getFirst()::of)
+                        .orElse(Double.NaN)));
+      }
+    }
+    return curves;
   }
 
   private static String finding(RunResult result, ChartThresholds limits) {
@@ -291,19 +353,17 @@ final class LatencyChart {
   }
 
   private static List<LegendItem> legend(
-      List<Point> points, boolean areOperations, Windows windows) {
+      List<Point> points, List<Curve> curves, boolean areOperations, Windows windows) {
     Set<PlottedOutcome> seen = EnumSet.noneOf(PlottedOutcome.class);
     points.forEach(point -> seen.add(point.outcome()));
     List<LegendItem> legend = new ArrayList<>();
     for (PlottedOutcome outcome : seen) {
-      legend.add(
-          ChartLayout.mark(
-              areOperations ? outcome.label() : outcome.labelOfWindow(), outcome.style()));
+      legend.add(ChartLayout.mark(areOperations ? outcome.label() : "slowest", outcome.style()));
     }
     if (seen.contains(PlottedOutcome.OK)) {
-      for (Quantile quantile : SHOWN) {
-        String label = quantile.label() + ChartLayout.windowLength(windows);
-        legend.add(ChartLayout.line(label, quantile.style().color(), 2.5));
+      for (Curve curve : curves) {
+        String label = curve.label() + ChartLayout.windowLength(windows);
+        legend.add(ChartLayout.line(label, curve.style().color(), 2.5));
       }
     }
     return legend;

@@ -41,7 +41,7 @@ final class LeaderTimeline {
     for (Span span : spans) {
       double from = Math.max(taken, span.from());
       if (span.to() > from) {
-        Span shown = new Span(span.type(), span.kind(), span.label(), from, span.to());
+        Span shown = new Span(span.type(), span.kind(), span.label(), from, span.to(), span.run());
         visible.add(shown);
         taken = shown.to();
       }

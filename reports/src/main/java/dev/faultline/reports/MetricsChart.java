@@ -14,7 +14,6 @@ import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -76,11 +75,12 @@ final class MetricsChart {
   }
 
   /** Returns the chart; empty if there is nothing to draw. */
-  Optional<ChartWithHeight> chart(String title, NodeNames names) {
+  Optional<ChartWithHeight> chart(String title, ChartContext context) {
     if (figures.isEmpty() && panels.stream().allMatch(each -> each.all().isEmpty())) {
       return Optional.empty();
     }
     RunResult first = runs.getFirst().result();
+    NodeNames names = context.names();
     List<Violation> violations =
         first.violations().stream().filter(each -> each.time() <= scale.end()).toList();
     RunAnnotations annotations =
@@ -88,8 +88,11 @@ final class MetricsChart {
             ? RunAnnotations.ofPanels(first, scale, names, List.of(), scale.end())
             : RunAnnotations.ofPanels(first, scale, names, violations, first.end());
     // The legend names all runs, which would not fit in the heading.
-    String heading = isComparison() ? "Compared with " + runs.getFirst().name() : title;
-    ChartLayout layout = new ChartLayout(heading, Subject.conditions(runs), annotations);
+    ChartHeading heading =
+        isComparison()
+            ? ChartHeading.of(runs, "Compared with " + runs.getFirst().name(), context)
+            : ChartHeading.of(first, title, context);
+    ChartLayout layout = new ChartLayout(heading, annotations);
     List<ChartLayout.Panel> above = new ArrayList<>(figureBars());
     byTitle(ChartPanelPreparer::curves)
         .forEach((name, curves) ->
@@ -120,8 +123,7 @@ final class MetricsChart {
       return Optional.empty();
     }
     if (!isComparison()) {
-      String verdict = "verdict: " + first.verdict().name().toLowerCase(Locale.ROOT);
-      return Optional.of(layout.stack(verdict, above, below, List.of()));
+      return Optional.of(layout.stack("", above, below, List.of()));
     }
     ChartWithHeight chart =
         layout.stack(

@@ -28,7 +28,11 @@ import org.jfree.chart.plot.ValueMarker;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.Layer;
 
-/** Annotates a chart with the run's faults, recovery phase, leaders, gauges and violations. */
+/**
+ * Annotates a chart with the run's faults, recovery phase, leaders, gauges and violations.
+ *
+ * @param more spans that the chart adds to the lanes
+ */
 record RunAnnotations(
     RunResult result,
     NodeNames names,
@@ -39,7 +43,11 @@ record RunAnnotations(
     MeasuredOutages outages,
     List<GaugeSparkline> gauges,
     int maxGauges,
-    boolean isRecoveryCharted) {
+    boolean isRecoveryCharted,
+    List<Span> more) {
+  /** The leaders of more runs would take more room than the plots. */
+  private static final int MAX_RUNS_WITH_LEADERS = 3;
+
   private static final BasicStroke VIOLATION_STROKE = new BasicStroke(2f);
   private static final BasicStroke RECOVERY_STROKE =
       new BasicStroke(1f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 10f, new float[] {4, 3}, 0);
@@ -54,9 +62,8 @@ record RunAnnotations(
         result.leaders(),
         outages,
         Stream.concat(
-                result.levels().stream()
-                    .map(
-                        level -> GaugeSparkline.of(level, result.summary(level).greatest(), scale)),
+                ChartedGauges.of(result).stream()
+                    .map(level -> GaugeSparkline.of(level, result, scale)),
                 // The servers chart shows the request rates.
                 LoadCurve.ofAll(result).stream()
                     .filter(load -> !load.isBlank() && load.measure() != LoadMeasure.REQUESTS)
@@ -64,13 +71,36 @@ record RunAnnotations(
             .filter(lane -> !lane.steps().isEmpty())
             .toList(),
         AnnotationLaneLayout.MAX_GAUGES,
-        result.hasHistory());
+        result.hasHistory(),
+        List.of());
   }
 
-  /** Annotates a comparison: only the faults of one run, up to the end of the scale. */
-  static RunAnnotations common(RunResult one, TimeAxisScale scale, NodeNames names) {
+  /** Annotates a comparison: the faults of the first run, and the leaders and outages of each. */
+  static RunAnnotations ofComparison(List<RunResult> runs, TimeAxisScale scale, NodeNames names) {
+    boolean showsLeaders =
+        runs.size() <= MAX_RUNS_WITH_LEADERS
+            && runs.stream().anyMatch(run -> run.leaders().size() > 1);
+    List<List<Span>> outages =
+        runs.stream()
+            .map(run -> outageSpans(MeasuredOutages.of(run.traffic().serviceLevels()), scale))
+            .toList();
+    List<Span> spans = new ArrayList<>();
+    for (int i = 0; i < runs.size(); i++) {
+      List<Span> own = new ArrayList<>(outages.get(i));
+      if (own.isEmpty() && outages.stream().anyMatch(other -> !other.isEmpty())) {
+        boolean isMeasured = runs.get(i).traffic().serviceLevels().measuresOutages();
+        own.add(new Span(SpanType.NO_OUTAGE, "", isMeasured ? "none" : "not measured", 0, 0));
+      }
+      if (showsLeaders) {
+        own.addAll(leaderSpans(runs.get(i).leaders(), scale));
+      }
+      for (Span span : own) {
+        spans.add(span.inRun(i));
+      }
+    }
+    RunResult first = runs.getFirst();
     return new RunAnnotations(
-        one,
+        first,
         names,
         List.of(),
         scale.end(),
@@ -79,7 +109,23 @@ record RunAnnotations(
         MeasuredOutages.NONE,
         List.of(),
         0,
-        one.hasHistory());
+        first.hasHistory(),
+        spans);
+  }
+
+  RunAnnotations with(List<Span> spans) {
+    return new RunAnnotations(
+        result,
+        names,
+        violations,
+        end,
+        scale,
+        leaders,
+        outages,
+        gauges,
+        maxGauges,
+        isRecoveryCharted,
+        spans);
   }
 
   /** Annotates the servers chart with the faults, the leaders and the load of each server group. */
@@ -99,7 +145,8 @@ record RunAnnotations(
         MeasuredOutages.NONE,
         loads,
         loads.size(),
-        result.hasHistory());
+        result.hasHistory(),
+        List.of());
   }
 
   /** Annotates panels, which cover the recovery even without a history, and show no leaders. */
@@ -110,7 +157,17 @@ record RunAnnotations(
       List<Violation> violations,
       long end) {
     return new RunAnnotations(
-        result, names, violations, end, scale, List.of(), MeasuredOutages.NONE, List.of(), 0, true);
+        result,
+        names,
+        violations,
+        end,
+        scale,
+        List.of(),
+        MeasuredOutages.NONE,
+        List.of(),
+        0,
+        true,
+        List.of());
   }
 
   private boolean hasRecovery() {
@@ -135,7 +192,7 @@ record RunAnnotations(
       legend.add(ChartLayout.area("fault active", ChartStyle.FAULT_BAR));
     }
     if (hasRecovery()) {
-      legend.add(ChartLayout.area("recovery", ChartStyle.RECOVERY_BAR));
+      legend.add(ChartLayout.area("recovery phase", ChartStyle.RECOVERY_BAR));
     }
     if (!violations.isEmpty()) {
       legend.add(ChartLayout.line("violation", ChartStyle.VERMILION, 2));
@@ -180,26 +237,12 @@ record RunAnnotations(
       spans.add(span(SpanType.WARM_UP, "", unmeasuredPhase(), 0, measuredFrom()));
     }
     if (hasRecovery()) {
-      String label =
-          end > scale.end() ? "recovery until " + NumberFormats.scaledDuration(end) : "recovery";
-      String note = isRecoveryCharted ? "" : ", not charted";
-      spans.add(span(SpanType.RECOVERY, "", label + note, result.duration(), end));
+      String label = "recovery phase" + (isRecoveryCharted ? "" : ", not charted");
+      spans.add(span(SpanType.RECOVERY, "", label, result.duration(), end));
     }
-    spans.addAll(leaderSpans());
-    for (SubjectOutage outage : outages.total()) {
-      String length = NumberFormats.duration(outage.length());
-      spans.add(span(SpanType.OUTAGE, "", length, outage.from(), outage.to()));
-    }
-    OutageGroup.of(outages.partial()).stream()
-        .sorted(Comparator.comparingLong(OutageGroup::from))
-        .map(group ->
-            span(
-                SpanType.PARTIAL_OUTAGE,
-                "",
-                LabelTextFitter.printable(group.label()),
-                group.from(),
-                group.to()))
-        .forEach(spans::add);
+    spans.addAll(leaderSpans(leaders, scale));
+    spans.addAll(outageSpans(outages, scale));
+    spans.addAll(more);
     spans.addAll(violationSpans());
     return AnnotationLaneLayout.of(
         spans, gauges, maxGauges, label -> LabelTextFitter.width(label, ChartStyle.LANE_FONT));
@@ -214,8 +257,33 @@ record RunAnnotations(
             SpanType.SKIPPED_FAULT, fault.kind(), name + " (skipped)", fault.from(), fault.from());
   }
 
+  private static List<Span> outageSpans(MeasuredOutages outages, TimeAxisScale scale) {
+    Stream<Span> total =
+        outages.total().stream()
+            .map(outage ->
+                span(
+                    scale,
+                    SpanType.OUTAGE,
+                    "",
+                    NumberFormats.duration(outage.length()),
+                    outage.from(),
+                    outage.to()));
+    Stream<Span> partial =
+        OutageGroup.of(outages.partial()).stream()
+            .sorted(Comparator.comparingLong(OutageGroup::from))
+            .map(group ->
+                span(
+                    scale,
+                    SpanType.PARTIAL_OUTAGE,
+                    "",
+                    LabelTextFitter.printable(group.label()),
+                    group.from(),
+                    group.to()));
+    return Stream.concat(total, partial).toList();
+  }
+
   /** Returns a span per leadership; a second leader in a term (a bug) gets a separate lane. */
-  private List<Span> leaderSpans() {
+  private static List<Span> leaderSpans(List<LeaderSpan> leaders, TimeAxisScale scale) {
     List<Span> spans = new ArrayList<>();
     Map<Long, NodeId> first = new HashMap<>();
     for (LeaderSpan leader : leaders) {
@@ -224,7 +292,7 @@ record RunAnnotations(
               ? SpanType.LEADER
               : SpanType.SECOND_LEADER;
       String label = leader.node() + " (" + leader.term() + ")";
-      spans.add(span(type, leader.node().name(), label, leader.from(), leader.to()));
+      spans.add(span(scale, type, leader.node().name(), label, leader.from(), leader.to()));
     }
     return spans;
   }
@@ -245,6 +313,11 @@ record RunAnnotations(
   }
 
   private Span span(SpanType type, String kind, String label, long from, long to) {
+    return span(scale, type, kind, label, from, to);
+  }
+
+  static Span span(
+      TimeAxisScale scale, SpanType type, String kind, String label, long from, long to) {
     double begin =
         Math.min(scale.pixel(from), ChartStyle.PLOT_WIDTH - AnnotationLaneLayout.MIN_WIDTH);
     return new Span(type, kind, label, begin, scale.pixel(to));

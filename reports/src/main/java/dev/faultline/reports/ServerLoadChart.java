@@ -1,18 +1,20 @@
 package dev.faultline.reports;
 
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jfree.chart.plot.XYPlot;
 
 /** Charts queue length, utilisation and request rate over time, per group and per server. */
 final class ServerLoadChart {
   private static final int MAX_ROWS = 100;
+  private static final double SATURATED = 0.98;
 
   /** The maximum heights of a row and of a map, in pixels. */
   private static final int ROW_HEIGHT = 22;
@@ -24,12 +26,15 @@ final class ServerLoadChart {
   private final List<ChartLayout.Panel> panels = new ArrayList<>();
 
   /** Creates the chart for a run, whose servers must have workers. */
-  ServerLoadChart(RunResult result, String scenario, NodeNames names) {
+  ServerLoadChart(RunResult result, ChartContext context) {
     TimeAxisScale scale = TimeAxisScale.until(result.measured());
     this.result = result;
     this.layout =
         new ChartLayout(
-            result, scenario, finding(result), RunAnnotations.ofGroups(result, scale, names));
+            result,
+            context,
+            finding(result),
+            RunAnnotations.ofGroups(result, scale, context.names()));
     List<HeatGrid> grids = HeatGrid.worthShowing(result, MAX_ROWS);
     int leastMap =
         (layout.minHeight() - layout.heightOfStack(List.of())) / grids.size() - HeatMap.KEY_HEIGHT;
@@ -54,12 +59,45 @@ final class ServerLoadChart {
       return ChartLayout.UNMEASURED;
     }
     ServerLoad all = ServerLoad.together("", result.readings().servers());
+    double up = shareUp(all, result);
+    double busy = up == 0 ? 0 : Math.min(1, all.utilisation() / up);
     return "servers are "
-        + LoadMeasure.UTILISATION.print(all.utilisation())
-        + " busy, "
+        + LoadMeasure.UTILISATION.print(busy)
+        + (up < 1 ? " busy while up, " : " busy, ")
+        + saturatedSince(all, result)
+            .filter(any -> busy < SATURATED)
+            .map(time -> "saturated from " + NumberFormats.since(time) + " on, ")
+            .orElse("")
         + (all.longestQueue() == 0
             ? "no request waits"
             : "the longest queue is " + NumberFormats.count(all.longestQueue()));
+  }
+
+  /** Returns the share of the measured time in which a server was up, on average. */
+  private static double shareUp(ServerLoad all, RunResult result) {
+    Period period = result.readings().period();
+    double up = 0;
+    double measured = 0;
+    for (int i = 0; i < all.overTime().size(); i++) {
+      long from = Math.max(period.from(), i * period.window());
+      double length =
+          (double) Math.max(0, Math.min(result.measured(), (i + 1) * period.window()) - from);
+      up += all.overTime().get(i).up() * length;
+      measured += length;
+    }
+    return measured == 0 ? 1 : up / measured;
+  }
+
+  /** Returns since when no server was idle, if that holds for the last tenth of the run or more. */
+  private static Optional<Long> saturatedSince(ServerLoad all, RunResult result) {
+    List<ServerLoad.Slice> slices = all.overTime();
+    int first = slices.size();
+    while (first > 0 && slices.get(first - 1).utilisation() >= SATURATED) {
+      first--;
+    }
+    return 10 * (slices.size() - first) >= Math.max(1, slices.size())
+        ? Optional.of(first * result.readings().period().window())
+        : Optional.empty();
   }
 
   private static void drawHeading(HeatMap map, Graphics2D g2, Rectangle2D area) {
@@ -78,7 +116,9 @@ final class ServerLoadChart {
     return String.join(
         ChartStyle.DOT,
         NumberFormats.count(servers.size(), "server"),
-        "utilisation " + LoadMeasure.UTILISATION.print(all.utilisation()),
+        "utilisation "
+            + LoadMeasure.UTILISATION.print(all.utilisation())
+            + (shareUp(all, result) < 1 ? " with downtime as idle" : ""),
         "mean queue " + LoadMeasure.QUEUE.print(all.meanQueue()),
         "longest " + NumberFormats.count(all.longestQueue()),
         "values of "

@@ -4,8 +4,8 @@ import dev.faultline.values.NumberFormats;
 import java.awt.Graphics2D;
 import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
+import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.plot.Plot;
@@ -79,13 +79,25 @@ record SweepChartLayout(
   }
 
   private void draw(ChartPainter pen) {
-    pen.in(ChartStyle.TITLE_FONT).in(ChartStyle.BLACK).text(title, LEFT, 24, WIDTH);
-    String facts =
-        Stream.concat(Stream.of(view.scenario()), view.facts().stream())
-            .collect(Collectors.joining(ChartStyle.DOT));
-    pen.in(ChartStyle.MUTED_TEXT).text(facts, LEFT, 48, WIDTH);
+    pen.in(ChartStyle.TITLE_FONT).in(ChartStyle.BLACK).text(title, LEFT, 20, WIDTH);
+    List<String> facts = Stream.concat(Stream.of(view.scenario()), view.facts().stream()).toList();
+    int inFirstLine = facts.size();
+    while (inFirstLine > 1
+        && LabelTextFitter.width(line(facts.subList(0, inFirstLine)), ChartStyle.SUBTITLE_FONT)
+            > WIDTH) {
+      inFirstLine--;
+    }
+    ChartPainter muted = pen.in(ChartStyle.MUTED_TEXT);
+    muted.text(line(facts.subList(0, inFirstLine)), LEFT, 42, WIDTH);
+    if (inFirstLine < facts.size()) {
+      muted.text(line(facts.subList(inFirstLine, facts.size())), LEFT, 58, WIDTH);
+    }
     drawing.accept(pen);
     pen.muted().text(footnote, LEFT, bottom + FOOT / 2.0, WIDTH);
+  }
+
+  private static String line(List<String> facts) {
+    return String.join(ChartStyle.DOT, facts);
   }
 
   /** JFreeChart cannot put tables beside plots, so this plot draws the whole image itself. */

@@ -143,14 +143,14 @@ class AvailabilityChartTest {
     assertThat(texts(Drawn.availability(halfFails(), "raft-calm")))
         .containsExactly(
             "raft-calm: availability 75 %, 50 % lost in 5.03–9.94 s",
-            "seed 1 · verdict: pass · availability 75 % · no outage");
+            "seed 1", "verdict: pass · availability 75 % · no outage");
   }
 
   @Test
   void anEmptyHistorySaysNoOperations() {
     ChartWithHeight chart =
         Drawn.availability(new SampleRun(60 * SECONDS, 60 * SECONDS).result(), "x");
-    assertThat(texts(chart).getLast()).isEqualTo("seed 1 · verdict: pass · no operations");
+    assertThat(texts(chart).getLast()).isEqualTo("verdict: pass · no operations");
     assertThat(chart.isEmpty()).isTrue();
   }
 
@@ -163,7 +163,7 @@ class AvailabilityChartTest {
             "throughput (1 s windows)",
             "outage",
             "fault active",
-            "recovery");
+            "recovery phase");
     assertThat(legend(Drawn.availability(halfFails(), "x"))).hasSize(2);
   }
 

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.history.Outcome;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NodeNames;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -172,7 +171,7 @@ class ChartsTest {
   }
 
   private static ChartFiles startTypical(ParallelTasks tasks) {
-    return Charts.start(SampleRun.typical(), "x", ChartThresholds.NONE, NodeNames.NONE, tasks);
+    return Charts.start(SampleRun.typical(), ChartContext.of("x"), tasks);
   }
 
   @Test

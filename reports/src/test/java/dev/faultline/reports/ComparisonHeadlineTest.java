@@ -31,7 +31,7 @@ class ComparisonHeadlineTest {
 
   @Test
   void runsThatDoDifferentWorkHaveNoWinner() {
-    Subject better = new Subject("b", run("b", 1_000, 0).result(), List.of("steps"));
+    Subject better = new Subject("b", run("b", 1_000, 0).result(), List.of("steps"), false);
 
     assertThat(headline(run("a", 1_000, 500), better))
         .isEqualTo("No winner, because the runs do different work: steps");

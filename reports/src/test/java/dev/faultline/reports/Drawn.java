@@ -1,7 +1,6 @@
 package dev.faultline.reports;
 
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NodeNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -65,10 +64,10 @@ final class Drawn {
   }
 
   static ChartWithHeight availability(RunResult result, String scenario) {
-    return AvailabilityChart.of(result, scenario, ChartThresholds.NONE, NodeNames.NONE);
+    return AvailabilityChart.of(result, ChartContext.of(scenario));
   }
 
   static ChartWithHeight latency(RunResult result, String scenario) {
-    return LatencyChart.of(result, scenario, ChartThresholds.NONE, NodeNames.NONE);
+    return LatencyChart.of(result, ChartContext.of(scenario));
   }
 }

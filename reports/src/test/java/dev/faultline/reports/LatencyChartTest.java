@@ -158,13 +158,13 @@ class LatencyChartTest {
     assertThat(texts(Drawn.latency(fourOperations(), "raft-calm")))
         .containsExactly(
             "raft-calm: p99 latency 5 ms of the 50 % that succeeded",
-            "seed 1 · verdict: pass · p50 3 ms · p99 5 ms · max 5 ms · 4 operations");
+            "seed 1", "verdict: pass · p50 3 ms · p99 5 ms · max 5 ms · 4 operations");
   }
 
   @Test
   void anEmptyHistorySaysNoOperations() {
     JFreeChart chart = Drawn.latency(new SampleRun(SECONDS, SECONDS).result(), "x");
-    assertThat(texts(chart).getLast()).isEqualTo("seed 1 · verdict: pass · no operations");
+    assertThat(texts(chart).getLast()).isEqualTo("verdict: pass · no operations");
     assertThat(legend(chart)).isEmpty();
   }
 
@@ -180,7 +180,7 @@ class LatencyChartTest {
             "p95 (1 s windows)",
             "p99 (1 s windows)",
             "fault active",
-            "recovery");
+            "recovery phase");
   }
 
   private static RunResult fourOperations() {

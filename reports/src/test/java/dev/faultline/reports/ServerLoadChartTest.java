@@ -158,7 +158,7 @@ class ServerLoadChartTest {
     }
     for (ChartWithHeight chart :
         List.of(
-            new ServerLoadChart(run(3, 5, 10 * SECOND), "x", NodeNames.NONE).chart(),
+            new ServerLoadChart(run(3, 5, 10 * SECOND), ChartContext.of("x")).chart(),
             Drawn.latency(crowded.result(), "x"),
             Drawn.availability(crowded.result(), "x"))) {
       ChartRenderingInfo drawn = new ChartRenderingInfo();
@@ -173,13 +173,13 @@ class ServerLoadChartTest {
   @Test
   void theNameOfALaneIsShortenedWithoutLoss() {
     RunResult result =
-        new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("sessionsPerClient", 0, 3).result();
+        new SampleRun(60 * SECOND, 60 * SECOND).load(100).level("requestsPerServer", 0, 3).result();
 
     AnnotationLaneLayout lanes =
         new RunAnnotations(result, TimeAxisScale.of(result), MeasuredOutages.NONE, NodeNames.NONE)
             .lanes();
 
-    assertThat(lanes.names()).contains("sessions/client");
+    assertThat(lanes.names()).contains("requests/server");
   }
 
   @Test
@@ -199,7 +199,8 @@ class ServerLoadChartTest {
 
   @Test
   void aHundredNoisyServersWithTheirGroupsAreASmallPicture() {
-    ServerLoadChart chart = new ServerLoadChart(run(100, 1, 120 * SECOND), "noise", NodeNames.NONE);
+    ServerLoadChart chart =
+        new ServerLoadChart(run(100, 1, 120 * SECOND), ChartContext.of("noise"));
     String svg =
         new String(
             ChartImage.svg(chart.chart(), "noise", chart.chart().height()), StandardCharsets.UTF_8);

@@ -15,6 +15,7 @@ import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.OperationClass;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.ChartedGauges;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.ParallelTasks.Task;
 import dev.faultline.reports.anomaly.HistoryReportView;
@@ -119,7 +120,7 @@ final class RunPageDataBuilder {
         nodes.nodes(),
         faults(showsFigures ? FaultImpactData.of(result) : Map.of()),
         leaders().stream().map(this::leader).toList(),
-        result.levels().stream().map(RunPageDataBuilder::level).toList(),
+        ChartedGauges.of(result).stream().map(RunPageDataBuilder::level).toList(),
         WindowedMetricsData.of(result, run.limits(), showsFigures),
         familyData(share),
         account.hasSchedule() ? Optional.empty() : MeasurementsData.ifAny(result.measurements()),

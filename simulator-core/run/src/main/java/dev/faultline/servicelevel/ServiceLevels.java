@@ -2,6 +2,7 @@ package dev.faultline.servicelevel;
 
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
+import dev.faultline.history.Latencies;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
 import dev.faultline.values.BinarySearch;
@@ -410,6 +411,16 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   /** Returns the regions of the clients in alphabetical order; none unless there are several. */
   public List<String> clientRegions() {
     return clientRegions.get();
+  }
+
+  /** Returns the latencies of the successes that the clients of a region scheduled in a period. */
+  public Latencies latencies(String region, long from, long to) {
+    OperationTable table = table();
+    Latencies latencies = Latencies.fine();
+    IntStream.range(table.rowAt(from), table.rowAt(to))
+        .filter(row -> !table.isLost(row) && region.equals(table.clientRegion(row)))
+        .forEach(row -> latencies.add(table.latency(row)));
+    return latencies;
   }
 
   private List<String> findClientRegions() {

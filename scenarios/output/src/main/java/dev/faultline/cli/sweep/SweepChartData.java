@@ -1,5 +1,7 @@
 package dev.faultline.cli.sweep;
 
+import dev.faultline.campaign.Seeds;
+import dev.faultline.cli.terminal.ConditionsFormatter;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Flow;
@@ -290,10 +292,21 @@ final class SweepChartData {
               + NumberFormats.count(result.lines().size());
       caption.add(sweep.grid().hasFaultCases() ? "charts of lines show " + best : best);
     }
+    common(scenarios().map(scenario -> scenario.system().protocol())).ifPresent(caption::add);
     common(result.points().flatMap(SweepChartData::servers).map(RunSummary.Servers::count))
         .or(() -> common(scenarios().map(scenario -> scenario.system().nodes().size())))
         .ifPresent(count -> caption.add(NumberFormats.count(count, nodeNoun())));
 
+    common(scenarios().map(scenario -> ConditionsFormatter.network(scenario.network())))
+        .ifPresent(caption::add);
+    common(scenarios().map(scenario -> scenario.network().loss()))
+        .filter(loss -> !loss.isNone())
+        .ifPresent(loss -> caption.add(loss.toString().replace("%", " %") + " of messages lost"));
+    Seeds seeds = sweep.seeds();
+    caption.add(
+        seeds.count() == 1
+            ? "seed " + seeds.first()
+            : "seeds " + seeds.first() + " to " + (seeds.first() + seeds.count() - 1));
     common(scenarios().map(Scenario::duration))
         .ifPresent(length -> caption.add("runs of " + NumberFormats.duration(length.toNanos())));
     caption.add(

@@ -7,12 +7,14 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.terminal.ConditionsFormatter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
+import dev.faultline.reports.ChartContext;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
@@ -135,9 +138,18 @@ record ComparisonOutputFiles(
   private static ChartFiles startCharts(String title, List<Side> sides, ParallelTasks tasks) {
     List<Subject> subjects =
         sides.stream()
-            .map(side -> new Subject(side.name(), side.run().result(), side.differentWork()))
+            .map(side ->
+                new Subject(
+                    side.name(),
+                    side.run().result(),
+                    side.differentWork(),
+                    RunOutputFiles.caveat(side.run()).isPresent()))
             .toList();
     ChartThresholds limits = ChartThresholds.of(sides.getFirst().run().scenario().thresholds());
-    return Charts.startComparison(title, subjects, limits, Side.commonNames(sides), tasks);
+    String conditions = ConditionsFormatter.of(sides.stream().map(Side::run).toList());
+    return Charts.startComparison(
+        subjects,
+        new ChartContext(title, conditions, Optional.empty(), limits, Side.commonNames(sides)),
+        tasks);
   }
 }

@@ -1,25 +1,30 @@
 package dev.faultline.cli.command.run;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.NodeLogFileWriter;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.terminal.ConditionsFormatter;
 import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.OutOfMemoryReserve;
+import dev.faultline.reports.ChartContext;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.page.ReportPage;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -37,8 +42,23 @@ public record RunOutputFiles(CliEnvironment environment, NextSteps next, boolean
       return Optional.empty();
     }
     Scenario scenario = run.scenario();
-    ChartThresholds limits = ChartThresholds.of(scenario.thresholds());
-    return Optional.of(Charts.start(run.result(), scenario.name(), limits, run.names(), tasks));
+    ChartContext context =
+        new ChartContext(
+            scenario.name(),
+            ConditionsFormatter.of(List.of(run)),
+            caveat(run),
+            ChartThresholds.of(scenario.thresholds()),
+            run.names());
+    return Optional.of(Charts.start(run.result(), context, tasks));
+  }
+
+  /** Returns what the summary says after "PASS but". */
+  static Optional<String> caveat(CompletedRun run) {
+    return run.result().verdict() == Verdict.PASS
+        ? Optional.of(run.uncheckedProblems())
+            .filter(all -> !all.isEmpty())
+            .map(UncheckedProblems::headline)
+        : Optional.empty();
   }
 
   /** Returns the folder of a run below the root output folder. */

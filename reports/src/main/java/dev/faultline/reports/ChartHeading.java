@@ -1,0 +1,82 @@
+package dev.faultline.reports;
+
+import dev.faultline.simulation.RunResult;
+import java.awt.Color;
+import java.awt.Font;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jfree.chart.title.TextTitle;
+import org.jfree.chart.ui.HorizontalAlignment;
+import org.jfree.chart.ui.RectangleInsets;
+
+/**
+ * The text above a chart.
+ *
+ * @param conditions what ran, under which seed
+ * @param verdict empty for a comparison, whose legend has one for each run
+ */
+record ChartHeading(String title, String conditions, String verdict) {
+  static ChartHeading of(RunResult result, String title, ChartContext context) {
+    return new ChartHeading(
+        title,
+        join(context.conditions(), "seed " + result.seed()),
+        "verdict: "
+            + result.verdict().name().toLowerCase(Locale.ROOT)
+            + context.caveat().map(", but "::concat).orElse(""));
+  }
+
+  /** Names the seed, and the run whose faults the chart shows if those of the others differ. */
+  static ChartHeading of(List<Subject> runs, String title, ChartContext context) {
+    Subject first = runs.getFirst();
+    boolean haveSameFaults = runs.stream().allMatch(run -> faults(run).equals(faults(first)));
+    return new ChartHeading(
+        title,
+        join(
+            context.conditions(),
+            "seed " + first.result().seed(),
+            haveSameFaults ? "" : "faults as in the first run"),
+        "");
+  }
+
+  private static List<String> faults(Subject run) {
+    return run.result().faults().stream()
+        .map(fault -> fault.title() + " " + fault.from() + " " + fault.to() + " " + fault.skipped())
+        .toList();
+  }
+
+  /** Returns the three lines. The last ends with the figures, for which the verdict makes room. */
+  List<TextTitle> lines(String figures) {
+    Font font = ChartStyle.SUBTITLE_FONT;
+    double room = ChartStyle.PLOT_WIDTH - LabelTextFitter.width(ChartStyle.DOT + figures, font);
+    String result = join(fit(verdict, font, Math.max(room, ChartStyle.PLOT_WIDTH / 4.0)), figures);
+    return List.of(
+        line(
+            fit(title, ChartStyle.TITLE_FONT, ChartStyle.PLOT_WIDTH),
+            ChartStyle.TITLE_FONT,
+            ChartStyle.BLACK),
+        line(LabelTextFitter.printable(conditions), font, ChartStyle.MUTED_TEXT),
+        line(result, font, ChartStyle.MUTED_TEXT));
+  }
+
+  private static String fit(String text, Font font, double room) {
+    return LabelTextFitter.shorten(
+        LabelTextFitter.printable(text), room, each -> LabelTextFitter.width(each, font));
+  }
+
+  static String join(String... parts) {
+    return Stream.of(parts)
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(ChartStyle.DOT));
+  }
+
+  static TextTitle line(String text, Font font, Color color) {
+    TextTitle title = new TextTitle(text, font);
+    title.setPaint(color);
+    title.setHorizontalAlignment(HorizontalAlignment.LEFT);
+    title.setTextAlignment(HorizontalAlignment.LEFT);
+    title.setPadding(new RectangleInsets(1, ChartStyle.LEFT, 1, ChartStyle.RIGHT));
+    return title;
+  }
+}

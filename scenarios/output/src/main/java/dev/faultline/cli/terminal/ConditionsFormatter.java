@@ -1,0 +1,118 @@
+package dev.faultline.cli.terminal;
+
+import dev.faultline.execution.CompletedRun;
+import dev.faultline.network.Geography;
+import dev.faultline.random.Distribution;
+import dev.faultline.scenario.NetworkSection;
+import dev.faultline.scenario.ShadowedLinks;
+import dev.faultline.scenario.SystemSection;
+import dev.faultline.values.DurationRange;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the system and the network of runs, for a chart that is read without its scenario. */
+public final class ConditionsFormatter {
+  /** The nodes of more tiers than this are only counted. */
+  private static final int MAX_TIERS = 4;
+
+  private ConditionsFormatter() {}
+
+  /** Lists each distinct system and network once, in the order of the runs. */
+  public static String of(List<CompletedRun> runs) {
+    List<String> networks =
+        runs.stream()
+            .map(run ->
+                String.join(
+                    ", ",
+                    Stream.concat(
+                            Stream.of(network(run.scenario().network())),
+                            NetworkLossFormatter.of(run).stream())
+                        .toList()))
+            .distinct()
+            .toList();
+    return runs.stream()
+            .map(run -> system(run.scenario().system()))
+            .distinct()
+            .collect(Collectors.joining(" vs. "))
+        + " · "
+        + String.join(" vs. ", networks);
+  }
+
+  private static String system(SystemSection system) {
+    Collection<List<NodeId>> tiers =
+        system.nodes().stream()
+            .collect(
+                Collectors.groupingBy(
+                    node -> node.name().charAt(0), LinkedHashMap::new, Collectors.toList()))
+            .values();
+    return system.protocol()
+        + system.flaw().map(" with flaw "::concat).orElse("")
+        + ", "
+        + NumberFormats.count(system.nodes().size(), "node")
+        + (tiers.size() == 1 || tiers.size() > MAX_TIERS
+            ? ""
+            : tiers.stream()
+                .map(ConditionsFormatter::range)
+                .collect(Collectors.joining(", ", " (", ")")));
+  }
+
+  private static String range(List<NodeId> tier) {
+    return tier.getFirst().name() + (tier.size() == 1 ? "" : "–" + tier.getLast().name());
+  }
+
+  /** Describes the latency of a network. */
+  public static String network(NetworkSection network) {
+    boolean hasOtherLinks =
+        new ShadowedLinks(network.links())
+            .effective().stream().anyMatch(link -> link.latency().isPresent());
+    List<String> added = new ArrayList<>();
+    if (!network.matrix().isEmpty()) {
+      Duration longest =
+          Collections.max(network.matrix().stream().map(Geography.RoundTrip::time).toList());
+      added.add(
+          "round trips of up to "
+              + time(longest)
+              + " between "
+              + NumberFormats.count(network.regions().size(), "region"));
+    }
+    network
+        .zoneRoundTrip()
+        .ifPresent(time -> added.add("round trips of " + time(time) + " between zones"));
+    if (!network.delays().isEmpty()) {
+      added.add("delays of some messages");
+    }
+    return "one-way latency "
+        + latency(network.latency())
+        + (added.isEmpty() ? "" : " plus " + String.join(" and ", added))
+        + (hasOtherLinks ? ", different on some links" : "");
+  }
+
+  private static String latency(Distribution latency) {
+    return switch (latency) {
+      case Distribution.Constant constant -> time(constant.value());
+      case Distribution.Uniform(DurationRange range) ->
+          time(range.min()) + " to " + time(range.max());
+      case Distribution.Exponential exponential -> time(exponential.mean()) + " on average";
+      case Distribution.Normal normal -> time(normal.mean()) + " on average";
+      case Distribution.Lognormal lognormal ->
+          "p50 " + time(lognormal.median()) + " and p99 " + time(lognormal.p99());
+      case Distribution.Pareto pareto -> time(pareto.least()) + " or more";
+      case Distribution.Empirical(List<Duration> values) ->
+          time(Collections.min(values)) + " to " + time(Collections.max(values));
+      case Distribution.Mixture mixture ->
+          "from " + NumberFormats.count(mixture.components().size(), "distribution");
+    };
+  }
+
+  private static String time(Duration duration) {
+    return NumberFormats.scaledDuration(duration.toNanos());
+  }
+}
