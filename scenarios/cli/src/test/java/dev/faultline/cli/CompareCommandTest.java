@@ -109,7 +109,7 @@ class CompareCommandTest {
         .startsWith(other.substring(other.indexOf("\noperations:"), other.indexOf("\nchecks:")));
     assertThat(Shell.read(results.resolve("1-sound/history.jsonl")))
         .isEqualTo(Shell.read(results.resolve("2-other/history.jsonl")));
-    assertThat(results.resolve("comparison.svg")).content().contains("other: pass");
+    assertThat(results.resolve("comparison.svg")).content().contains("2: other (pass)");
     assertThat(results.resolve("comparison.png")).exists();
     assertThat(results.resolve("comparison.json")).content().contains("\"name\": \"other\"");
   }

@@ -236,7 +236,7 @@ class ReplayCommandTest {
     Path results = shell.file("out/sound/what-if-seed-1");
     assertThat(results.resolve("comparison.svg"))
         .content()
-        .contains("recorded: pass", "modified: pass")
+        .contains("recorded (pass", "modified (pass")
         .doesNotContain("as it w");
     assertThat(shell.probe("replay", results.resolve("2-as-it-would-have-been")).out())
         .contains("the same run");
