@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** More faults overlap than reruns can separate. */
@@ -65,17 +67,21 @@ class SharedFiguresTest {
     }
   }
 
-  @Test
-  void soAreTheFiguresOfFaultsThatFollowEachOtherAtOnce() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ every: 5s, from: 3030ms, for: 1s, delay: { by: 1us } }",
+        "{ every: 5s, from: 3030ms, for: 10ms, delay: { by: 1us } }, { every: 5s, from: 3050ms, for: 1s, delay: { by: 2us } }"
+      })
+  void soAreTheFiguresOfFaultsThatFollowEachOtherAtOnce(String harmless) {
     String scenario =
         """
         duration: 42s
         system: { protocol: raft, nodes: 3 }
         workload: { clients: 4, rate: 50/s, timeout: 100ms, open: unlimited }
-        faults:
-          - { every: 5s, from: 3s, for: 20ms, crash: { target: all } }
-          - { every: 5s, from: 3030ms, for: 1s, delay: { by: 1us } }
-        """;
+        faults: [{ every: 5s, from: 3s, for: 20ms, crash: { target: all } }, %s]
+        """
+            .formatted(harmless);
 
     List<JsonNode> faults = Run.of(scenario).json().path("faults").valueStream().toList();
 
@@ -85,7 +91,25 @@ class SharedFiguresTest {
         .isNotEmpty()
         .allMatch(fault ->
             (fault.path("recoverMillis").asLong() > 100)
-                == fault.path("kind").asString().equals("crash"));
+                == (fault.path("fromMillis").asLong() % 1000 == 0));
+  }
+
+  @Test
+  void aCrashKeepsItsLossesIfAnotherFollowsAtOnce() {
+    String scenario =
+        """
+        seed: 2
+        duration: 10s
+        system: { protocol: raft, nodes: 3 }
+        workload: { clients: 4, rate: 50/s, timeout: 100ms, open: unlimited }
+        faults: [{ at: 3s, for: 20ms, crash: { target: all } }%s]
+        """;
+    Run alone = Run.of(scenario.formatted(""));
+    Run both = Run.of(scenario.formatted(", { at: 3030ms, for: 1s, crash: { target: n1 } }"));
+
+    assertThat(both.json().at("/faults/0/lost").asLong())
+        .isGreaterThan(10)
+        .isEqualTo(alone.json().at("/faults/0/lost").asLong());
   }
 
   @Test

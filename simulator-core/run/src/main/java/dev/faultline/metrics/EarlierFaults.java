@@ -1,5 +1,6 @@
 package dev.faultline.metrics;
 
+import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
@@ -37,7 +38,7 @@ final class EarlierFaults {
   /** The faults that are compared with a rerun instead of the baseline. */
   private final NavigableSet<Integer> withRerun = new TreeSet<>();
 
-  /** The faults that begin during another fault or a dip, or just after one of another kind. */
+  /** The faults that begin during another fault or a dip, or just after one of another rule. */
   private final NavigableSet<Integer> close = new TreeSet<>();
 
   private final int lastWithOwnRun;
@@ -71,6 +72,7 @@ final class EarlierFaults {
     List<Integer> afterBacklog = new ArrayList<>();
     FaultSpan lastToEnd = faults.get(acting[0]);
     FaultSpan lastWithEffect = lastToEnd;
+    long closeUntil = 0;
     for (int i = 1; i < acting.length; i++) {
       FaultSpan fault = faults.get(acting[i]);
       boolean overlaps =
@@ -78,12 +80,16 @@ final class EarlierFaults {
               || lastToEnd.spent() > fault.from()
               || isInDip(fault.from());
       // A repetition is as likely a cause as the fault before it.
+      if (!FaultRule.idOf(fault.id()).equals(FaultRule.idOf(faults.get(acting[i - 1]).id()))) {
+        closeUntil = lastToEnd.spent() + BRIEF;
+      }
+      boolean isClose = overlaps || fault.from() < closeUntil;
       boolean differs =
           lastToEnd.effectKind() != fault.effectKind()
               || lastWithEffect.effectKind() != fault.effectKind();
-      if ((overlaps || differs) && hasBadOperations(fault)) {
+      if ((isClose || differs) && hasBadOperations(fault)) {
         (overlaps ? withRerun : separate).add(acting[i]);
-        if (overlaps || fault.from() < lastToEnd.spent() + BRIEF) {
+        if (isClose) {
           close.add(acting[i]);
         }
         lastWithEffect = fault;

@@ -39,6 +39,7 @@ public final class FaultImpactAnalysis {
   private final List<FaultImpact> perFault;
   private final UnattributedLosses unattributed;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
+  private final Map<Integer, Boolean> shared = new HashMap<>();
 
   /** Returns the analysis of a run, which is computed once; empty if no fault had an effect. */
   static Optional<FaultImpactAnalysis> of(Ending ending) {
@@ -87,7 +88,8 @@ public final class FaultImpactAnalysis {
    */
   public static boolean isShared(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
-    return impact.fault().hasActed() && all.isShared(all.indexOf(impact));
+    return impact.fault().hasActed()
+        && all.shared.computeIfAbsent(all.indexOf(impact), all::isShared);
   }
 
   private boolean isShared(int fault) {

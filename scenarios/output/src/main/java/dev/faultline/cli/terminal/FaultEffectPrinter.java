@@ -11,12 +11,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Prints a line for each fault, with what the system did about it and what clients noticed. */
 final class FaultEffectPrinter {
   private static final int SHOWN = 6;
+
+  /** Faults with shared figures are shown in up to so many groups, of up to so many. */
+  private static final int MAX_GROUP = 3;
 
   /** Effects are aligned unless a fault's name is longer than this. */
   private static final int MAX_NAME_WIDTH = 32;
@@ -80,28 +84,37 @@ final class FaultEffectPrinter {
     injected.writeIdle();
   }
 
-  /** A fault with shared figures comes with the one before it, which may be their cause. */
+  /** A fault with shared figures comes with those just before it, which may be their cause. */
   private List<FaultSpan> worst(List<FaultImpact> impacts) {
     List<FaultImpact> worst = FaultImpactTable.worst(impacts, SHOWN - 1);
-    IntPredicate isWorst = i -> i < impacts.size() && worst.contains(impacts.get(i));
-    IntPredicate isShared = i -> FaultImpactAnalysis.isShared(impacts.get(i), result.ending());
-    return IntStream.range(0, impacts.size())
-        .filter(i ->
-            isWorst.test(i)
-                || (isWorst.test(i + 1)
-                    && isShared.test(i + 1)
-                    && isShared.test(i)
-                    && isJustBefore(impacts.get(i), impacts.get(i + 1))))
-        .mapToObj(i -> impacts.get(i).fault())
-        .toList();
+    if (worst.stream().anyMatch(this::isShared)) {
+      worst = FaultImpactTable.worst(impacts, MAX_GROUP);
+    }
+    SortedSet<Integer> shown = new TreeSet<>();
+    for (FaultImpact impact : worst) {
+      int last = impacts.indexOf(impact);
+      int first = last;
+      while (first > Math.max(0, last + 1 - MAX_GROUP)
+          && areClose(impacts.get(first - 1), impacts.get(first))) {
+        first--;
+      }
+      IntStream.rangeClosed(first, last).forEach(shown::add);
+    }
+    return shown.stream().map(index -> impacts.get(index).fault()).toList();
   }
 
-  private static boolean isJustBefore(FaultImpact one, FaultImpact next) {
-    return next.fault().from() < one.fault().spent() + FaultImpactTable.LATE_NANOS;
+  private boolean isShared(FaultImpact impact) {
+    return FaultImpactAnalysis.isShared(impact, result.ending());
+  }
+
+  private boolean areClose(FaultImpact one, FaultImpact next) {
+    return isShared(one)
+        && isShared(next)
+        && next.fault().from() < one.fault().spent() + FaultImpactTable.LATE_NANOS;
   }
 
   private void writeLegend(List<FaultImpact> shown) {
-    if (shown.stream().anyMatch(impact -> FaultImpactAnalysis.isShared(impact, result.ending()))) {
+    if (shown.stream().anyMatch(this::isShared)) {
       rows.line(2, FaultImpactTable.SHARED_LEGEND);
     }
     if (shown.stream().anyMatch(impact -> FaultImpactAnalysis.slow(impact, result.ending()) > 0)) {
