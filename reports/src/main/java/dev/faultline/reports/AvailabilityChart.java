@@ -132,7 +132,7 @@ final class AvailabilityChart {
   }
 
   private String finding(ChartThresholds limits) {
-    if (result.endedInWarmUp()) {
+    if (result.endedInWarmUp() || isNothingMeasured()) {
       return numbers();
     }
     if (!ChartTimeWindows.hasOperations(result)) {
@@ -147,6 +147,11 @@ final class AvailabilityChart {
                 + ", "
                 + slowShare()
                 + worst.map(CheckedLimit::inWords).orElseGet(this::dipOrOutages));
+  }
+
+  /** The share of no operations is 100 %, which a curve of the warm-up may contradict. */
+  private boolean isNothingMeasured() {
+    return ChartTimeWindows.hasOperations(result) && result.availability().due() == 0;
   }
 
   private String dipOrOutages() {
@@ -255,6 +260,9 @@ final class AvailabilityChart {
     }
     if (!ChartTimeWindows.hasOperations(result)) {
       return "no operations";
+    }
+    if (isNothingMeasured()) {
+      return "no operations in the measured period";
     }
     return "availability "
         + NumberFormats.percent(result.availability().share(), Rounding.DOWN)

@@ -46,23 +46,23 @@ record ChartHeading(String title, String conditions, String verdict) {
         .toList();
   }
 
-  /** Returns the three lines. The last ends with the figures, for which the verdict makes room. */
+  /** Returns the title, and two texts that wrap if they are too wide. */
   List<TextTitle> lines(String figures) {
-    Font font = ChartStyle.SUBTITLE_FONT;
-    double room = ChartStyle.PLOT_WIDTH - LabelTextFitter.width(ChartStyle.DOT + figures, font);
-    String result = join(fit(verdict, font, Math.max(room, ChartStyle.PLOT_WIDTH / 4.0)), figures);
+    String shortened =
+        LabelTextFitter.shorten(
+            LabelTextFitter.printable(title), ChartStyle.PLOT_WIDTH, ChartHeading::titleWidth);
     return List.of(
-        line(
-            fit(title, ChartStyle.TITLE_FONT, ChartStyle.PLOT_WIDTH),
-            ChartStyle.TITLE_FONT,
-            ChartStyle.BLACK),
-        line(LabelTextFitter.printable(conditions), font, ChartStyle.MUTED_TEXT),
-        line(result, font, ChartStyle.MUTED_TEXT));
+        line(shortened, ChartStyle.TITLE_FONT, ChartStyle.BLACK),
+        subtitle(conditions),
+        subtitle(join(verdict, figures)));
   }
 
-  private static String fit(String text, Font font, double room) {
-    return LabelTextFitter.shorten(
-        LabelTextFitter.printable(text), room, each -> LabelTextFitter.width(each, font));
+  static double titleWidth(String text) {
+    return LabelTextFitter.width(text, ChartStyle.TITLE_FONT);
+  }
+
+  private static TextTitle subtitle(String text) {
+    return line(LabelTextFitter.printable(text), ChartStyle.SUBTITLE_FONT, ChartStyle.MUTED_TEXT);
   }
 
   static String join(String... parts) {

@@ -126,7 +126,7 @@ final class ChartLayout {
 
   /** Builds the title {@code name: finding}, and shortens the name if the title is too wide. */
   static String joinTitle(String name, String finding) {
-    ToDoubleFunction<String> width = text -> LabelTextFitter.width(text, ChartStyle.TITLE_FONT);
+    ToDoubleFunction<String> width = ChartHeading::titleWidth;
     double room = ChartStyle.PLOT_WIDTH - width.applyAsDouble(": " + finding);
     return LabelTextFitter.shorten(name, Math.max(room, ChartStyle.PLOT_WIDTH / 4.0), width)
         + ": "

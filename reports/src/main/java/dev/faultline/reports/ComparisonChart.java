@@ -86,8 +86,7 @@ final class ComparisonChart {
         LabelTextFitter.shorten(
             LabelTextFitter.printable(context.name()), MAX_NAME_LENGTH, String::length);
     String windows = NumberFormats.scaledDuration(chart.timeline.windows().length());
-    return new ChartLayout(
-            ChartHeading.of(subjects, ComparisonHeadline.of(subjects), context), annotations)
+    return new ChartLayout(ChartHeading.of(subjects, headline(subjects), context), annotations)
         .chart(
             ChartHeading.join(
                 name,
@@ -95,6 +94,17 @@ final class ComparisonChart {
                     + " windows; operations count when they were scheduled, and for throughput when they ended"),
             plots,
             legend(subjects));
+  }
+
+  /** Calls the runs by their numbers if their names do not fit. */
+  private static String headline(List<Subject> subjects) {
+    String named = ComparisonHeadline.of(subjects);
+    return ChartHeading.titleWidth(named) <= ChartStyle.PLOT_WIDTH
+        ? named
+        : ComparisonHeadline.of(
+            IntStream.range(0, subjects.size())
+                .mapToObj(i -> subjects.get(i).named("run " + (i + 1)))
+                .toList());
   }
 
   private XYPlot latency(String quantile, ToLongFunction<Latency> nanos, ChartThresholds all) {

@@ -141,16 +141,15 @@ final class LatencyChart {
         AxisTicks.logarithmic("latency", latencies.from(), latencies.to(), latencies.ticks()));
     ChartLayout.clear(plot);
     plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
-    plot.setDataset(SUCCESSES, marks(points, scale, List.of(PlottedOutcome.OK)));
-    plot.setRenderer(SUCCESSES, new ScatterRenderer(List.of(PlottedOutcome.OK.style())));
+    List<PlottedOutcome> successes = List.of(PlottedOutcome.OK);
+    // The slowest operation of a small window is its p99, whose line would cover it.
+    scatter(plot, SUCCESSES, result.hasHistory() ? points : List.of(), successes, scale);
     List<Curve> curves = curves(result, perWindow, timeline);
     StepSeries steps = new StepSeries(timeline, scale);
     curves.forEach(curve -> steps.add(curve.label(), curve.nanos()));
     plot.setDataset(QUANTILES, steps.dataset());
     plot.setRenderer(QUANTILES, new StepRenderer(curves.stream().map(Curve::style).toList()));
-    plot.setDataset(FAILURES, marks(points, scale, UNSUCCESSFUL));
-    plot.setRenderer(
-        FAILURES, new ScatterRenderer(UNSUCCESSFUL.stream().map(PlottedOutcome::style).toList()));
+    scatter(plot, FAILURES, points, result.hasHistory() ? UNSUCCESSFUL : successes, scale);
     ThresholdLinePainter.add(plot, limits.latency(), nanos -> Math.max(latencies.from(), nanos));
 
     Optional<WorstSloGateMeasurement> checked =
@@ -245,6 +244,17 @@ final class LatencyChart {
       lost = 0;
     }
     return spans;
+  }
+
+  private static void scatter(
+      XYPlot plot,
+      int layer,
+      List<Point> points,
+      List<PlottedOutcome> outcomes,
+      TimeAxisScale scale) {
+    plot.setDataset(layer, marks(points, scale, outcomes));
+    plot.setRenderer(
+        layer, new ScatterRenderer(outcomes.stream().map(PlottedOutcome::style).toList()));
   }
 
   private static XYDataset marks(

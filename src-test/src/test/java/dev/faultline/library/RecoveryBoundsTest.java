@@ -152,7 +152,10 @@ class RecoveryBoundsTest {
   @CsvSource({"saga, 20", "saga, 200", "saga-by-events, 20", "saga-by-events, 200"})
   void ordersThatCannotBeUndoneHaveTimeForAllAttempts(String protocol, int attempts) {
     List<String> overrides =
-        List.of("system.protocol=" + protocol, "system.config.attempts=" + attempts, "checks=[" + protocol + "]");
+        List.of(
+            "system.protocol=" + protocol,
+            "system.config.attempts=" + attempts,
+            "checks=[" + protocol + "]");
 
     assertThat(run(load(new Subject(protocol, STICKING), overrides)).verdict())
         .isEqualTo(Verdict.PASS);

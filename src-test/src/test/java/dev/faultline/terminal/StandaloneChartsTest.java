@@ -74,6 +74,20 @@ class StandaloneChartsTest {
   }
 
   @Test
+  void noAvailabilityIsClaimedIfAllOperationsAreInTheWarmUp() throws IOException {
+    String scenario =
+        """
+        duration: 10s
+        system: { protocol: raft, nodes: 3 }
+        workload: { clients: 1, arrivals: { times: [0s] }, timeout: 10ms }
+        measure: { from: 5s }
+        """;
+
+    assertThat(texts("availability", "run", scenario))
+        .contains("case: no operations in the measured period");
+  }
+
+  @Test
   void eachRegionHasItsOwnMedian() throws IOException {
     assertThat(texts("latency", "run", TWO_REGIONS))
         .filteredOn(text -> text.startsWith("p50 "))
@@ -137,7 +151,7 @@ class StandaloneChartsTest {
                 "--with",
                 "system.protocol=multi-paxos"))
         .contains("1: leader", "2: leader", "1: outages", "2: outages", "successes/s")
-        .anyMatch(text -> text.startsWith("raft, 3 nodes vs. multi-paxos, 3 nodes · one-way"));
+        .anyMatch(text -> text.startsWith("1: raft, 3 nodes; 2: multi-paxos, 3 nodes · one-way"));
   }
 
   @Test

@@ -15,6 +15,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,25 +27,33 @@ public final class ConditionsFormatter {
 
   private ConditionsFormatter() {}
 
-  /** Lists each distinct system and network once, in the order of the runs. */
+  /** Describes the systems, and then the networks. */
   public static String of(List<CompletedRun> runs) {
-    List<String> networks =
-        runs.stream()
-            .map(run ->
+    return byRun(runs, run -> system(run.scenario().system()))
+        + " · "
+        + byRun(
+            runs,
+            run ->
                 String.join(
                     ", ",
                     Stream.concat(
                             Stream.of(network(run.scenario().network())),
                             NetworkLossFormatter.of(run).stream())
-                        .toList()))
-            .distinct()
-            .toList();
-    return runs.stream()
-            .map(run -> system(run.scenario().system()))
-            .distinct()
-            .collect(Collectors.joining(" vs. "))
-        + " · "
-        + String.join(" vs. ", networks);
+                        .toList()));
+  }
+
+  /** States a common value once, and other values after the numbers of their runs in the legend. */
+  private static String byRun(List<CompletedRun> runs, Function<CompletedRun, String> value) {
+    Map<String, List<String>> numbers = new LinkedHashMap<>();
+    for (int i = 0; i < runs.size(); i++) {
+      numbers
+          .computeIfAbsent(value.apply(runs.get(i)), any -> new ArrayList<>())
+          .add(Integer.toString(i + 1));
+    }
+    return numbers.entrySet().stream()
+        .map(each ->
+            (numbers.size() == 1 ? "" : String.join(", ", each.getValue()) + ": ") + each.getKey())
+        .collect(Collectors.joining("; "));
   }
 
   private static String system(SystemSection system) {
