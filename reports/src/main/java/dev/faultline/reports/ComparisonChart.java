@@ -5,12 +5,9 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.values.NumberFormats;
 import java.awt.Color;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
@@ -158,23 +155,18 @@ final class ComparisonChart {
 
   /** Unlike the share of successes, this does not rise before an outage has ended. */
   private XYPlot throughput() {
-    Map<Subject, List<Double>> rates = new IdentityHashMap<>();
-    for (Subject subject : subjects) {
-      List<Availability.Counts> counts = timeline.counts(subject.result());
-      rates.put(
-          subject,
-          IntStream.range(0, counts.size())
-              .mapToObj(window -> timeline.throughput(counts, window))
-              .toList());
-    }
     double highest =
-        rates.values().stream()
-            .flatMap(List::stream)
+        subjects.stream()
+            .flatMapToDouble(subject ->
+                IntStream.range(0, timeline.windows().count()).mapToDouble(throughput(subject)))
             .filter(Double::isFinite)
-            .reduce(0.0, Math::max);
-    return plot(
-        AxisTicks.rate("successes/s", highest),
-        subject -> Objects.requireNonNull(rates.get(subject))::get);
+            .reduce(0, Math::max);
+    return plot(AxisTicks.rate("successes/s", highest), this::throughput);
+  }
+
+  private IntToDoubleFunction throughput(Subject subject) {
+    List<Availability.Counts> counts = timeline.counts(subject.result());
+    return window -> timeline.throughput(counts, window);
   }
 
   /** Plots one line per run. The first run is drawn at the back, with the widest line. */

@@ -24,8 +24,7 @@ class RequestsLostWarningsTest extends ScriptedFatesFixture {
     fails = during(6000, 6800);
     List<FaultAction> faults = new ArrayList<>(List.of(fault("a", 2000, 2000, crash("n1"))));
     for (int i = 0; i < 4; i++) {
-      faults.add(
-          fault("jump" + i, 3000, new Effect.ClockJump(Faults.named("n3"), Duration.ofMillis(1))));
+      faults.add(fault("restart" + i, 2500 + 100 * i, 10, crash("n3")));
     }
     faults.add(fault("b", 3000, 3000, crash("n2")));
     faults.add(fault("c", 3000, 3000, crash("n3")));
