@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -90,7 +89,7 @@ final class FaultEffectPrinter {
     if (worst.stream().anyMatch(this::isShared)) {
       worst = FaultImpactTable.worst(impacts, MAX_GROUP);
     }
-    SortedSet<Integer> shown = new TreeSet<>();
+    Set<Integer> shown = new TreeSet<>();
     for (FaultImpact impact : worst) {
       int last = impacts.indexOf(impact);
       int first = last;
