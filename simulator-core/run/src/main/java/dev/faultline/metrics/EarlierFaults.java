@@ -5,6 +5,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.servicelevel.Dip;
+import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.BinarySearch;
@@ -33,6 +34,7 @@ final class EarlierFaults {
 
   private final List<FaultSpan> faults;
   private final ServiceLevels levels;
+  private final FaultTimeline timeline;
   private final Optional<Symptoms.Counts> duplicates;
 
   /** The faults that are compared with a rerun instead of the baseline. */
@@ -52,6 +54,7 @@ final class EarlierFaults {
       List<FaultSpan> faults, ServiceLevels levels, Optional<Symptoms.Counts> duplicates) {
     this.faults = faults;
     this.levels = levels;
+    this.timeline = levels.faults().acting();
     this.duplicates = duplicates;
     int[] acting =
         IntStream.range(0, faults.size()).filter(i -> faults.get(i).hasActed()).toArray();
@@ -137,7 +140,7 @@ final class EarlierFaults {
       return false;
     }
     long from = fault.from();
-    long to = levels.faults().startAfterEndOf(fault);
+    long to = timeline.startAfterEndOf(fault);
     return dipEndingAfter(from)
             .filter(dip -> dip.from() < Math.max(to, fault.spent() + Disruptions.QUIET))
             .isPresent()
@@ -148,7 +151,7 @@ final class EarlierFaults {
   /** Returns whether significantly more operations were lost or slow than without a fault. */
   boolean addsBadOperations(int index) {
     FaultSpan fault = faults.get(index);
-    long to = levels.faults().startAfterEndOf(fault);
+    long to = timeline.startAfterEndOf(fault);
     if (!fault.hasActed() || bad(levels, fault, to) == 0) {
       return false;
     }
@@ -177,8 +180,9 @@ final class EarlierFaults {
   boolean ownsLateDuplicates(int index) {
     FaultSpan fault = faults.get(index);
     Optional<Integer> next = nextWithRerun(index).filter(this::hasOwnRerun);
+    boolean isFirst = faults.subList(0, index).stream().noneMatch(FaultSpan::hasActed);
     if (next.isEmpty()
-        || !(index == 0 || hasBadOperations(fault))
+        || !(isFirst || hasBadOperations(fault))
         || faults.subList(index + 1, next.get()).stream().anyMatch(this::hasBadOperations)) {
       return false;
     }

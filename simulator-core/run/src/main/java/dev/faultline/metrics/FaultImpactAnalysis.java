@@ -24,6 +24,7 @@ public final class FaultImpactAnalysis {
   private final List<FaultSpan> faults;
   private final Symptoms symptoms;
   private final ServiceLevels levels;
+  private final FaultTimeline timeline;
 
   private final long measured;
   private final long planned;
@@ -55,13 +56,14 @@ public final class FaultImpactAnalysis {
     this.faults = faults;
     symptoms = ending.readings().symptoms();
     levels = Traffic.of(ending).serviceLevels();
+    timeline = levels.faults().acting();
 
     measured = ending.duration();
     planned = Math.max(measured, ending.readings().period().until());
     outages = levels.outageSpans();
     earlier = new EarlierFaults(faults, levels, symptoms.executedTwice());
     dips = DipAttribution.of(faults, levels, earlier, ServiceLevels::dips);
-    recoveries = new RecoveryTimes(faults, levels.faults(), dips, planned);
+    recoveries = new RecoveryTimes(faults, timeline, dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
     counts = new CausedCounts(faults, periodEnds, levels, earlier, dips, recoveries);
     causedOutages = new CausedOutages(faults.size(), levels, earlier, dips);
@@ -197,7 +199,7 @@ public final class FaultImpactAnalysis {
     boolean endsOutage = earlier < outages.size() && outages.get(earlier).to() == end;
     return endsOutage
         ? end
-        : Math.min(Math.ceilDiv(end, SECOND) * SECOND, levels.faults().changeAfter(end - 1));
+        : Math.min(Math.ceilDiv(end, SECOND) * SECOND, timeline.changeAfter(end - 1));
   }
 
   /**
@@ -222,7 +224,7 @@ public final class FaultImpactAnalysis {
     DipAttribution slowdowns =
         DipAttribution.of(
             faults, levels, earlier, (run, rerun) -> run.dipsAndSlowdowns(rerun, includesQueueing));
-    RecoveryTimes all = new RecoveryTimes(faults, levels.faults(), slowdowns, planned);
+    RecoveryTimes all = new RecoveryTimes(faults, timeline, slowdowns, planned);
     Map<FaultSpan, TimeTo> times = new LinkedHashMap<>();
     for (int i = 0; i < faults.size(); i++) {
       times.put(faults.get(i), all.of(i));
