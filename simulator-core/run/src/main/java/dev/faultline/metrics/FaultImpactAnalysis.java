@@ -197,7 +197,7 @@ public final class FaultImpactAnalysis {
     long end = recoveries.end(fault);
     int earlier = BinarySearch.countWhile(outages, outage -> outage.to() < end);
     boolean endsOutage = earlier < outages.size() && outages.get(earlier).to() == end;
-    return endsOutage
+    return endsOutage || !faults.get(fault).hasActed()
         ? end
         : Math.min(Math.ceilDiv(end, SECOND) * SECOND, timeline.changeAfter(end - 1));
   }
