@@ -322,7 +322,7 @@ class AttributionTest extends GatesFixture {
                 system: { protocol: mapreduce }
                 workload: { service: jobs, clients: 1 }
                 """,
-                "faults=[{ at: 2s, for: 1s, crash: { target: n2 } }, { at: 10s, for: 1s, clock: { target: n2, jump: 1ms } }]")
+                "faults=[{ at: 2s, for: 1s, crash: { target: n2 } }, { at: 10s, for: 1s, clock: { target: n2, drift: 1% } }]")
             .get("faults");
 
     assertThat(faults.get(0).get("untilMillis")).isEqualTo(faults.get(1).get("fromMillis"));
