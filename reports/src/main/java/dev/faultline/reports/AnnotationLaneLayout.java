@@ -152,6 +152,8 @@ record AnnotationLaneLayout(
       addLeaders("leader (term)", only(spans, SpanType.LEADER));
       addLeaders("second leader", only(spans, SpanType.SECOND_LEADER));
       byRun(spans, SpanType.LEADER).forEach((run, own) -> addLeaders(run + ": leader", own));
+      byRun(spans, SpanType.SECOND_LEADER)
+          .forEach((run, own) -> addLeaders(run + ": second leader", own));
       List<GaugeSparkline> shown = curves.subList(0, Math.min(curves.size(), maxGauges));
       if (compact) {
         addCompactGauges(shown);

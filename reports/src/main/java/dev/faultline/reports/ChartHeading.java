@@ -6,7 +6,6 @@ import java.awt.Font;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jfree.chart.title.TextTitle;
 import org.jfree.chart.ui.HorizontalAlignment;
 import org.jfree.chart.ui.RectangleInsets;
@@ -66,7 +65,11 @@ record ChartHeading(String title, String conditions, String verdict) {
   }
 
   static String join(String... parts) {
-    return Stream.of(parts)
+    return join(List.of(parts));
+  }
+
+  static String join(List<String> parts) {
+    return parts.stream()
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(ChartStyle.DOT));
   }

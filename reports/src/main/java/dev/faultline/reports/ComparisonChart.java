@@ -5,6 +5,7 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.values.NumberFormats;
 import java.awt.Color;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
@@ -43,6 +44,8 @@ final class ComparisonChart {
   private final List<Subject> subjects;
   private final TimeAxisScale scale;
   private final ChartTimeWindows timeline;
+  private final IdentityHashMap<Subject, List<Availability.Counts>> counts =
+      new IdentityHashMap<>();
 
   private ComparisonChart(List<Subject> subjects) {
     this.subjects = subjects;
@@ -53,6 +56,10 @@ final class ComparisonChart {
                 .max()
                 .orElse(0));
     this.timeline = ChartTimeWindows.of(subjects.stream().map(Subject::result).toList(), scale);
+  }
+
+  private List<Availability.Counts> counts(Subject subject) {
+    return counts.computeIfAbsent(subject, each -> timeline.counts(each.result()));
   }
 
   /** Builds the chart for 1 to {@link #MAX_RUNS} runs. */
@@ -138,17 +145,8 @@ final class ComparisonChart {
   private XYPlot availability(List<ChartThresholds.Line> limits) {
     SuccessRateAxis axis =
         SuccessRateAxis.of(
-            subjects.stream()
-                .flatMap(subject -> timeline.counts(subject.result()).stream())
-                .toList(),
-            limits);
-    XYPlot plot =
-        plot(
-            axis.axis(),
-            subject -> {
-              List<Availability.Counts> counts = timeline.counts(subject.result());
-              return window -> axis.at(counts.get(window));
-            });
+            subjects.stream().flatMap(subject -> counts(subject).stream()).toList(), limits);
+    XYPlot plot = plot(axis.axis(), subject -> window -> axis.at(counts(subject).get(window)));
     ThresholdLinePainter.add(plot, limits, axis::at);
     return plot;
   }
@@ -165,8 +163,7 @@ final class ComparisonChart {
   }
 
   private IntToDoubleFunction throughput(Subject subject) {
-    List<Availability.Counts> counts = timeline.counts(subject.result());
-    return window -> timeline.throughput(counts, window);
+    return window -> timeline.throughput(counts(subject), window);
   }
 
   /** Plots one line per run. The first run is drawn at the back, with the widest line. */

@@ -232,7 +232,7 @@ final class LatencyChart {
       }
       if (lost > 0) {
         spans.add(
-            RunAnnotations.span(
+            LaneSpans.of(
                 scale,
                 SpanType.LOSS,
                 "",

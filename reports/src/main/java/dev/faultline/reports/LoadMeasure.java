@@ -16,6 +16,9 @@ public enum LoadMeasure {
   /** The number of requests that arrived per second. */
   REQUESTS("requests/s");
 
+  /** The utilisation from which servers count as never idle. */
+  public static final double SATURATED = 0.98;
+
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final String label;

@@ -6,17 +6,12 @@ import dev.faultline.history.LeaderSpan;
 import dev.faultline.reports.AnnotationLaneLayout.Span;
 import dev.faultline.reports.AnnotationLaneLayout.SpanType;
 import dev.faultline.servicelevel.MeasuredOutages;
-import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
-import dev.faultline.values.NumberFormats;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +40,6 @@ record RunAnnotations(
     int maxGauges,
     boolean isRecoveryCharted,
     List<Span> more) {
-  /** The leaders of more runs would take more room than the plots. */
-  private static final int MAX_RUNS_WITH_LEADERS = 3;
-
   private static final BasicStroke VIOLATION_STROKE = new BasicStroke(2f);
   private static final BasicStroke RECOVERY_STROKE =
       new BasicStroke(1f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 10f, new float[] {4, 3}, 0);
@@ -77,27 +69,6 @@ record RunAnnotations(
 
   /** Annotates a comparison: the faults of the first run, and the leaders and outages of each. */
   static RunAnnotations ofComparison(List<RunResult> runs, TimeAxisScale scale, NodeNames names) {
-    boolean showsLeaders =
-        runs.size() <= MAX_RUNS_WITH_LEADERS
-            && runs.stream().anyMatch(run -> run.leaders().size() > 1);
-    List<List<Span>> outages =
-        runs.stream()
-            .map(run -> outageSpans(MeasuredOutages.of(run.traffic().serviceLevels()), scale))
-            .toList();
-    List<Span> spans = new ArrayList<>();
-    for (int i = 0; i < runs.size(); i++) {
-      List<Span> own = new ArrayList<>(outages.get(i));
-      if (own.isEmpty() && outages.stream().anyMatch(other -> !other.isEmpty())) {
-        boolean isMeasured = runs.get(i).traffic().serviceLevels().measuresOutages();
-        own.add(new Span(SpanType.NO_OUTAGE, "", isMeasured ? "none" : "not measured", 0, 0));
-      }
-      if (showsLeaders) {
-        own.addAll(leaderSpans(runs.get(i).leaders(), scale));
-      }
-      for (Span span : own) {
-        spans.add(span.inRun(i));
-      }
-    }
     RunResult first = runs.getFirst();
     return new RunAnnotations(
         first,
@@ -110,7 +81,7 @@ record RunAnnotations(
         List.of(),
         0,
         first.hasHistory(),
-        spans);
+        LaneSpans.ofComparison(runs, scale));
   }
 
   RunAnnotations with(List<Span> spans) {
@@ -240,8 +211,9 @@ record RunAnnotations(
       String label = "recovery phase" + (isRecoveryCharted ? "" : ", not charted");
       spans.add(span(SpanType.RECOVERY, "", label, result.duration(), end));
     }
-    spans.addAll(leaderSpans(leaders, scale));
-    spans.addAll(outageSpans(outages, scale));
+
+    spans.addAll(LaneSpans.ofLeaders(leaders, scale));
+    spans.addAll(LaneSpans.ofOutages(outages, scale));
     spans.addAll(more);
     spans.addAll(violationSpans());
     return AnnotationLaneLayout.of(
@@ -255,46 +227,6 @@ record RunAnnotations(
         ? span(SpanType.FAULT, fault.kind(), name, fault.from(), fault.to())
         : span(
             SpanType.SKIPPED_FAULT, fault.kind(), name + " (skipped)", fault.from(), fault.from());
-  }
-
-  private static List<Span> outageSpans(MeasuredOutages outages, TimeAxisScale scale) {
-    Stream<Span> total =
-        outages.total().stream()
-            .map(outage ->
-                span(
-                    scale,
-                    SpanType.OUTAGE,
-                    "",
-                    NumberFormats.duration(outage.length()),
-                    outage.from(),
-                    outage.to()));
-    Stream<Span> partial =
-        OutageGroup.of(outages.partial()).stream()
-            .sorted(Comparator.comparingLong(OutageGroup::from))
-            .map(group ->
-                span(
-                    scale,
-                    SpanType.PARTIAL_OUTAGE,
-                    "",
-                    LabelTextFitter.printable(group.label()),
-                    group.from(),
-                    group.to()));
-    return Stream.concat(total, partial).toList();
-  }
-
-  /** Returns a span per leadership; a second leader in a term (a bug) gets a separate lane. */
-  private static List<Span> leaderSpans(List<LeaderSpan> leaders, TimeAxisScale scale) {
-    List<Span> spans = new ArrayList<>();
-    Map<Long, NodeId> first = new HashMap<>();
-    for (LeaderSpan leader : leaders) {
-      SpanType type =
-          leader.node().equals(first.computeIfAbsent(leader.term(), term -> leader.node()))
-              ? SpanType.LEADER
-              : SpanType.SECOND_LEADER;
-      String label = leader.node() + " (" + leader.term() + ")";
-      spans.add(span(scale, type, leader.node().name(), label, leader.from(), leader.to()));
-    }
-    return spans;
   }
 
   /** Returns one span per failed check, at its first violation. */
@@ -313,14 +245,7 @@ record RunAnnotations(
   }
 
   private Span span(SpanType type, String kind, String label, long from, long to) {
-    return span(scale, type, kind, label, from, to);
-  }
-
-  static Span span(
-      TimeAxisScale scale, SpanType type, String kind, String label, long from, long to) {
-    double begin =
-        Math.min(scale.pixel(from), ChartStyle.PLOT_WIDTH - AnnotationLaneLayout.MIN_WIDTH);
-    return new Span(type, kind, label, begin, scale.pixel(to));
+    return LaneSpans.of(scale, type, kind, label, from, to);
   }
 
   private static void behind(XYPlot plot, Marker marker) {

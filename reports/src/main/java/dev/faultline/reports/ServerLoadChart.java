@@ -14,7 +14,6 @@ import org.jfree.chart.plot.XYPlot;
 /** Charts queue length, utilisation and request rate over time, per group and per server. */
 final class ServerLoadChart {
   private static final int MAX_ROWS = 100;
-  private static final double SATURATED = 0.98;
 
   /** The maximum heights of a row and of a map, in pixels. */
   private static final int ROW_HEIGHT = 22;
@@ -65,7 +64,7 @@ final class ServerLoadChart {
         + LoadMeasure.UTILISATION.print(busy)
         + (up < 1 ? " busy while up, " : " busy, ")
         + saturatedSince(all, result)
-            .filter(any -> busy < SATURATED)
+            .filter(any -> busy < LoadMeasure.SATURATED)
             .map(time -> "saturated from " + NumberFormats.since(time) + " on, ")
             .orElse("")
         + (all.longestQueue() == 0
@@ -92,7 +91,7 @@ final class ServerLoadChart {
   private static Optional<Long> saturatedSince(ServerLoad all, RunResult result) {
     List<ServerLoad.Slice> slices = all.overTime();
     int first = slices.size();
-    while (first > 0 && slices.get(first - 1).utilisation() >= SATURATED) {
+    while (first > 0 && slices.get(first - 1).utilisation() >= LoadMeasure.SATURATED) {
       first--;
     }
     return 10 * (slices.size() - first) >= Math.max(1, slices.size())

@@ -22,6 +22,9 @@ import java.util.function.Function;
 
 /** The texts about service levels that the terminal, the charts and the page have in common. */
 public final class ServiceLevelFormatter {
+  public static final String SHARED_FIGURES =
+      "too close to another fault to tell their effects apart";
+
   private static final long LONG_OUTAGE = 1_000_000_000;
 
   /** A closed loop distorts availability if its rate changes by this factor in outages. */

@@ -83,21 +83,18 @@ record SweepChartLayout(
     List<String> facts = Stream.concat(Stream.of(view.scenario()), view.facts().stream()).toList();
     int inFirstLine = facts.size();
     while (inFirstLine > 1
-        && LabelTextFitter.width(line(facts.subList(0, inFirstLine)), ChartStyle.SUBTITLE_FONT)
+        && LabelTextFitter.width(
+                ChartHeading.join(facts.subList(0, inFirstLine)), ChartStyle.SUBTITLE_FONT)
             > WIDTH) {
       inFirstLine--;
     }
     ChartPainter muted = pen.in(ChartStyle.MUTED_TEXT);
-    muted.text(line(facts.subList(0, inFirstLine)), LEFT, 42, WIDTH);
+    muted.text(ChartHeading.join(facts.subList(0, inFirstLine)), LEFT, 42, WIDTH);
     if (inFirstLine < facts.size()) {
-      muted.text(line(facts.subList(inFirstLine, facts.size())), LEFT, 58, WIDTH);
+      muted.text(ChartHeading.join(facts.subList(inFirstLine, facts.size())), LEFT, 58, WIDTH);
     }
     drawing.accept(pen);
     pen.muted().text(footnote, LEFT, bottom + FOOT / 2.0, WIDTH);
-  }
-
-  private static String line(List<String> facts) {
-    return String.join(ChartStyle.DOT, facts);
   }
 
   /** JFreeChart cannot put tables beside plots, so this plot draws the whole image itself. */

@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** A fault that never acted is charged nothing, so the run must be the same without it. */
 @Tag("system")
@@ -78,5 +80,36 @@ class IdleFaultSoundnessTest {
     return result.history().stream()
         .filter(operation -> operation.completed() < result.duration())
         .toList();
+  }
+
+  @Test
+  void aFaultOnAServiceThatNobodyCallsHasActedIfItCausesLosses() {
+    String scenario =
+        """
+        duration: 70s
+        system:
+          protocol: services
+          nodes: 1
+          config:
+            services:
+              api:
+                replicas: 1
+                resources: { requests: { cpu: 1 } }
+                autoscaler: { minReplicas: 1, maxReplicas: 2, cpuUtilization: 50 }
+                threads: 1
+                queue: 5
+                endpoints: { order: { cpu: 10ms } }
+              batch: { replicas: 1, readinessProbe: {}, resources: { requests: { cpu: 1400m } } }
+            ingress: { routes: { api/order: 100% } }
+        workload: { clients: 2, rate: 110/s, timeout: 2s }
+        faults: [{ at: 1s, for: 60s, rollout: { target: batch, neverReady: true } }]
+        """;
+
+    // The rollout's pod takes the room that the autoscaler needs.
+    JsonNode crowded = Run.of(scenario).json();
+    assertThat(crowded.at("/faults/0/lost").asLong()).isGreaterThan(500);
+    assertThat(crowded.path("idleFaults")).isEmpty();
+    assertThat(Run.of(scenario, "workload.rate=10/s", "duration=10s").json().path("idleFaults"))
+        .hasSize(1);
   }
 }

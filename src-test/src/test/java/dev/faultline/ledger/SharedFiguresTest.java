@@ -2,6 +2,8 @@ package dev.faultline.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.OutageExtent;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,7 @@ class SharedFiguresTest {
       """;
 
   private static final String CRASH = "{ every: 5s, for: 1s, crash: { target: servers } }";
+  private static final String LONG_CRASH = "{ at: 35500ms, for: 3s, crash: { target: servers } }";
   private static final String JUMP = "{ every: 5s, clock: { target: s1, jump: 1ms } }";
   private static final String DELAY = "{ every: 5s, for: 2s, delay: { by: 1us } }";
 
@@ -95,7 +98,19 @@ class SharedFiguresTest {
   }
 
   @Test
-  void aCrashKeepsItsLossesIfAnotherFollowsAtOnce() {
+  void aGateSaysThatItsFaultMayBeAnother() {
+    Run run =
+        Run.of(
+            SCENARIO,
+            "faults=" + List.of(DELAY, CRASH, LONG_CRASH),
+            "checks=[{ requestsLost: '< 2' }]");
+
+    assertThat(run.completed().result().violations().getFirst().message())
+        .contains("or one close to it");
+  }
+
+  @Test
+  void aCrashThatProlongsAnOutageIsChargedWithWhatItAdds() {
     String scenario =
         """
         seed: 2
@@ -110,32 +125,30 @@ class SharedFiguresTest {
     assertThat(both.json().at("/faults/0/lost").asLong())
         .isGreaterThan(10)
         .isEqualTo(alone.json().at("/faults/0/lost").asLong());
+    List<FaultImpact> impacts = both.completed().result().impacts();
+    long first = alone.completed().result().impacts().getFirst().outageNanos();
+    long total =
+        OutageExtent.of(
+                both.completed().result().availability().outages(),
+                both.completed().result().traffic().serviceLevels())
+            .nanos();
+    assertThat(total).isGreaterThan(first);
+    assertThat(impacts).extracting(FaultImpact::outageNanos).containsExactly(first, total - first);
   }
 
   @Test
-  void aServiceThatNobodyCallsCanStillCauseLosses() {
+  void theOutageOfOneShardDoesNotHideThatOfAnother() {
     String scenario =
         """
-        duration: 70s
-        system:
-          protocol: services
-          nodes: 1
-          config:
-            services:
-              api:
-                replicas: 1
-                resources: { requests: { cpu: 1 } }
-                autoscaler: { minReplicas: 1, maxReplicas: 2, cpuUtilization: 50 }
-                threads: 1
-                queue: 5
-                endpoints: { order: { cpu: 10ms } }
-              batch: { replicas: 1, readinessProbe: {}, resources: { requests: { cpu: 1400m } } }
-            ingress: { routes: { api/order: 100% } }
-        workload: { clients: 2, rate: 110/s, timeout: 2s }
-        faults: [{ at: 1s, for: 60s, rollout: { target: batch, neverReady: true } }]
+        duration: 12s
+        system: { protocol: two-phase-commit, nodes: 5 }
+        workload: { clients: 8, rate: 200/s, timeout: 100ms, open: unlimited, keys: { count: 5000, distribution: uniform } }
+        faults:
+          - { at: 2s, for: 8s, crash: { target: n4 } }
+          - { at: 4s, for: 2s, crash: { target: n5 } }
         """;
 
-    // The rollout's pod takes the room that the autoscaler needs.
-    assertThat(Run.of(scenario).json().at("/faults/0/lost").asLong()).isGreaterThan(500);
+    assertThat(Run.of(scenario).completed().result().impacts().getLast().outageNanos())
+        .isBetween(1_800_000_000L, 2_500_000_000L);
   }
 }

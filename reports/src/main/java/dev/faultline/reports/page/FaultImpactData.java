@@ -104,7 +104,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
 
   private static String overlap(FaultImpact impact, RunResult result) {
     if (FaultImpactAnalysis.isShared(impact, result.ending())) {
-      return "too close to another fault to tell their effects apart";
+      return ServiceLevelFormatter.SHARED_FIGURES;
     }
     return impact.overlaps() ? "overlaps another fault" : "";
   }

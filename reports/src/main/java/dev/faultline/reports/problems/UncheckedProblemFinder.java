@@ -11,6 +11,7 @@ import dev.faultline.figures.Problem;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Gate;
 import dev.faultline.metrics.MetricThreshold;
+import dev.faultline.metrics.RunAnalyses;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -38,8 +39,15 @@ public final class UncheckedProblemFinder {
       RunResult result, List<Validation> gates, NodeNames names) {
     return result.verdict() == Verdict.VIOLATION
         ? List.of()
-        : new UncheckedProblemFinder(result, gates, names).all();
+        : RunAnalyses.once(
+                Found.class,
+                result.readings(),
+                List.of(result, gates, names),
+                () -> new Found(new UncheckedProblemFinder(result, gates, names).all()))
+            .problems();
   }
+
+  private record Found(List<UncheckedProblem> problems) {}
 
   private List<UncheckedProblem> all() {
     List<Problem> own = result.measurements().problems();
@@ -177,7 +185,7 @@ public final class UncheckedProblemFinder {
             Optional.empty()));
   }
 
-  /** Finds the faults of a run that never acted, which needs no second run. */
+  /** Finds the faults of a run that never acted. */
   public static Optional<UncheckedProblem> idleFaults(RunResult result, NodeNames names) {
     List<IdleFault> idle = result.idleFaults();
     if (idle.isEmpty()) {

@@ -13,7 +13,12 @@ import org.apiguardian.api.API;
 public record IdleFault(String id, String label, String why) {
   /** Returns whether the given fault record is a skipped occurrence of this fault or rule. */
   public boolean covers(FaultSpan span) {
-    return !span.skipped().isEmpty()
-        && (span.id().equals(id) || FaultRule.idOf(span.id()).equals(id));
+    return !span.skipped().isEmpty() && includes(span);
+  }
+
+  /** Returns whether the given fault record is any occurrence of this fault or rule. */
+  @API(status = API.Status.INTERNAL)
+  public boolean includes(FaultSpan span) {
+    return span.id().equals(id) || FaultRule.idOf(span.id()).equals(id);
   }
 }

@@ -150,6 +150,11 @@ public class NumberFormats {
     return grouped(rounding.round(BigDecimal.valueOf(share).movePointRight(2))) + " %";
   }
 
+  /** Formats a share that a scenario states, with all its digits: {@code 99.95 %}. */
+  public static String percent(Share share) {
+    return share.toString().replace("%", " %");
+  }
+
   /** Formats a rate per second, minute or hour, whichever first gives at least 1. */
   public static String rate(double perSecond) {
     if (perSecond >= 1) {

@@ -41,7 +41,7 @@ final class CausedCounts {
     this.levels = levels;
     this.earlier = earlier;
     this.dips = dips;
-    this.ends = IntStream.range(0, faults.size()).mapToLong(i -> end(i, recoveries)).toArray();
+    this.ends = IntStream.range(0, faults.size()).mapToLong(i -> findEnd(i, recoveries)).toArray();
     findOpenSince();
   }
 
@@ -49,7 +49,11 @@ final class CausedCounts {
    * Returns until when operations count for a fault. Later faults are net of its dip in the run
    * without them, so it keeps the rest of that dip if they cut its impact period short.
    */
-  private long end(int fault, RecoveryTimes recoveries) {
+  long end(int fault) {
+    return ends[fault];
+  }
+
+  private long findEnd(int fault, RecoveryTimes recoveries) {
     long end = periodEnds[fault];
     if (recoveries.of(fault).kind() != TimeTo.Kind.CUT_SHORT
         || earlier.withoutLater(fault) == levels
@@ -127,9 +131,7 @@ final class CausedCounts {
     NavigableSet<Long> periodsOver = new TreeSet<>(List.of(-1L));
     NavigableMap<Long, Long> dipEnds = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
     for (int i = 0; i < faults.size(); i++) {
-      if (!faults.get(i).hasActed()) {
-        continue;
-      }
+
       long from = faults.get(i).from();
       long dipEnd = Math.min(from, dipEnds.lowerEntry(from).getValue());
       long since = Math.max(dipEnd, Objects.requireNonNull(periodsOver.lower(from)));
@@ -170,9 +172,7 @@ final class CausedCounts {
    * @param shared present if the difference must be significant
    */
   private long excess(int fault, long from, long to, Counter counter, Optional<Counter> shared) {
-    if (!faults.get(fault).hasActed()) {
-      return 0;
-    }
+
     // What the next fault adds in its dips must not make up for what it spares afterwards.
     long split =
         earlier

@@ -3,14 +3,16 @@ package dev.faultline.metrics;
 import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the outages of each fault, by its index, in the dips that belong to it. */
+/** Finds the outages that each fault, given by its index, adds in the dips that belong to it. */
 final class CausedOutages {
+  private final ServiceLevels levels;
   private final EarlierFaults earlier;
   private final DipAttribution dips;
   private final List<Tally.Span> outages;
@@ -19,6 +21,7 @@ final class CausedOutages {
   private final Map<Tally.Span, Integer> lastFaults = new HashMap<>();
 
   CausedOutages(int faults, ServiceLevels levels, EarlierFaults earlier, DipAttribution dips) {
+    this.levels = levels;
     this.earlier = earlier;
     this.dips = dips;
     this.outages = levels.outageSpans();
@@ -40,7 +43,8 @@ final class CausedOutages {
       for (Tally.Span outage : overlapping(outages, start, end)) {
         Tally.Span own = withoutLaterFaults(outage, fault);
         if (Math.max(start, own.from()) < Math.min(end, own.to())) {
-          found.add(new Availability.Outage(Math.max(start, own.from()), Math.min(end, own.to())));
+          withoutEarlierFaults(Math.max(start, own.from()), Math.min(end, own.to()), fault)
+              .forEach(part -> found.add(new Availability.Outage(part.from(), part.to())));
         }
       }
     }
@@ -62,6 +66,28 @@ final class CausedOutages {
         : new Tally.Span(
             Math.max(outage.from(), inRerun.getFirst().from()),
             Math.min(outage.to(), inRerun.getLast().to()));
+  }
+
+  /** Returns the parts of an outage in which a subject is out that earlier faults alone spare. */
+  private List<Tally.Span> withoutEarlierFaults(long from, long to, int fault) {
+    int first = earlier.group(fault);
+    if (!earlier.hasOwnRerun(first)) {
+      return List.of(new Tally.Span(from, to));
+    }
+    List<SubjectOutage> anyway = earlier.before(first).orElseThrow().outages(from, to);
+    List<Dip> added = new ArrayList<>();
+    for (SubjectOutage outage : levels.outages(from, to)) {
+      long since = outage.from();
+      for (SubjectOutage other : anyway) {
+        if (other.subject().includes(outage.subject())) {
+          added.add(new Dip(since, Math.min(other.from(), outage.to()), true, 0));
+          since = Math.max(since, other.to());
+        }
+      }
+      added.add(new Dip(since, outage.to(), true, 0));
+    }
+    added.removeIf(part -> part.from() >= part.to());
+    return Dip.merged(added).stream().map(part -> new Tally.Span(part.from(), part.to())).toList();
   }
 
   private static List<Tally.Span> overlapping(List<Tally.Span> consecutive, long from, long to) {

@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
@@ -54,18 +52,12 @@ final class CausedWriteLosses {
   }
 
   /**
-   * Returns, for each fault that acted, how many lost writes it adds to the faults before it; empty
-   * where the reruns did not suffice to tell.
+   * Returns, for each fault, how many lost writes it adds to the faults before it; empty where the
+   * reruns did not suffice to tell.
    */
-  static Map<FaultSpan, Optional<Long>> of(
-      List<FaultSpan> all, Symptoms.Counts lost, ServiceLevels levels) {
-    List<FaultSpan> faults = all.stream().filter(FaultSpan::hasActed).toList();
-    Map<FaultSpan, Optional<Long>> caused = new HashMap<>();
-    if (!faults.isEmpty()) {
-      List<Optional<Long>> counts = new CausedWriteLosses(faults, lost, levels).bisect();
-      IntStream.range(0, faults.size()).forEach(i -> caused.put(faults.get(i), counts.get(i)));
-    }
-    return caused;
+  static List<Optional<Long>> of(
+      List<FaultSpan> faults, Symptoms.Counts lost, ServiceLevels levels) {
+    return faults.isEmpty() ? List.of() : new CausedWriteLosses(faults, lost, levels).bisect();
   }
 
   private List<Optional<Long>> bisect() {

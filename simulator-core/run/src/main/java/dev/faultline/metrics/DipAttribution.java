@@ -57,14 +57,9 @@ final class DipAttribution {
       List<FaultSpan> faults, ServiceLevels levels, EarlierFaults earlier, Dips dips) {
     List<Dip> interrupted = InterruptedDips.find(faults, levels, earlier);
     // The search begins with the first fault, so that one stays.
-    Set<String> idle =
-        faults.stream()
-            .skip(1)
-            .filter(fault -> !fault.hasActed())
-            .map(FaultSpan::id)
-            .collect(Collectors.toSet());
+    Set<String> idle = idsExcept(faults, levels, true);
     DipAttribution all = new DipAttribution(faults, levels, earlier, dips, interrupted, idle);
-    Set<String> harmless = all.findHarmless();
+    Set<String> harmless = all.findHarmless(levels);
     return harmless.isEmpty() || harmless.equals(idle)
         ? all
         : new DipAttribution(faults, levels, earlier, dips, interrupted, harmless);
@@ -84,7 +79,7 @@ final class DipAttribution {
     this.dips = dips;
     this.timeline = levels.faults();
     for (int i = 0; i < faults.size(); i++) {
-      if (faults.get(i).hasActed() && !harmless.contains(faults.get(i).id())) {
+      if (!harmless.contains(faults.get(i).id())) {
         byStart.computeIfAbsent(faults.get(i).from(), time -> new ArrayList<>()).add(i);
         byEnd.computeIfAbsent(faults.get(i).spent(), time -> new ArrayList<>()).add(i);
       }
@@ -109,21 +104,27 @@ final class DipAttribution {
   }
 
   /** Returns the ids of the faults without an effect on clients, unless all are like that. */
-  private Set<String> findHarmless() {
+  private Set<String> findHarmless(ServiceLevels run) {
     List<FaultSpan> harmful =
         IntStream.range(0, faults.size())
             .filter(fault -> !dipsOf(fault).isEmpty() || earlier.addsBadOperations(fault))
             .mapToObj(faults::get)
             .toList();
-    Set<String> ids = new HashSet<>();
-    if (!harmful.isEmpty()) {
-      // The search begins with the first fault, which a dip before the harmful ones therefore
-      // needs.
-      boolean needsFirst =
-          !unowned.isEmpty() && unowned.getFirst().from() < harmful.getFirst().from();
-      faults.stream().skip(needsFirst ? 1 : 0).forEach(fault -> ids.add(fault.id()));
-      harmful.forEach(fault -> ids.remove(fault.id()));
+    if (harmful.isEmpty()) {
+      return Set.of();
     }
+    // The search begins with the first fault, which a dip before the harmful ones therefore needs.
+    boolean needsFirst =
+        !unowned.isEmpty() && unowned.getFirst().from() < harmful.getFirst().from();
+    return idsExcept(harmful, run, needsFirst);
+  }
+
+  /** Returns the ids of a run's other faults, whether or not they acted. */
+  private static Set<String> idsExcept(
+      List<FaultSpan> kept, ServiceLevels run, boolean keepsFirst) {
+    Set<String> ids = new HashSet<>();
+    run.faults().faults().stream().skip(keepsFirst ? 1 : 0).forEach(fault -> ids.add(fault.id()));
+    kept.forEach(fault -> ids.remove(fault.id()));
     return ids;
   }
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * The runs that show what a fault, given by its index, adds to earlier ones. Each is simulated at
  * most once, and only if it is needed. Faults that begin during another fault or a dip get theirs
- * first, and those that never acted need none.
+ * first.
  */
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
@@ -51,39 +51,38 @@ final class EarlierFaults {
 
   /** Takes the faults in the order in which they were injected. */
   EarlierFaults(
-      List<FaultSpan> faults, ServiceLevels levels, Optional<Symptoms.Counts> duplicates) {
+      List<FaultSpan> faults,
+      FaultTimeline timeline,
+      ServiceLevels levels,
+      Optional<Symptoms.Counts> duplicates) {
     this.faults = faults;
     this.levels = levels;
-    this.timeline = levels.faults().acting();
+    this.timeline = timeline;
     this.duplicates = duplicates;
-    int[] acting =
-        IntStream.range(0, faults.size()).filter(i -> faults.get(i).hasActed()).toArray();
-    if (acting.length > 0) {
-      chooseReruns(acting);
+    if (!faults.isEmpty()) {
+      chooseReruns();
     }
     lastWithOwnRun = withRerun.stream().limit(MAX_RUNS).reduce(0, Math::max);
     groups = IntStream.range(0, faults.size()).toArray();
-    for (int i = 1; i < acting.length; i++) {
-      if (areSimultaneous(acting[i - 1], acting[i]) && !hasOwnRerun(acting[i])) {
-        groups[acting[i]] = groups[acting[i - 1]];
+    for (int i = 1; i < faults.size(); i++) {
+      if (startsWithPrevious(i) && !hasOwnRerun(i)) {
+        groups[i] = groups[i - 1];
       }
     }
   }
 
-  private void chooseReruns(int[] acting) {
+  private void chooseReruns() {
     List<Integer> separate = new ArrayList<>();
     List<Integer> afterBacklog = new ArrayList<>();
-    FaultSpan lastToEnd = faults.get(acting[0]);
+    FaultSpan lastToEnd = faults.getFirst();
     FaultSpan lastWithEffect = lastToEnd;
     long closeUntil = 0;
-    for (int i = 1; i < acting.length; i++) {
-      FaultSpan fault = faults.get(acting[i]);
+    for (int i = 1; i < faults.size(); i++) {
+      FaultSpan fault = faults.get(i);
       boolean overlaps =
-          areSimultaneous(acting[i - 1], acting[i])
-              || lastToEnd.spent() > fault.from()
-              || isInDip(fault.from());
-      // A repetition is as likely a cause as the fault before it.
-      if (!FaultRule.idOf(fault.id()).equals(FaultRule.idOf(faults.get(acting[i - 1]).id()))) {
+          startsWithPrevious(i) || lastToEnd.spent() > fault.from() || isInDip(fault.from());
+      // A repetition of a rule is close only to the faults of other rules before it.
+      if (!FaultRule.idOf(fault.id()).equals(FaultRule.idOf(faults.get(i - 1).id()))) {
         closeUntil = lastToEnd.spent() + BRIEF;
       }
       boolean isClose = overlaps || fault.from() < closeUntil;
@@ -91,14 +90,14 @@ final class EarlierFaults {
           lastToEnd.effectKind() != fault.effectKind()
               || lastWithEffect.effectKind() != fault.effectKind();
       if ((isClose || differs) && hasBadOperations(fault)) {
-        (overlaps ? withRerun : separate).add(acting[i]);
+        (overlaps ? withRerun : separate).add(i);
         if (isClose) {
-          close.add(acting[i]);
+          close.add(i);
         }
         lastWithEffect = fault;
       } else if (levels.hasBacklogAt(fault.from())) {
         // Only a rerun shows whether it would have kept growing.
-        afterBacklog.add(acting[i]);
+        afterBacklog.add(i);
       }
       lastToEnd = fault.spent() > lastToEnd.spent() ? fault : lastToEnd;
     }
@@ -106,8 +105,8 @@ final class EarlierFaults {
     separate.stream().limit(Math.max(0, MAX_RUNS - withRerun.size())).forEach(withRerun::add);
   }
 
-  private boolean areSimultaneous(int one, int other) {
-    return faults.get(one).from() == faults.get(other).from();
+  private boolean startsWithPrevious(int fault) {
+    return faults.get(fault - 1).from() == faults.get(fault).from();
   }
 
   /** Returns whether a fault is close to an earlier one, from which no rerun separates it. */
@@ -136,9 +135,7 @@ final class EarlierFaults {
    * late effect, there is nothing to attribute.
    */
   private boolean hasBadOperations(FaultSpan fault) {
-    if (!fault.hasActed()) {
-      return false;
-    }
+
     long from = fault.from();
     long to = timeline.startAfterEndOf(fault);
     return dipEndingAfter(from)
@@ -152,7 +149,7 @@ final class EarlierFaults {
   boolean addsBadOperations(int index) {
     FaultSpan fault = faults.get(index);
     long to = timeline.startAfterEndOf(fault);
-    if (!fault.hasActed() || bad(levels, fault, to) == 0) {
+    if (bad(levels, fault, to) == 0) {
       return false;
     }
     ServiceLevels with = withoutLater(index);
@@ -180,9 +177,9 @@ final class EarlierFaults {
   boolean ownsLateDuplicates(int index) {
     FaultSpan fault = faults.get(index);
     Optional<Integer> next = nextWithRerun(index).filter(this::hasOwnRerun);
-    boolean isFirst = faults.subList(0, index).stream().noneMatch(FaultSpan::hasActed);
+
     if (next.isEmpty()
-        || !(isFirst || hasBadOperations(fault))
+        || !(index == 0 || hasBadOperations(fault))
         || faults.subList(index + 1, next.get()).stream().anyMatch(this::hasBadOperations)) {
       return false;
     }

@@ -69,7 +69,7 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedL
                 .thenComparingDouble(fault -> fault.usage().share()));
     Usage usage = worst.usage();
     String words =
-        worst.impact().inWords()
+        FaultImpactAnalysis.name(worst.impact(), ending)
             + " used "
             + (usage.isLowerBound() ? "at least " : "")
             + inPercent(usage.share())

@@ -17,10 +17,12 @@ import org.apiguardian.api.API;
  *     fault begins, or the fault phase ends
  * @param overlaps whether another fault was active at the same time
  * @param served the operations of the impact period that succeeded. If the next fault cuts it
- *     short, this and {@code lost} include the rest of the dip in the run without later faults
+ *     short, this, {@code lost} and {@code outages} include the rest of the dip in the run without
+ *     later faults
  * @param lost those that did not, including those that were open when the fault was injected, less
  *     those that the same seed loses without it and later faults
- * @param outages the outages, clipped to the impact period
+ * @param outages the outages of the impact period, as far as it adds them to those of earlier
+ *     faults
  * @param executedTwice duplicate executions, likewise; empty if the system does not report them
  * @param writesLost the lost writes that it adds to earlier faults; empty if the system does not
  *     report them, or if the reruns did not suffice to tell

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -21,7 +20,9 @@ import java.util.stream.IntStream;
 public final class FaultImpactAnalysis {
   private static final long SECOND = 1_000_000_000;
 
+  /** The faults that acted. The parts of the analysis refer to them by index. */
   private final List<FaultSpan> faults;
+
   private final Symptoms symptoms;
   private final ServiceLevels levels;
   private final FaultTimeline timeline;
@@ -36,8 +37,12 @@ public final class FaultImpactAnalysis {
   private final CausedCounts counts;
   private final CausedOutages causedOutages;
   private final DetectionTimes detections;
-  private final Optional<Map<FaultSpan, Optional<Long>>> writesLost;
+  private final Optional<List<Optional<Long>>> writesLost;
+  private final List<FaultImpact> impacts;
+
+  /** Also has the faults that never acted, which are charged nothing. */
   private final List<FaultImpact> perFault;
+
   private final UnattributedLosses unattributed;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
   private final Map<Integer, Boolean> shared = new HashMap<>();
@@ -52,16 +57,16 @@ public final class FaultImpactAnalysis {
                 FaultImpactAnalysis.class, ending, () -> new FaultImpactAnalysis(faults, ending)));
   }
 
-  private FaultImpactAnalysis(List<FaultSpan> faults, Ending ending) {
-    this.faults = faults;
+  private FaultImpactAnalysis(List<FaultSpan> injected, Ending ending) {
+    faults = injected.stream().filter(FaultSpan::hasActed).toList();
     symptoms = ending.readings().symptoms();
     levels = Traffic.of(ending).serviceLevels();
-    timeline = levels.faults().acting();
+    timeline = new FaultTimeline(faults, levels.faults().until());
 
     measured = ending.duration();
     planned = Math.max(measured, ending.readings().period().until());
     outages = levels.outageSpans();
-    earlier = new EarlierFaults(faults, levels, symptoms.executedTwice());
+    earlier = new EarlierFaults(faults, timeline, levels, symptoms.executedTwice());
     dips = DipAttribution.of(faults, levels, earlier, ServiceLevels::dips);
     recoveries = new RecoveryTimes(faults, timeline, dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
@@ -69,8 +74,12 @@ public final class FaultImpactAnalysis {
     causedOutages = new CausedOutages(faults.size(), levels, earlier, dips);
     detections = new DetectionTimes(faults, dips, ending);
     writesLost = symptoms.writesLost().map(all -> CausedWriteLosses.of(faults, all, levels));
-    perFault = List.copyOf(measureAll());
-    unattributed = new UnattributedLosses(levels, perFault, dips.unowned(), measured);
+    impacts = measureAll();
+    perFault =
+        injected.stream()
+            .map(fault -> indexOf(fault).map(impacts::get).orElseGet(() -> measureIdle(fault)))
+            .toList();
+    unattributed = new UnattributedLosses(levels, impacts, dips.unowned(), measured);
   }
 
   /** Returns the impact of each fault, in order; none without an analysis. */
@@ -81,7 +90,7 @@ public final class FaultImpactAnalysis {
   /** Returns the slow successes that a fault caused. */
   public static long slow(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
-    return all.counts.slow(all.indexOf(impact));
+    return all.indexOf(impact.fault()).map(all.counts::slow).orElse(0L);
   }
 
   /**
@@ -90,8 +99,24 @@ public final class FaultImpactAnalysis {
    */
   public static boolean isShared(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
-    return impact.fault().hasActed()
-        && all.shared.computeIfAbsent(all.indexOf(impact), all::isShared);
+    return all.indexOf(impact.fault())
+        .filter(fault -> all.shared.computeIfAbsent(fault, all::isShared))
+        .isPresent();
+  }
+
+  /** Returns whether a fault begins before service can have shown that it survived another. */
+  public static boolean areClose(FaultSpan one, FaultSpan next) {
+    return next.from() < one.spent() + EarlierFaults.BRIEF;
+  }
+
+  /** Names a fault for a gate, together with those from which no rerun separates it. */
+  static String name(FaultImpact impact, Ending ending) {
+    return impact.inWords() + (isShared(impact, ending) ? " or one close to it" : "");
+  }
+
+  /** Returns whether a fault has a dip, or lost, slow or duplicate operations. */
+  public static boolean affectedClients(FaultSpan fault, Ending ending) {
+    return of(ending).flatMap(all -> all.indexOf(fault).filter(all::hasFigures)).isPresent();
   }
 
   private boolean isShared(int fault) {
@@ -106,7 +131,7 @@ public final class FaultImpactAnalysis {
   }
 
   private boolean hasFigures(int fault) {
-    FaultImpact impact = perFault.get(fault);
+    FaultImpact impact = impacts.get(fault);
     return !dips.dipsOf(fault).isEmpty()
         || impact.lost() > 0
         || impact.executedTwice().orElse(0L) > 0
@@ -115,7 +140,7 @@ public final class FaultImpactAnalysis {
 
   /** Counts also the successes that became slow because the fault began while they were open. */
   long slowOrDelayed(FaultImpact impact) {
-    return counts.slowOrDelayed(indexOf(impact));
+    return indexOf(impact.fault()).map(counts::slowOrDelayed).orElse(0L);
   }
 
   /**
@@ -124,14 +149,14 @@ public final class FaultImpactAnalysis {
   static TimeTo untilServiceIsBack(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
     return impact.recover().kind() == TimeTo.Kind.CUT_SHORT
-        ? all.recoveries.of(all.indexOf(impact), all.measured)
+        ? all.recoveries.of(all.indexOf(impact.fault()).orElseThrow(), all.measured)
         : impact.recover();
   }
 
   /** Returns the impacts in groups, without those that only repeat the figures of another. */
   List<List<FaultImpact>> incidents() {
     return Incidents.of(faults, dips).stream()
-        .map(incident -> incident.stream().filter(this::isFirstOfGroup).map(perFault::get).toList())
+        .map(incident -> incident.stream().filter(this::isFirstOfGroup).map(impacts::get).toList())
         .toList();
   }
 
@@ -139,23 +164,24 @@ public final class FaultImpactAnalysis {
     return earlier.group(fault) == fault;
   }
 
-  private int indexOf(FaultImpact impact) {
-    return Objects.requireNonNull(indexes.get(impact.fault()));
+  /** Is empty for a fault that never acted. */
+  private Optional<Integer> indexOf(FaultSpan fault) {
+    return Optional.ofNullable(indexes.get(fault));
   }
 
   private List<FaultImpact> measureAll() {
-    List<FaultImpact> impacts = new ArrayList<>();
+    List<FaultImpact> all = new ArrayList<>();
     long lastEnd = 0;
     for (int i = 0; i < faults.size(); i++) {
       FaultSpan fault = faults.get(i);
       boolean overlaps =
           lastEnd > fault.from()
               || (i + 1 < faults.size() && faults.get(i + 1).from() < fault.spent());
-      impacts.add(measure(i, overlaps));
+      all.add(measure(i, overlaps));
       indexes.put(fault, i);
       lastEnd = Math.max(lastEnd, fault.spent());
     }
-    return impacts;
+    return all;
   }
 
   private FaultImpact measure(int index, boolean overlaps) {
@@ -173,11 +199,30 @@ public final class FaultImpactAnalysis {
         overlaps,
         served,
         counts.lost(index),
-        causedOutages.of(index, fault.from(), until),
+        causedOutages.of(index, fault.from(), counts.end(index)),
         detections.of(fault, until, recovery),
         recovery,
         symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
-        writesLost.flatMap(caused -> caused.getOrDefault(fault, Optional.of(0L))));
+        writesLost.flatMap(caused -> caused.get(index)));
+  }
+
+  private FaultImpact measureIdle(FaultSpan fault) {
+    long until =
+        Math.min(
+            measured, levels.measuresOutages() ? fault.spent() : timeline.startAfterEndOf(fault));
+    long served = levels.succeeded(fault.from(), until);
+    TimeTo recovery = levels.measuresOutages() && served > 0 ? TimeTo.NO_DIP : TimeTo.UNTOLD;
+    return new FaultImpact(
+        fault,
+        until,
+        false,
+        served,
+        0,
+        List.of(),
+        detections.of(fault, until, recovery),
+        recovery,
+        symptoms.executedTwice().map(any -> 0L),
+        writesLost.map(any -> 0L));
   }
 
   private long impactPeriodEnd(int index) {
@@ -197,7 +242,7 @@ public final class FaultImpactAnalysis {
     long end = recoveries.end(fault);
     int earlier = BinarySearch.countWhile(outages, outage -> outage.to() < end);
     boolean endsOutage = earlier < outages.size() && outages.get(earlier).to() == end;
-    return endsOutage || !faults.get(fault).hasActed()
+    return endsOutage
         ? end
         : Math.min(Math.ceilDiv(end, SECOND) * SECOND, timeline.changeAfter(end - 1));
   }
@@ -252,7 +297,7 @@ public final class FaultImpactAnalysis {
   private long chargedLosses() {
     return IntStream.range(0, faults.size())
         .filter(this::isFirstOfGroup)
-        .mapToLong(fault -> perFault.get(fault).lost())
+        .mapToLong(fault -> impacts.get(fault).lost())
         .sum();
   }
 }

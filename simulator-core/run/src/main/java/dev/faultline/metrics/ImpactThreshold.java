@@ -44,9 +44,10 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
           this,
           FaultImpact.of(ending).stream()
               .map(impact ->
-                  new Wait(
-                      impact.inWords(),
-                      caveats.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending))),
+                  Wait.of(
+                      impact,
+                      caveats.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending),
+                      ending)),
           "detection",
           ending);
     }
@@ -117,7 +118,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
                 : Optional.empty();
         if (why.isEmpty()) {
           waits.add(
-              new Wait(impact.inWords(), FaultImpactAnalysis.untilServiceIsBack(impact, ending)));
+              Wait.of(impact, FaultImpactAnalysis.untilServiceIsBack(impact, ending), ending));
         } else if (unobserved.isEmpty()) {
           unobserved = Optional.of(impact.inWords() + ": " + why.get());
         }
@@ -220,7 +221,12 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
       return impacts.stream()
           .filter(impact -> impact.share().isPresent())
           .max(Comparator.comparingLong(FaultImpact::lost))
-          .map(worst -> count(this, ending, worst.lost(), "requests lost to " + worst.inWords()))
+          .map(worst ->
+              count(
+                  this,
+                  ending,
+                  worst.lost(),
+                  "requests lost to " + FaultImpactAnalysis.name(worst, ending)))
           .orElse(ThresholdResultBuilder.undecided("no fault affected an operation"));
     }
   }

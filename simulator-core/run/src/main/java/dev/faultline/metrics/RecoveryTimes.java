@@ -21,7 +21,7 @@ final class RecoveryTimes {
   private final Map<Long, Boolean> startsWithoutDip = new HashMap<>();
 
   /**
-   * Takes the timeline of all faults that acted, also the harmless ones.
+   * Takes the timeline of all faults, also the harmless ones.
    *
    * @param planned the planned end of the fault phase
    */

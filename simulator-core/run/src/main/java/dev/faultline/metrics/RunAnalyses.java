@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Caches the analyses of a run that several gates and outputs need. */
-final class RunAnalyses {
+public final class RunAnalyses {
   private RunAnalyses() {}
 
   static <T> T once(Class<T> type, Ending ending, Supplier<T> analyze) {
@@ -15,7 +15,8 @@ final class RunAnalyses {
   }
 
   /** Runs the analysis, unless the last one of its type had equal inputs. */
-  static <T> T once(Class<T> type, Readings readings, List<Object> inputs, Supplier<T> analyze) {
+  public static <T> T once(
+      Class<T> type, Readings readings, List<Object> inputs, Supplier<T> analyze) {
     return readings.figures().map(run -> run.analysis(type, inputs, analyze)).orElseGet(analyze);
   }
 }

@@ -7,6 +7,7 @@ import dev.faultline.servicelevel.ServiceLevels;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +15,10 @@ import java.util.stream.Stream;
  *
  * @param cause names what started it, such as {@code the crash fault at 5s}
  */
-record Wait(String cause, TimeTo time) {
+record Wait(Supplier<String> cause, TimeTo time) {
+  static Wait of(FaultImpact impact, TimeTo time, Ending ending) {
+    return new Wait(() -> FaultImpactAnalysis.name(impact, ending), time);
+  }
 
   /** Returns the waits for the end of the dips that belong to no fault, each from its own start. */
   static List<Wait> withoutFault(Ending ending) {
@@ -28,7 +32,7 @@ record Wait(String cause, TimeTo time) {
 
   private static Wait of(Dip dip, long end) {
     return new Wait(
-        "the dip at " + ThresholdResultBuilder.time(dip.from()) + ", which no fault caused",
+        () -> "the dip at " + ThresholdResultBuilder.time(dip.from()) + ", which no fault caused",
         dip.to() < end
             ? TimeTo.took(dip.to() - dip.from())
             : new TimeTo(TimeTo.Kind.NEVER, end - dip.from()));
@@ -75,8 +79,8 @@ record Wait(String cause, TimeTo time) {
 
   private String inWords(String what) {
     return time.equals(TimeTo.NO_DIP)
-        ? cause + ": no dip"
-        : cause
+        ? cause.get() + ": no dip"
+        : cause.get()
             + ": "
             + (time.stayedOut() ? "no " + what + " within " : what + " after ")
             + ThresholdResultBuilder.time(time.nanos());

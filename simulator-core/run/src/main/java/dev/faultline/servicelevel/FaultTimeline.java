@@ -50,12 +50,7 @@ public final class FaultTimeline {
         faults.stream().filter(fault -> !ids.contains(fault.id())).toList(), until);
   }
 
-  /** Returns the timeline without the faults that never acted. */
-  public FaultTimeline acting() {
-    return new FaultTimeline(faults.stream().filter(FaultSpan::hasActed).toList(), until);
-  }
-
-  List<FaultSpan> faults() {
+  public List<FaultSpan> faults() {
     return faults;
   }
 

@@ -23,6 +23,13 @@ public record OperationSubject(
     return equals(ALL);
   }
 
+  /** Returns whether every operation of the other subject belongs to this one. */
+  public boolean includes(OperationSubject other) {
+    return (operation.isEmpty() || operation.equals(other.operation))
+        && (part.isEmpty() || part.equals(other.part))
+        && (place.isEmpty() || place.equals(other.place));
+  }
+
   /**
    * Returns a short name: {@code shard 2, write, clients in east-us}, or {@code all operations}.
    */

@@ -17,6 +17,7 @@ import dev.faultline.history.Readings;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ClientLoad;
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.ImpactReport;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
@@ -229,6 +230,22 @@ public record RunResult(
   /** Returns the latency of the fault phase after its warm-up; empty if no operation succeeded. */
   public Optional<Latency> latency() {
     return traffic().latency();
+  }
+
+  /**
+   * Returns the faults of the scenario that did nothing. A fault on a service that nobody calls is
+   * one of them unless clients noticed it, as when its pods take room from others.
+   */
+  @Override
+  public List<IdleFault> idleFaults() {
+    return idleFaults.stream()
+        .filter(idle ->
+            faults.stream()
+                .noneMatch(fault ->
+                    idle.includes(fault)
+                        && fault.hasActed()
+                        && FaultImpactAnalysis.affectedClients(fault, ending())))
+        .toList();
   }
 
   /** Computes the impact of each fault that had an effect, in order. */

@@ -297,7 +297,7 @@ final class ConciseSweepTable {
       return "";
     }
     return switch (gate.measure()) {
-      case AVAILABILITY -> new Share(gate.limit()).toString().replace("%", " %");
+      case AVAILABILITY -> NumberFormats.percent(new Share(gate.limit()));
       case LATENCY -> NumberFormats.duration((long) gate.limit());
     };
   }

@@ -6,6 +6,7 @@ import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Flow;
 import dev.faultline.reports.HeatGrid;
+import dev.faultline.reports.LoadMeasure;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.SweepCharts;
 import dev.faultline.reports.SweepView;
@@ -43,9 +44,8 @@ import java.util.stream.Stream;
 /** Selects and labels the data that the charts of a sweep show. */
 final class SweepChartData {
   /** The utilisation from which a server is saturated, so that it no longer reflects the load. */
-  private static final double SATURATED = 0.98;
-
   private final SweepReport report;
+
   private final SweepResult result;
   private final Sweep sweep;
 
@@ -260,7 +260,7 @@ final class SweepChartData {
     double highest = all.stream().mapToDouble(mean).max().orElse(0);
     List<PointResult> available =
         all.stream().filter(point -> point.availability().middle() >= 0.99).toList();
-    if (available.isEmpty() || highest >= SATURATED) {
+    if (available.isEmpty() || highest >= LoadMeasure.SATURATED) {
       return Optional.empty();
     }
     return Optional.of(SeedSpread.aroundMedian(available.stream().mapToDouble(mean)))
@@ -299,9 +299,9 @@ final class SweepChartData {
 
     common(scenarios().map(scenario -> ConditionsFormatter.network(scenario.network())))
         .ifPresent(caption::add);
-    common(scenarios().map(scenario -> scenario.network().loss()))
-        .filter(loss -> !loss.isNone())
-        .ifPresent(loss -> caption.add(loss.toString().replace("%", " %") + " of messages lost"));
+    common(scenarios().map(scenario -> ConditionsFormatter.loss(scenario.network())))
+        .flatMap(loss -> loss)
+        .ifPresent(caption::add);
     Seeds seeds = sweep.seeds();
     caption.add(
         seeds.count() == 1

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,6 +77,11 @@ public final class ConditionsFormatter {
 
   private static String range(List<NodeId> tier) {
     return tier.getFirst().name() + (tier.size() == 1 ? "" : "–" + tier.getLast().name());
+  }
+
+  /** Describes what a network loses or corrupts; empty if nothing. */
+  public static Optional<String> loss(NetworkSection network) {
+    return NetworkLossFormatter.of(network, Optional.empty()).stream().findFirst();
   }
 
   /** Describes the latency of a network. */

@@ -89,7 +89,7 @@ final class FaultEffectFormatter {
         && isShared(above)
         && !impact.outages().isEmpty()
         && impact.outages().equals(above.outages())
-        && impact.recover().equals(above.recover())
+        && effects(impact, Optional.empty()).equals(effects(above, Optional.empty()))
         && (result.readings().symptoms().writesLost().isEmpty()
             || impact.writesLost().equals(Optional.of(0L)));
   }

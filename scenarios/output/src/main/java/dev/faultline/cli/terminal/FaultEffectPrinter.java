@@ -109,7 +109,7 @@ final class FaultEffectPrinter {
   private boolean areClose(FaultImpact one, FaultImpact next) {
     return isShared(one)
         && isShared(next)
-        && next.fault().from() < one.fault().spent() + FaultImpactTable.LATE_NANOS;
+        && FaultImpactAnalysis.areClose(one.fault(), next.fault());
   }
 
   private void writeLegend(List<FaultImpact> shown) {

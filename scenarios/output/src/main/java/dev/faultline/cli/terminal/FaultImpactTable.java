@@ -30,11 +30,10 @@ public final class FaultImpactTable {
   /** Marks the figures that several faults share. */
   static final String SHARED = "+";
 
-  static final String SHARED_LEGEND =
-      SHARED + " too close to another fault to tell their effects apart";
+  static final String SHARED_LEGEND = SHARED + " " + ServiceLevelFormatter.SHARED_FIGURES;
 
   private static final int SHOWN = 10;
-  static final long LATE_NANOS = 1_000_000_000;
+  private static final long LATE_NANOS = 1_000_000_000;
 
   private FaultImpactTable() {}
 

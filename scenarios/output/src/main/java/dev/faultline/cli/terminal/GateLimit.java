@@ -63,7 +63,7 @@ public record GateLimit(String check, String figure, Threshold threshold) {
 
   private String amount() {
     return threshold.unit() == Threshold.Unit.SHARE
-        ? new Share(threshold.limit()).toString().replace("%", " %")
+        ? NumberFormats.percent(new Share(threshold.limit()))
         : NumberFormats.duration((long) threshold.limit());
   }
 }

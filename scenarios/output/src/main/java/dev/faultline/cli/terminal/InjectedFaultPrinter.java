@@ -1,6 +1,5 @@
 package dev.faultline.cli.terminal;
 
-import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.simulation.RunResult;
@@ -8,8 +7,7 @@ import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.BiPredicate;
 
 /** Prints the faults that were injected, and those that had no effect. */
 public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names) {
@@ -21,9 +19,10 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
   }
 
   void writeIdle() {
-    if (!result.idleFaults().isEmpty()) {
-      idle(result.idleFaults());
-    }
+    rows.sentences(
+        "never acted",
+        AbbreviatedLists.lines(
+            result.idleFaults(), SHOWN, fault -> names.in(fault.label() + ": " + fault.why())));
   }
 
   /** Adds the row of the faults that had an effect, with only the last if there are many. */
@@ -36,27 +35,21 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
     }
   }
 
+  /** Returns the faults without the skipped ones that {@link #writeIdle} lists. */
   List<FaultSpan> faults() {
-    return result.faults().stream().filter(fault -> !isIdle(fault)).toList();
+    return faultsExcept(IdleFault::covers);
   }
 
-  /** Also leaves out those that were injected without effect, if {@link #writeIdle} lists them. */
+  /** Returns the faults without any that {@link #writeIdle} lists. */
   List<FaultSpan> withoutIdle() {
-    Set<String> idle = result.idleFaults().stream().map(IdleFault::id).collect(Collectors.toSet());
-    return faults().stream()
-        .filter(fault -> fault.hasActed() || !idle.contains(FaultRule.idOf(fault.id())))
+    return faultsExcept(IdleFault::includes);
+  }
+
+  private List<FaultSpan> faultsExcept(BiPredicate<IdleFault, FaultSpan> isLeftOut) {
+    List<IdleFault> idle = result.idleFaults();
+    return result.faults().stream()
+        .filter(fault -> idle.stream().noneMatch(each -> isLeftOut.test(each, fault)))
         .toList();
-  }
-
-  private boolean isIdle(FaultSpan fault) {
-    return result.idleFaults().stream().anyMatch(idle -> idle.covers(fault));
-  }
-
-  private void idle(List<IdleFault> faults) {
-    rows.row(
-        "never acted",
-        AbbreviatedLists.lines(
-            faults, SHOWN, fault -> names.in(fault.label() + ": " + fault.why())));
   }
 
   private void injected(List<FaultSpan> faults) {

@@ -5,6 +5,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.ShadowedLinks;
+import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +28,11 @@ final class NetworkLossFormatter {
 
   /** Returns one line, or none if the network loses nothing. */
   static List<String> of(CompletedRun run) {
-    NetworkSection network = run.scenario().network();
+    return of(run.scenario().network(), Optional.of(run.retransmits()));
+  }
+
+  /** Leaves out whether losses are retransmitted, if that is not known. */
+  static List<String> of(NetworkSection network, Optional<Boolean> retransmits) {
     List<NetworkSection.Link> links = new ShadowedLinks(network.links()).effective();
     List<String> parts = new ArrayList<>();
     Share inBursts = network.burst().map(BurstLoss::loss).orElse(Share.NONE);
@@ -39,7 +44,7 @@ final class NetworkLossFormatter {
       return List.of();
     }
     if (loses) {
-      parts.add(run.retransmits() ? "retransmitted by TCP" : "not retransmitted");
+      retransmits.ifPresent(does -> parts.add(does ? "retransmitted by TCP" : "not retransmitted"));
     }
     return List.of(String.join(", ", parts));
   }
@@ -56,7 +61,7 @@ final class NetworkLossFormatter {
     if (!most.isNone()) {
       parts.add(
           (shares.stream().allMatch(most::equals) ? "" : "up to ")
-              + most.toString().replace("%", " %")
+              + NumberFormats.percent(most)
               + (parts.isEmpty() ? " of messages " : " ")
               + fate);
     }
