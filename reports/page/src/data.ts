@@ -3,6 +3,7 @@ import type { LikelihoodData } from './likelihood/data.ts';
 import type { MeasurementsData } from './measurements/data.ts';
 import type { ImpactData, ServiceLevelData } from './service-levels/data.ts';
 import type { CallGraphData } from './services/data.ts';
+import type { ShapesData } from './shapes/data.ts';
 
 /**
  * The page's data, as `ReportPage` writes it. Times are virtual microseconds since the start of the
@@ -32,7 +33,9 @@ export type Opening =
   /** A handler threw, or never returned. */
   | 'exception'
   /** There was no violation, or its cause is unknown; the run's faults are listed. */
-  | 'faults';
+  | 'faults'
+  /** One moment of such a run. */
+  | 'moment';
 
 export interface ProblemsData {
   /** The clause that follows the verdict. */
@@ -74,10 +77,17 @@ export interface RunData {
   /** The name of the failed check; empty if none failed. */
   check: string;
   headline: string;
+  /** What the scenario shows; may be empty. */
+  about?: string;
   /** The command that replays the run. */
   replay: string;
+  /** The command that explains it, to which a moment's option is added; may be empty. */
+  explain?: string;
   opening: Opening;
   story: Story;
+  /** The key moments of a run whose story has no steps, the most telling first. */
+  moments?: MomentData[];
+  shapes?: ShapesData;
   /** Null unless a history checker found the violation. */
   anomalies?: ReportData | null;
   /** Present if the failure was forked, by `likelihood` or by a campaign. */
@@ -260,11 +270,32 @@ export interface Story {
   bars: Bar[];
   /** The intervals without progress. */
   gaps: Gap[];
+  /** The faults that are relevant to it, as indexes. */
+  faults: number[];
+  /** The subjects of shapes that it follows, as indexes into `shapeTexts`. */
+  subjects?: number[];
+}
+
+/** A part of a run with a story of its own. */
+export interface MomentData {
+  /** A noun: "fault", "election", "slowest success". */
+  kind: string;
+  title: string;
+  time: number;
+  /** The option of `explain` that selects it, which also identifies it: "--fault 2". */
+  option: string;
+  /** The index of its fault, or -1. */
+  fault: number;
+  /** Says what the story omits; may be empty. */
+  note: string;
+  story: Story;
 }
 
 export interface StoryStep {
-  /** A sentence; the page highlights node names and `values` in it. */
+  /** A short sentence; the page highlights node names and `values` in it. */
   text: string;
+  /** The same with the fields of messages and states; empty if there are none. */
+  details?: string;
   /** Its events, ascending; may be empty. The step's number is drawn at the first. */
   events: number[];
   time: number;
@@ -321,8 +352,7 @@ export interface FaultData {
   exits?: number[];
   /** The event in which it began; 0 when none is known. */
   event: number;
-  /** Whether the fault is relevant to the story. */
-  inStory: boolean;
+
   /** Sentences on what it destroyed: "n2 discarded 3 unsynced disk writes". */
   effects: string[];
   /** The reason why it was skipped; usually empty. */
@@ -334,6 +364,8 @@ export interface FaultData {
 export interface LeaderData {
   node: number;
   term: number;
+  /** What it does, to follow its name: "leads term 3". */
+  role: string;
   from: number;
   to: number;
 }
@@ -452,6 +484,10 @@ export interface Details {
   held: { event: number[]; time: number[]; why: string[] };
   /** The descriptions and results of operations, by their index in `operations`. */
   operations: { place: number[]; text: string[]; result: string[] };
+  /** The subjects and the texts of cells in `shapes`. */
+  shapeTexts?: string[];
+  /** A story for each operation, if the run has few. */
+  operationStories?: MomentData[];
   /** The effective scenario, as YAML. */
   scenario: string;
 }

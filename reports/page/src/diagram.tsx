@@ -9,8 +9,10 @@ import { useKept } from './kept.ts';
 import { Legend } from './legend.tsx';
 import { useNarrow } from './narrow.ts';
 import { Overview } from './overview.tsx';
+import { Zoom } from './panels/charts/index.tsx';
 import { count } from './panels/words.ts';
 import type { Run } from './run.ts';
+import { Shapes } from './shapes/index.tsx';
 import { allEvents, Slider, storyEvents } from './slider.tsx';
 import { States } from './states.tsx';
 import { hasOverview, initialEnd, isUnderLoad } from './under-load.ts';
@@ -23,14 +25,20 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
   const { printing } = useAppearance();
   const hasStory = data.story.events.length > 0;
   const hasLoad = hasOverview(data);
-  const withoutStory =
-    isUnderLoad(data) || (hasLoad && data.opening === 'faults') ? 'load' : 'whole';
+  const isWithoutViolation = data.opening === 'faults' || data.opening === 'moment';
+  const withoutStory = isUnderLoad(data) || (hasLoad && isWithoutViolation) ? 'load' : 'whole';
   const initial = hasStory && data.opening !== 'faults' ? 'story' : withoutStory;
   const offered = { anomalies: data.anomalies, story: hasStory, load: hasLoad, whole: true };
-  const [shown, show] = useKept<keyof typeof offered>('diagram', (saved) => {
-    if (saved && offered[saved]) return saved;
+  const [wanted, show] = useKept<keyof typeof offered>('diagram', (saved) => {
+    if (saved && Object.hasOwn(offered, saved) && offered[saved]) return saved;
     return data.anomalies ? 'anomalies' : initial;
   });
+  const shown = offered[wanted] ? wanted : initial;
+  const moment = useRef(view.moment);
+  useEffect(() => {
+    if (view.moment !== moment.current) show(initial);
+    moment.current = view.moment;
+  }, [view.moment]);
   // The anomalies show no events, so selecting one switches to the diagram.
   const selected = useRef(view.event);
   useEffect(() => {
@@ -77,7 +85,8 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
             )}
             {hasStory && (
               <button type="button" aria-pressed={shown === 'story'} onClick={() => show('story')}>
-                What led to it <span class="faint">{story.count} events</span>
+                {data.opening === 'moment' ? 'Steps' : 'What led to it'}{' '}
+                <span class="faint">{story.count} events</span>
               </button>
             )}
             {hasLoad && (
@@ -91,6 +100,7 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
           </fieldset>
         )}
         {hasScene && <Legend data={data} rows={rows} scene={scene} />}
+        {shown === 'load' && <Zoom end={data.end} view={view} />}
       </div>
       {shown === 'anomalies' && data.anomalies && <Report report={data.anomalies} />}
       {shown === 'load' && <Overview run={run} view={view} fitted={!vertical && !printing} />}
@@ -99,11 +109,18 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
           <div class="scene">
             <Picture run={run} scene={scene} view={view} vertical={vertical} />
             {/* A program exposes no state. */}
-            {!run.logs && (
+            {!run.logs && !(run.shapes && isWithoutViolation) && (
               <States {...{ run, before, rows }} event={view.event} apart={vertical || printing} />
             )}
           </div>
-          <Slider run={run} view={view} events={events} />
+          <Shapes run={run} event={view.event} ofStory={!whole} />
+          <Slider
+            key={view.moment + shown}
+            run={run}
+            view={view}
+            events={events}
+            isStory={!whole}
+          />
         </>
       )}
     </>

@@ -19,7 +19,7 @@ export function eventText(run: Run, event: number, description = whatHappened(ru
 export function whatHappened(run: Run, event: number): string {
   const row = run.row(event);
   if (row < 0) return '';
-  const { steps, data, details } = run;
+  const { steps, data } = run;
   const { marks, bars } = data.story;
   const fault = faultAction(run, row);
   if (fault !== '') return fault;
@@ -27,10 +27,24 @@ export function whatHappened(run: Run, event: number): string {
   const mark = marked.find((each) => each.culprit) ?? marked[0];
   const bar = bars.find((each) => eventOf(run, each) === event);
   const node = data.nodes[mark?.node ?? steps.node[row]]?.name ?? '';
-  const fact = mark?.words ?? (bar && barText(bar)) ?? details.facts.words[run.factsOf(event)[0]];
+  const fact = mark?.words ?? (bar && barText(bar)) ?? factOf(run, event);
   const type = data.names[steps.type[row]];
   const kind = KINDS[steps.kind[row]];
-  return `${node} ${fact ?? programAction(run, row) ?? (kind === 'message' ? `received ${type}` : type || kind)}`;
+  const actions: Partial<Record<typeof kind, string>> = {
+    message: `received ${type}`,
+    timer: `ran the timer '${type}'`,
+    sync: 'completed a sync',
+    operation: `began ${type}`,
+    start: 'started',
+  };
+  return `${node} ${fact ?? programAction(run, row) ?? actions[kind] ?? (type || kind)}`;
+}
+
+/** Returns the fact of an event that its step states, or else its first. */
+function factOf(run: Run, event: number): string | undefined {
+  const facts = run.factsOf(event).map((index) => run.details.facts.words[index]);
+  const step = run.data.story.steps.find(({ events }) => events.includes(event));
+  return facts.find((words) => step?.text.includes(words)) ?? facts[0];
 }
 
 /** Describes the events that differ in a program: it has one timer, and syncs one file at a time. */

@@ -1,7 +1,41 @@
 import { useCallback, useRef, useState } from 'preact/hooks';
+import { addressOf, selectionsIn } from './address.ts';
 
 /** What the user has selected in the run on display, by the name of the state. */
 const kept = new Map<string, unknown>();
+
+let onChange = () => {};
+
+/** Browsers limit how often a page may change its address. */
+const ADDRESS_DELAY_MILLIS = 150;
+
+/**
+ * Takes the selections from the page's address, and keeps them there, so that a link shows the same.
+ *
+ * @param reopen renders the page anew, after the user has changed the address
+ */
+export function keepInAddress(reopen: () => void): void {
+  const read = () => {
+    kept.clear();
+    for (const [name, value] of selectionsIn(location.hash)) kept.set(name, value);
+  };
+  let timer = 0;
+  onChange = () => {
+    clearTimeout(timer);
+    timer = window.setTimeout(
+      () => history.replaceState(null, '', addressOf(kept) || location.href.split('#')[0]),
+      ADDRESS_DELAY_MILLIS,
+    );
+  };
+  read();
+  addEventListener('hashchange', () => {
+    // A link to a section has no selections, and must not drop them.
+    if (location.hash !== '' && !location.hash.includes('=')) return onChange();
+    clearTimeout(timer);
+    read();
+    reopen();
+  });
+}
 
 /**
  * Like `useState`, but what the user sets outlives the component, so that `--watch` can show the
@@ -21,6 +55,7 @@ export function useKept<State, Saved = State>(
   const set = useCallback(
     (next: State) => {
       kept.set(name, latest.current(next));
+      onChange();
       setState(next);
     },
     [name],

@@ -35,7 +35,7 @@ export function Legend(props: { data: RunData; rows: Row[]; scene: Scene }) {
               <path d="M0 4H16" />
               <path d={role === 'lost' ? 'M17 1l6 6m0-6l-6 6' : 'M23 4l-7-3v6z'} class="end" />
             </svg>
-            {text}
+            {role === 'cause' && data.opening === 'moment' ? 'message' : text}
           </span>
         ),
       )}

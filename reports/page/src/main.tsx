@@ -4,6 +4,7 @@ import type { HistoryPageData } from './anomalies/data.ts';
 import { HistoryPage } from './anomalies/history-page.tsx';
 import { App } from './app.tsx';
 import type { PageData } from './data.ts';
+import { keepInAddress } from './kept.ts';
 import type { WatchPageData } from './watch/data.ts';
 import { Watch } from './watch/index.tsx';
 
@@ -12,5 +13,13 @@ const page: PageData | HistoryPageData | WatchPageData = JSON.parse(
 );
 const root = document.createElement('div');
 document.body.append(root);
-if ('watch' in page) render(<Watch />, root);
-else render('history' in page ? <HistoryPage page={page} /> : <App page={page} />, root);
+if ('watch' in page) {
+  render(<Watch />, root);
+} else if ('history' in page) {
+  render(<HistoryPage page={page} />, root);
+} else {
+  let openings = 0;
+  const open = () => render(<App key={openings++} page={page} />, root);
+  keepInAddress(open);
+  open();
+}

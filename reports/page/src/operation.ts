@@ -1,5 +1,6 @@
 import type { Bar } from './data.ts';
-import { after, type Run } from './run.ts';
+import type { Run } from './run.ts';
+import { after } from './table.ts';
 
 /** Returns the event that ended a bar's operation, or its first event if it never ended. */
 export function eventOf({ operations }: Run, bar: Bar): number {

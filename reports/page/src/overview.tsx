@@ -1,6 +1,7 @@
 import { useMemo, useRef } from 'preact/hooks';
 import { StepNumbers } from './diagram/numbers.tsx';
 import { useSize } from './diagram/size.ts';
+import { operationOption } from './moments/find.ts';
 import type { Chart } from './panels/charts/chart.ts';
 import { overviewOf } from './panels/charts/index.tsx';
 import { LEFT_MARGIN, Plot, RIGHT_MARGIN } from './panels/charts/plot.tsx';
@@ -27,6 +28,14 @@ export function Overview({ run, view, fitted }: { run: Run; view: View; fitted: 
     ({ time }) =>
       start + ((Math.min(time, last) - view.from) / (view.to - view.from)) * (end - start),
   );
+  // A point of the latency chart stands for an operation.
+  const choose = (event: number) => {
+    const [operation] = run.operationsOf(event);
+    const fault = run.data.moments?.find((each) => run.data.faults[each.fault]?.event === event);
+    if (operation !== undefined) view.tell(operationOption(operation));
+    else if (fault) view.tell(fault.option);
+    else view.choose(event);
+  };
   return (
     <div ref={container} class="overview">
       {width > 0 && (
@@ -37,7 +46,7 @@ export function Overview({ run, view, fitted }: { run: Run; view: View; fitted: 
           <Plot
             key={index}
             {...{ run, chart, view, width }}
-            choose={view.choose}
+            choose={choose}
             last={index === charts.length - 1}
           />
         ))}

@@ -1,7 +1,9 @@
-import { type Details, LOST, OPERATIONS, type RunData, STATES, STEPS } from './data.ts';
+import { type Details, LOST, OPERATIONS, type RunData, STATES, STEPS, type Story } from './data.ts';
 import type { NodeLogsData } from './node-logs/data.ts';
 import { NodeStates, type State } from './node-states.ts';
-import { type Table, unpack, unpackJson } from './table.ts';
+import { SHAPE_COLUMNS } from './shapes/data.ts';
+import { ShapeHistory } from './shapes/history.ts';
+import { after, type Table, unpack, unpackJson } from './table.ts';
 
 /** A decompressed run, with lookups for the content, cause and effects of each event. */
 export class Run {
@@ -19,19 +21,30 @@ export class Run {
     private readonly states: NodeStates,
     readonly details: Details,
     readonly logs: NodeLogsData | null,
+    /** Null if the system draws no state. */
+    readonly shapes: ShapeHistory | null,
   ) {}
 
   static async load(data: RunData): Promise<Run> {
-    const [steps, lost, operations, changes, details, logs] = await Promise.all([
+    const [steps, lost, operations, changes, details, logs, drawn] = await Promise.all([
       unpack(data.steps, STEPS),
       unpack(data.lost, LOST),
       unpack(data.operations, OPERATIONS),
       unpack(data.states, STATES),
       unpackJson<Details>(data.details),
       data.nodeLogs ? unpackJson<NodeLogsData>(data.nodeLogs) : null,
+      data.shapes?.changes.rows ? unpack(data.shapes.changes, SHAPE_COLUMNS) : null,
     ]);
     const states = new NodeStates(data, changes, details.stateTexts);
-    return new Run(data, steps, lost, operations, states, details, logs);
+    const shapes = drawn && new ShapeHistory(drawn, details.shapeTexts ?? []);
+    return new Run(data, steps, lost, operations, states, details, logs, shapes);
+  }
+
+  /** Returns the same run with the story of a moment. */
+  telling(story: Story): Run {
+    const { steps, lost, operations, states, details, logs, shapes } = this;
+    const data: RunData = { ...this.data, story, opening: 'moment' };
+    return new Run(data, steps, lost, operations, states, details, logs, shapes);
   }
 
   /** Returns the row of an event, or -1 if it was omitted. */
@@ -153,21 +166,6 @@ export class Run {
     if (this.row(event) < 0 && this.row(event + 1) < 0) return undefined;
     return this.states.after(after(this.states.table.event, event));
   }
-}
-
-/** Binary search: returns how many of the ascending values are at most the bound. */
-export function after(values: ArrayLike<number>, bound: number): number {
-  let low = 0;
-  let high = values.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (values[middle] <= bound) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  return low;
 }
 
 /** Maps each non-zero value to its indexes. */

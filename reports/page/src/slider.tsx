@@ -1,20 +1,46 @@
-import { useLayoutEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { eventText } from './event-text.ts';
 import type { Run } from './run.ts';
 import type { View } from './view.ts';
 
-/** A slider that steps through events; the arrow keys also move it. */
-export function Slider({ run, view, events }: { run: Run; view: View; events: Events }) {
+/** How long playback shows each event, in milliseconds, however much virtual time passes. */
+const STORY_MILLIS = 600;
+const RUN_MILLIS = 150;
+
+/** A slider that steps or plays through events, also with the arrow keys and `p`. */
+export function Slider(props: { run: Run; view: View; events: Events; isStory: boolean }) {
+  const { run, view, events, isStory } = props;
   const index = Math.max(0, events.until(view.event));
   const last = events.count - 1;
   const go = (to: number) => view.choose(events.at(Math.max(0, Math.min(last, to))));
+  const [isPlaying, setPlaying] = useState(false);
+  const hasPlayed = useRef(false);
+  const toggle = () => {
+    // A story opens at its key event, but is played from its beginning.
+    if (!isPlaying && (index === last || (isStory && !hasPlayed.current))) go(0);
+    hasPlayed.current = true;
+    setPlaying(!isPlaying);
+  };
+  useEffect(() => {
+    if (!isPlaying) return;
+    if (index === last) return setPlaying(false);
+    const timer = setTimeout(() => go(index + 1), isStory ? STORY_MILLIS : RUN_MILLIS);
+    return () => clearTimeout(timer);
+  }, [isPlaying, index]);
+  const step = (to: number) => {
+    hasPlayed.current = true;
+    setPlaying(false);
+    go(to);
+  };
   // A layout effect, because a key press may follow a click before the browser has painted.
   useLayoutEffect(() => {
     const pressed = (event: KeyboardEvent) => {
-      const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-      if (!step || event.altKey || event.ctrlKey || event.metaKey || wantsArrows(event)) return;
+      if (event.altKey || event.ctrlKey || event.metaKey) return;
+      const distance = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+      if (event.key === 'p' && !isTyping(event)) toggle();
+      if (!distance || wantsArrows(event)) return;
       event.preventDefault();
-      go(index + step);
+      step(index + distance);
     };
     document.addEventListener('keydown', pressed);
     return () => document.removeEventListener('keydown', pressed);
@@ -22,11 +48,14 @@ export function Slider({ run, view, events }: { run: Run; view: View; events: Ev
   const text = eventText(run, view.event, view.said);
   return (
     <div class="slider">
+      <button type="button" class="play" title="Key p" aria-keyshortcuts="p" onClick={toggle}>
+        {isPlaying ? 'Pause' : 'Play'}
+      </button>
       <button
         type="button"
         aria-label="Event before"
         disabled={index === 0}
-        onClick={() => go(index - 1)}
+        onClick={() => step(index - 1)}
       >
         ‹
       </button>
@@ -37,13 +66,13 @@ export function Slider({ run, view, events }: { run: Run; view: View; events: Ev
         min={0}
         max={last}
         value={index}
-        onInput={(event) => go(Number(event.currentTarget.value))}
+        onInput={(event) => step(Number(event.currentTarget.value))}
       />
       <button
         type="button"
         aria-label="Next event"
         disabled={index === last}
-        onClick={() => go(index + 1)}
+        onClick={() => step(index + 1)}
       >
         ›
       </button>
@@ -62,7 +91,9 @@ export interface Events {
 
 /** Returns the events of the story and of its faults. */
 export function storyEvents({ data }: Run): Events {
-  const faults = data.faults.filter((fault) => fault.inStory && !fault.skipped && fault.event > 0);
+  const faults = data.story.faults
+    .map((index) => data.faults[index])
+    .filter((fault) => !fault.skipped && fault.event > 0);
   const events = [...new Set([...data.story.events, ...faults.map((fault) => fault.event)])];
   events.sort((a, b) => a - b);
   return {
@@ -78,6 +109,10 @@ export function allEvents(run: Run): Events {
     at: (index) => run.steps.event[index],
     until: (event) => run.rowUntil(event),
   };
+}
+
+function isTyping({ target }: KeyboardEvent): boolean {
+  return (target as Element).closest('input:not([type=range]), select, textarea') !== null;
 }
 
 /** Returns whether the focused element already uses the arrow keys. */

@@ -1,17 +1,19 @@
-import type { RunData } from './data.ts';
+import type { MomentData, RunData } from './data.ts';
 import { Diagnostics } from './diagnostics.tsx';
-import { FaultList } from './fault-list.tsx';
 import { MeasuredRows } from './measurements/rows.tsx';
 import { MeasuredValues } from './measurements/values.tsx';
+import { Moments } from './moments/list.tsx';
 import { Stacks } from './node-logs/stacks.tsx';
 import { sentence } from './panels/words.ts';
 import { Rows } from './service-levels/rows.tsx';
-import { clock, unbroken } from './time.ts';
+import { Steps } from './steps.tsx';
+import { unbroken } from './time.ts';
 import type { View } from './view.ts';
 import { Words } from './words.tsx';
 
-/** The story's text, in numbered steps. */
-export function StoryText({ data, view }: { data: RunData; view: View }) {
+/** The text of the first screen: a violation in numbered steps, or else the run's key moments. */
+export function StoryText(props: { data: RunData; moment?: MomentData; view: View }) {
+  const { data, moment, view } = props;
   const { story, nodes } = data;
   const highlighted = (text: string) => <Words text={text} nodes={nodes} values={story.values} />;
   // The anomalies beside the story have the details.
@@ -26,16 +28,22 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
   return (
     <section class="story" aria-label="What happened">
       <h1 class={headline.length > 90 ? 'long' : ''}>{highlighted(unbroken(headline))}</h1>
+      {data.opening === 'faults' && data.about && <p class="about">{data.about}</p>}
+      <Moments data={data} selected={moment} view={view} />
       {data.opening === 'faults' ? (
         <>
           <Rows of={[...(data.serviceLevels?.summary ?? []), ...highlights]} />
           <Diagnostics run={data} />
           {data.measurements && <MeasuredRows of={data.measurements} />}
           {data.measurements && <MeasuredValues of={data.measurements} />}
-          <FaultList data={data} view={view} />
         </>
       ) : (
-        <Steps data={data} view={view} />
+        !moment && <Steps data={data} view={view} />
+      )}
+      {data.likelihood?.passing && (
+        <p class="passes">
+          <a href="#passing">The run passes</a> <bdi>{data.likelihood.passing.change}</bdi>.
+        </p>
       )}
       {data.reason && (
         <p class="reason">
@@ -46,6 +54,9 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
       {data.opening !== 'faults' && <Diagnostics run={data} />}
       {data.stack &&
         (data.nodeLogs ? <Stacks text={data.stack} /> : <pre class="stack">{data.stack}</pre>)}
+      {data.opening !== 'faults' && data.about && (
+        <p class="note">{`The scenario: ${data.about}`}</p>
+      )}
       {data.notes.map((note) => (
         <p key={note} class="note">
           {note}
@@ -54,29 +65,5 @@ export function StoryText({ data, view }: { data: RunData; view: View }) {
       {data.measurements && data.opening !== 'faults' && <MeasuredRows of={data.measurements} />}
       {data.measurements && data.opening !== 'faults' && <MeasuredValues of={data.measurements} />}
     </section>
-  );
-}
-
-function Steps({ data, view }: { data: RunData; view: View }) {
-  const { story, nodes } = data;
-  return (
-    <ol>
-      {story.steps.map((step, index) => (
-        <li key={index}>
-          <button
-            type="button"
-            class={step.culprit ? 'step culprit' : 'step'}
-            aria-current={step.events.includes(view.event) ? 'step' : undefined}
-            onClick={() => view.choose(step.events[0] ?? view.event)}
-          >
-            <span class="number">{index + 1}</span>
-            <span>
-              <time class="faint">{`${clock(step.time)}\u00a0s `}</time>
-              <Words text={step.text} nodes={nodes} values={story.values} />
-            </span>
-          </button>
-        </li>
-      ))}
-    </ol>
   );
 }

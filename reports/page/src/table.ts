@@ -66,3 +66,18 @@ function readColumn(bytes: Uint8Array, from: number, values: Float64Array): numb
   }
   return at;
 }
+
+/** Binary search: returns how many of the ascending values are at most the bound. */
+export function after(values: ArrayLike<number>, bound: number): number {
+  let low = 0;
+  let high = values.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (values[middle] <= bound) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
+  }
+  return low;
+}

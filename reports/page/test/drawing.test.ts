@@ -55,7 +55,7 @@ test('the faults of the story are among its events', async () => {
   data.story.events = data.story.events.filter((event) => event !== cut);
   const events = storyEvents(await Run.load(data));
   assert.equal(events.at(events.until(cut)), cut);
-  data.faults[0].inStory = false;
+  data.story.faults = [];
   const without = storyEvents(await Run.load(data));
   assert.notEqual(without.at(without.until(cut)), cut);
 });

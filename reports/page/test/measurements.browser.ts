@@ -9,7 +9,6 @@ const axes = { xLabel: '', xTicks: [], yTicks: [] };
 const measurements: MeasurementsData = {
   rows: [],
   until: 0,
-  leadership: 'leads term',
   lostOperations: 'lost',
   values: [
     { name: 'move time', text: '>= 2 s', caveat: 'unfinished' },

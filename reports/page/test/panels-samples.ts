@@ -102,6 +102,7 @@ export function sampleRun(operations: number, change: Partial<RunData> = {}): Ru
       contradiction: '',
       bars: [],
       gaps: [],
+      faults: [],
     },
     reason: '',
     stack: '',
@@ -120,8 +121,8 @@ export function sampleRun(operations: number, change: Partial<RunData> = {}): Ru
       }),
     ],
     leaders: [
-      { node: all.node('n1'), term: 1, from: 20_000, to: half },
-      { node: all.node('n3'), term: 3, from: election.time, to: end },
+      { node: all.node('n1'), term: 1, role: 'leads term 1', from: 20_000, to: half },
+      { node: all.node('n3'), term: 3, role: 'leads term 3', from: election.time, to: end },
     ],
     levels: [
       {

@@ -264,7 +264,6 @@ export function fault(
     from,
     to,
     event: 0,
-    inStory: true,
     effects: [],
     skipped: '',
     ...more,

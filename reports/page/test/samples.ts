@@ -1,4 +1,4 @@
-import type { FaultData, LeaderData, PageData, RunData } from '../src/data.ts';
+import type { FaultData, LeaderData, PageData, RunData, Story } from '../src/data.ts';
 import { FIGURES, fault, Recording } from './recording.ts';
 
 /** Pages as the program writes them, one for each opening, for tests and for looking at. */
@@ -30,7 +30,10 @@ function page(title: string, ...runs: RunData[]): PageData {
   return { format: 1, program: 'Faultline 0.0.0', title, runs };
 }
 
-function run(of: Partial<RunData> & ReturnType<Recording['finish']>): RunData {
+type Sample = Partial<Omit<RunData, 'story'>> & { story?: Omit<Story, 'faults'> & Partial<Story> };
+
+/** Unless a story says otherwise, all faults are relevant to it. */
+function run(of: Sample & ReturnType<Recording['finish']>): RunData {
   return {
     label: of.scenario ?? '',
     scenario: 'sample',
@@ -41,17 +44,6 @@ function run(of: Partial<RunData> & ReturnType<Recording['finish']>): RunData {
     headline: '',
     replay: `./faultline run scenarios/library/raft/${of.scenario ?? 'sample'}.yaml --seed ${of.seed ?? 1}`,
     opening: 'facts',
-    story: {
-      steps: [],
-      events: [],
-      lanes: [],
-      subject: '',
-      values: [],
-      marks: [],
-      contradiction: '',
-      bars: [],
-      gaps: [],
-    },
     reason: '',
     stack: '',
     figures: FIGURES,
@@ -71,6 +63,19 @@ function run(of: Partial<RunData> & ReturnType<Recording['finish']>): RunData {
     coverage: [['Appended', 412]],
     measured: of.end,
     ...of,
+    story: {
+      steps: [],
+      events: [],
+      lanes: [],
+      subject: '',
+      values: [],
+      marks: [],
+      contradiction: '',
+      bars: [],
+      gaps: [],
+      faults: of.story ? [...(of.faults ?? []).keys()] : [],
+      ...of.story,
+    },
   };
 }
 
@@ -138,8 +143,8 @@ function contradictingFacts(): RunData {
     events.map((each) => each.event).sort((a, b) => a - b);
   const node = (name: string) => all.node(name);
   const leaders: LeaderData[] = [
-    { node: node('n3'), term: 1, from: lead.time, to: packed.end },
-    { node: node('n5'), term: 3, from: vote.time, to: packed.end },
+    { node: node('n3'), term: 1, role: 'leads term 1', from: lead.time, to: packed.end },
+    { node: node('n5'), term: 3, role: 'leads term 3', from: vote.time, to: packed.end },
   ];
   return run({
     ...packed,
@@ -284,7 +289,7 @@ function contradictingOperations(): RunData {
     headline: 'c3 read k1 as absent after c2 had read c1-4',
     reason: 'Once somebody has seen a value, nobody may see an older one.',
     opening: 'operations',
-    leaders: [{ node: node('n1'), term: 1, from: at(1), to: packed.end }],
+    leaders: [{ node: node('n1'), term: 1, role: 'leads term 1', from: at(1), to: packed.end }],
     story: {
       steps: [
         {
@@ -363,7 +368,9 @@ function outage(): RunData {
     reason: 'Three of five servers could reach each other, which is enough to go on.',
     opening: 'outage',
     measured: 18 * SECOND,
-    leaders: [{ node: node('n2'), term: 1, from: 0.1 * SECOND, to: 4 * SECOND }],
+    leaders: [
+      { node: node('n2'), term: 1, role: 'leads term 1', from: 0.1 * SECOND, to: 4 * SECOND },
+    ],
     faults: [
       fault(
         'partition',
@@ -447,7 +454,7 @@ function exception(): RunData {
       frame('RaftNode.receive', 142),
       '\tat dev.faultline.node.Machine.handle(Machine.java:310)',
     ].join('\n'),
-    leaders: [{ node: node('n1'), term: 1, from: 0, to: packed.end }],
+    leaders: [{ node: node('n1'), term: 1, role: 'leads term 1', from: 0, to: packed.end }],
     story: {
       steps: [
         {
@@ -548,7 +555,6 @@ function passing(): RunData {
         to,
         {
           sides: cut ? [[victim], others] : [],
-          inStory: false,
           skipped: place === 13 ? 'n2 was down already' : '',
         },
       ),
@@ -565,8 +571,8 @@ function passing(): RunData {
     opening: 'faults',
     measured: 55 * SECOND,
     leaders: [
-      { node: all.node('n1'), term: 1, from: 0.1 * SECOND, to: 21 * SECOND },
-      { node: all.node('n4'), term: 2, from: 22 * SECOND, to: until },
+      { node: all.node('n1'), term: 1, role: 'leads term 1', from: 0.1 * SECOND, to: 21 * SECOND },
+      { node: all.node('n4'), term: 2, role: 'leads term 2', from: 22 * SECOND, to: until },
     ],
     faults,
   });
@@ -593,6 +599,7 @@ function large(events: number): RunData {
     leaders: Array.from({ length: 60 }, (_, place) => ({
       node: servers[place % 5],
       term: place + 1,
+      role: `leads term ${place + 1}`,
       from: place * 10 * SECOND,
       to: (place * 10 + 9) * SECOND,
     })),
@@ -603,12 +610,10 @@ function large(events: number): RunData {
         [servers[place % 5]],
         (place * 10 + 9) * SECOND,
         (place * 10 + 12) * SECOND,
-        {
-          inStory: false,
-        },
       ),
     ),
     story: {
+      faults: [],
       steps: [
         {
           text: 'n1 applied entry 9000 of term 59.',

@@ -40,7 +40,6 @@ const measurements: MeasurementsData = {
   ],
   plots: [],
   until: END,
-  leadership: 'leads the first partition in epoch',
   lostOperations: 'unserved',
 };
 
@@ -57,7 +56,9 @@ test('a section has its rows, and charts that describe what is pointed at', asyn
     write(
       samplePage(20, {
         measurements,
-        leaders: [{ node: 0, term: 0, from: 0, to: END }],
+        leaders: [
+          { node: 0, term: 0, role: 'leads the first partition in epoch 0', from: 0, to: END },
+        ],
         measured: END,
         end: END,
       }),

@@ -6,7 +6,7 @@ import { clock } from '../time.ts';
 import type { View } from '../view.ts';
 import { Canvas } from './canvas.tsx';
 import { frameOf } from './frame.ts';
-import { useGestures } from './gestures.ts';
+import { MIN_RANGE, useGestures } from './gestures.ts';
 import { measureOf } from './measure.ts';
 import { nearestEvent, placeIn } from './nearest.ts';
 import { StepNumbers } from './numbers.tsx';
@@ -50,6 +50,19 @@ export function FullRunDiagram(props: { run: Run; scene: Scene; view: View; vert
     rows,
   );
   const moment = run.steps.time[run.rowUntil(view.event)] ?? 0;
+  const centre = (time: number, range: number) => {
+    const length = Math.min(run.data.end, Math.max(MIN_RANGE, range));
+    const first = Math.max(0, Math.min(time - length / 2, run.data.end - length));
+    gestures.show(first, first + length);
+  };
+  const isInView = from <= moment && moment <= to;
+  const zoom = (factor: number) =>
+    centre(isInView ? moment : (from + to) / 2, (to - from) / factor);
+  const followed = useRef(view.event);
+  useEffect(() => {
+    if (view.event !== followed.current && !isInView) centre(moment, to - from);
+    followed.current = view.event;
+  }, [view.event]);
   const paint = useCallback(
     (pen: Pen) => {
       const seconds = scaleLinear([from / 1e6, to / 1e6], [start, end]);
@@ -77,9 +90,9 @@ export function FullRunDiagram(props: { run: Run; scene: Scene; view: View; vert
           const keys: Record<string, () => void> = {
             ArrowLeft: () => gestures.move(-0.2),
             ArrowRight: () => gestures.move(0.2),
-            '+': () => gestures.scale(1.5),
-            '=': () => gestures.scale(1.5),
-            '-': () => gestures.scale(1 / 1.5),
+            '+': () => zoom(1.5),
+            '=': () => zoom(1.5),
+            '-': () => zoom(1 / 1.5),
             '0': () => gestures.show(0, run.data.end),
           };
           if (!(event.key in keys) || event.ctrlKey || event.metaKey) return;
@@ -118,10 +131,10 @@ export function FullRunDiagram(props: { run: Run; scene: Scene; view: View; vert
         )}
       </section>
       <div class="zoom">
-        <button type="button" aria-label="Zoom in" onClick={() => gestures.scale(2)}>
+        <button type="button" aria-label="Zoom in" onClick={() => zoom(2)}>
           +
         </button>
-        <button type="button" aria-label="Zoom out" onClick={() => gestures.scale(0.5)}>
+        <button type="button" aria-label="Zoom out" onClick={() => zoom(0.5)}>
           −
         </button>
         <button type="button" aria-label="Whole run" onClick={() => gestures.show(0, run.data.end)}>

@@ -4,7 +4,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 
 /** The shortest visible time range, in microseconds. */
-const MIN_RANGE = 200;
+export const MIN_RANGE = 200;
 
 /** The time axis that gestures pan and zoom. */
 export interface Axis {
@@ -17,8 +17,7 @@ export interface Axis {
 
 export interface Gestures {
   show(from: number, to: number): void;
-  /** Zooms in for a factor above 1, and out for one below. */
-  scale(factor: number): void;
+
   /** Pans by a fraction of the visible range. */
   move(share: number): void;
 }
@@ -79,7 +78,7 @@ export function useGestures(
           const transform = zoomIdentity.translate(vertical ? 0 : shift, vertical ? shift : 0);
           select(target).call(zooming.transform, transform.scale(scale));
         }),
-      scale: (factor) => act((zooming, target) => select(target).call(zooming.scaleBy, factor)),
+
       move: (share) =>
         act((zooming, target) => {
           const pixels = (-share * (end - start)) / zoomTransform(target).k;

@@ -1,3 +1,4 @@
+import { eventOfStep } from '../moments/find.ts';
 import type { Run } from '../run.ts';
 import { clock } from '../time.ts';
 import type { View } from '../view.ts';
@@ -47,7 +48,7 @@ export function StepNumbers(props: {
           aria-pressed={step.events.includes(view.event)}
           onClick={(event) => {
             event.stopPropagation();
-            view.choose(step.events[0] ?? view.event);
+            view.choose(eventOfStep(step, run.data) ?? view.event);
           }}
         >
           {index + 1}

@@ -32,7 +32,6 @@ export function paintStory(pen: Pen, data: RunData, layout: StoryLayout, moment:
   paintMarks(pen, marks);
   paintDowntimes(pen, downtimes, space);
   paintGaps(pen, frame, data, space);
-  // Marks say more than the types of messages, and need the room.
-  if (marks.length === 0) paintArrowLabels(pen, frame, scene.arrows, space);
+  paintArrowLabels(pen, frame, scene.arrows, space);
   paintContradiction(pen, contradiction);
 }

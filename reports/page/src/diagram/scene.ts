@@ -57,7 +57,8 @@ export function sceneOf(run: Run): Scene {
     const from = { node: run.steps.node[cause], time: timeOf(cause) };
     const to = { node: run.steps.node[row], time: timeOf(row) };
     // A story of operations includes every reply of a quorum, though only the last is a cause.
-    const role = chain.has(row) || run.data.opening === 'operations' ? 'cause' : 'context';
+    const role =
+      chain.has(row) || ['operations', 'moment'].includes(run.data.opening) ? 'cause' : 'context';
     const label = run.data.names[run.steps.type[row]];
     return [{ event: run.steps.event[row], from, to, label, role }];
   });
@@ -76,9 +77,9 @@ export function sceneOf(run: Run): Scene {
   ];
   const from = times.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   const to = times.reduce((a, b) => Math.max(a, b), 0);
-  const faults = run.data.faults.filter(
-    (fault) => fault.inStory && fault.from <= to && fault.to >= from,
-  );
+  const faults = story.faults
+    .map((index) => run.data.faults[index])
+    .filter((fault) => fault.from <= to && fault.to >= from);
   const downtimes = downtimesOf(faults)
     .filter(({ node, from: time }) => shown.has(node) && time >= from)
     .map(({ node, from: time, event }) => ({ event, node, time, marks: [], downtime: true }));

@@ -1,4 +1,5 @@
 import { useCallback, useMemo, useRef } from 'preact/hooks';
+import { KINDS } from '../data.ts';
 import type { Run } from '../run.ts';
 import type { View } from '../view.ts';
 import { Canvas } from './canvas.tsx';
@@ -28,7 +29,9 @@ export function StoryPicture(props: { run: Run; scene: Scene; view: View; vertic
     [run, layout, vertical],
   );
   const row = run.row(view.event);
-  const moment = spotOf(scene, view.event)?.time;
+  // A sync shares the point of the handler that asked for it.
+  const asked = KINDS[run.steps.kind[row]] === 'sync' ? run.steps.event[run.causeRow(row)] : 0;
+  const moment = (spotOf(scene, view.event) ?? spotOf(scene, asked))?.time;
   const time = moment ?? run.steps.time[row] ?? run.data.end;
   const paint = useCallback(
     (pen: Pen) => layout && paintStory(pen, run.data, layout, time),

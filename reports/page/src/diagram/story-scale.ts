@@ -42,6 +42,8 @@ function levelsOf(story: Story): { mark(mark: Mark): boolean; bar(bar: Bar): boo
 
 /** Factors that shrink the preferred spacing; the second list is the last resort. */
 const SPACING_FACTORS = [1, 0.6, 0.35];
+/** Without marks, the labels of arrows need the room that idle time would get. */
+const WIDER_FACTORS = [3, 2, 1.4];
 const FALLBACK_FACTORS = [0.2, 0.1, 0.05];
 
 /**
@@ -60,16 +62,19 @@ export function storyScale(
   for (const [level, { mark: labelled, bar }] of levels.entries()) {
     for (const close of level === levels.length - 1
       ? [...SPACING_FACTORS, ...FALLBACK_FACTORS]
-      : SPACING_FACTORS) {
+      : [
+          ...(story.marks.length === 0 && !measure.vertical ? WIDER_FACTORS : []),
+          ...SPACING_FACTORS,
+        ]) {
       const sizeOf = (spot: LanePoint) =>
-        spotSize(spot, measure, labelled) * (spot.marks.some(labelled) ? 1 : close);
+        spotSize(spot, measure, labelled) * (spot.marks.some(labelled) ? 1 : Math.min(1, close));
       const halves = new Map(moments.map((moment) => [moment, EDGE]));
       for (const spot of scene.spots) {
         const half = sizeOf(spot) / 2 + EDGE;
         halves.set(spot.time, Math.max(half, halves.get(spot.time) ?? 0));
       }
       const distances = [
-        ...pointDistances(scene.spots, sizeOf, close),
+        ...pointDistances(scene.spots, sizeOf, Math.min(1, close)),
         ...numberDistances(story, scene, close),
         ...scene.arrows.map(({ from, to }) => ({
           from: from.time,
@@ -149,7 +154,7 @@ function numberDistances(story: Story, scene: Scene, close: number): MinDistance
     .sort((a, b) => a - b);
   return times
     .slice(1)
-    .map((time, place) => ({ from: times[place], to: time, pixels: NUMBER * close }));
+    .map((time, place) => ({ from: times[place], to: time, pixels: NUMBER * Math.min(1, close) }));
 }
 
 /** Returns the time at which a step's number is drawn: that of its first event's point. */

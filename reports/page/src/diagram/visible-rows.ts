@@ -1,5 +1,5 @@
 import type { Run } from '../run.ts';
-import { after } from '../run.ts';
+import { after } from '../table.ts';
 
 /** Up to this many events are drawn individually; more would be unreadable and slow. */
 const MAX_INDIVIDUAL_EVENTS = 600;

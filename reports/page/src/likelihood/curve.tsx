@@ -1,50 +1,25 @@
 import './likelihood.css';
 import { useRef } from 'preact/hooks';
 import { useSize } from '../diagram/size.ts';
-import type { View } from '../view.ts';
+
 import type { LikelihoodData, PointData } from './data.ts';
-import { place, share, shareText, timeText } from './text.ts';
+import { place, share, shareText } from './text.ts';
 
 const HEIGHT = 74;
-const [LEFT, RIGHT, TOP, BOTTOM] = [44, 26, 9, 58];
-const LABEL_WIDTH = 64;
+const [LEFT, RIGHT, TOP, BOTTOM] = [44, 36, 9, 58];
+const LABEL_WIDTH = 84;
 
-/** The share of failing forks after each measured event; a click selects the event. */
-export function Curve({ of, view }: { of: LikelihoodData; view: View }) {
-  const { curve, jumps } = of;
-  const main = [...jumps].sort(
-    (one, other) =>
-      share(other.after) - share(other.before) - (share(one.after) - share(one.before)),
-  )[0];
-  const shown = jumps.find((jump) => jump.after.event === view.event) ?? main;
-  return (
-    <div class="likelihood">
-      <p>
-        <a href="#likelihood">Likelihood of failure</a>{' '}
-        {shown ? (
-          <button type="button" class="main" onClick={() => view.choose(shown.after.event)}>
-            {`${shareText(shown.before)} → ${shareText(shown.after)} ${place(shown.after)}: `}
-            <bdi>{shown.text}</bdi>
-          </button>
-        ) : (
-          <span>{of.remarks.join(' ')}</span>
-        )}
-      </p>
-      {curve.length > 1 && <Plot of={of} view={view} />}
-      {of.passing && (
-        <p>
-          <a href="#passing">Nearest passing run</a> <bdi>{of.passing.change}</bdi>
-        </p>
-      )}
-    </div>
-  );
+interface Props {
+  of: LikelihoodData;
+  event: number;
+  choose(event: number): void;
 }
 
 /**
- * The measured points are evenly spaced. The search adds most of them around the jumps, which an
- * axis of time or of events would squeeze into a few pixels.
+ * The share of failing forks after each measured event; a click selects the event. The points are
+ * evenly spaced: the search adds most around the jumps, which an axis of time would squeeze together.
  */
-function Plot({ of: { curve, jumps }, view }: { of: LikelihoodData; view: View }) {
+export function Curve({ of: { curve, jumps }, event, choose }: Props) {
   const container = useRef<HTMLDivElement>(null);
   const [width] = useSize(container);
   const spacing = (width - LEFT - RIGHT) / (curve.length - 1);
@@ -54,7 +29,7 @@ function Plot({ of: { curve, jumps }, view }: { of: LikelihoodData; view: View }
     curve.map((point, index) => `${x(index)},${y(value(point))}`);
   const band = [...path(({ high }) => high), ...path(({ low }) => low).reverse()];
   const labelled = Math.ceil(LABEL_WIDTH / spacing);
-  const cursor = x(position(curve, view.event));
+  const cursor = x(position(curve, event));
   return (
     <div ref={container} class="likelihood-plot" style={{ height: `${HEIGHT}px` }}>
       {width > 0 && (
@@ -73,7 +48,7 @@ function Plot({ of: { curve, jumps }, view }: { of: LikelihoodData; view: View }
               (point, index) =>
                 (curve.length - 1 - index) % labelled === 0 && (
                   <text key={point.event} x={x(index)} y={HEIGHT - 2} text-anchor="middle">
-                    {timeText(point.timeNanos)}
+                    {`event ${point.event}`}
                   </text>
                 ),
             )}
@@ -88,8 +63,8 @@ function Plot({ of: { curve, jumps }, view }: { of: LikelihoodData; view: View }
                 style={{ left: `${x(index)}px`, top: `${y(share(point))}px` }}
                 title={label}
                 aria-label={label}
-                aria-pressed={point.event === view.event}
-                onClick={() => view.choose(Math.max(1, point.event))}
+                aria-pressed={point.event === event}
+                onClick={() => choose(Math.max(1, point.event))}
               />
             );
           })}

@@ -1,4 +1,5 @@
 import type { RunData } from '../data.ts';
+import { Curve } from './curve.tsx';
 import type { LikelihoodData, PassingData, StepData } from './data.ts';
 import { place, shareText, timeText } from './text.ts';
 
@@ -8,13 +9,14 @@ interface Props {
 }
 
 /** The jumps of the likelihood, and the failing run beside the nearest passing one. */
-export function LikelihoodPanel({ data, choose }: Props) {
+export function LikelihoodPanel({ data, event, choose }: Props & { event: number }) {
   const { likelihood } = data;
   if (!likelihood) return null;
   return (
     <>
       <section aria-labelledby="likelihood">
         <h2 id="likelihood">Likelihood of failure</h2>
+        {likelihood.curve.length > 1 && <Curve of={likelihood} event={event} choose={choose} />}
         <Jumps of={likelihood} choose={choose} />
         {likelihood.remarks.map((remark) => (
           <p key={remark}>{remark}</p>

@@ -1,7 +1,7 @@
 import type { RunData } from '../data.ts';
 import type { Chart } from '../panels/charts/chart.ts';
 import type { PlotArea } from '../panels/charts/plot-area.ts';
-import { after } from '../run.ts';
+import { after } from '../table.ts';
 import type { SeriesData, TimelineData } from './data.ts';
 import { statesChart } from './states.ts';
 import { timelineChart } from './timeline.ts';

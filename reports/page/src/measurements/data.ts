@@ -14,8 +14,6 @@ export interface MeasurementsData {
   plots: PlotData[];
   /** Until when the charts have something to show; 0 if the system does not say. */
   until: number;
-  /** What a leader does, before the number of its term. */
-  leadership: string;
   /** The word for operations that did not succeed. */
   lostOperations: string;
 }

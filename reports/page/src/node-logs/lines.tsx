@@ -1,7 +1,8 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { eventText } from '../event-text.ts';
 import { moment, nodeName } from '../panels/words.ts';
-import { after, type Run } from '../run.ts';
+import type { Run } from '../run.ts';
+import { after } from '../table.ts';
 import type { NodeLogsData } from './data.ts';
 
 /** Lines wrap, so their heights are unknown; this many are rendered on each side of the anchor. */

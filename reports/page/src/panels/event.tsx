@@ -1,5 +1,6 @@
 import type { FaultData } from '../data.ts';
 import { faultOf } from '../event-text.ts';
+import { operationOption } from '../moments/find.ts';
 import type { Run } from '../run.ts';
 import { duration } from '../time.ts';
 import { type Choose, EventLink, Find, LongList, type Search } from './links.tsx';
@@ -28,10 +29,12 @@ interface Props {
 
 interface ChosenProps extends Props {
   search: Search;
+  /** Shows the story that an option selects. */
+  tell(option: string): void;
 }
 
 /** Shows the selected event: what was handled, its cause and its effects. */
-export function ChosenEvent({ run, event, choose, search }: ChosenProps) {
+export function ChosenEvent({ run, event, choose, search, tell }: ChosenProps) {
   const row = run.row(event);
   return (
     <>
@@ -39,13 +42,19 @@ export function ChosenEvent({ run, event, choose, search }: ChosenProps) {
       {row < 0 ? (
         <p class="faint">{`This page does not have event ${event}.`}</p>
       ) : (
-        <Contents key={event} run={run} row={row} choose={choose} search={search} />
+        <Contents key={event} {...{ run, row, choose, search, tell }} />
       )}
     </>
   );
 }
 
-function Contents({ run, row, choose, search }: Omit<ChosenProps, 'event'> & { row: number }) {
+function Contents({
+  run,
+  row,
+  choose,
+  search,
+  tell,
+}: Omit<ChosenProps, 'event'> & { row: number }) {
   const { steps } = run;
   const event = steps.event[row];
   const content = run.contentOf(event);
@@ -54,9 +63,9 @@ function Contents({ run, row, choose, search }: Omit<ChosenProps, 'event'> & { r
   const isFault = kindOf(run, row).startsWith('fault');
   return (
     <>
-      <h3>
+      <h2 class="event-title">
         <b>{actor(run, row)}</b> <bdi>{action(run, row)}</bdi>
-      </h3>
+      </h2>
       <p class="faint">{`event ${event} · ${moment(steps.time[row])} s`}</p>
       {!run.hasDetails(event) && (
         <p class="faint">The facts, content and delays of this event were not kept.</p>
@@ -85,7 +94,7 @@ function Contents({ run, row, choose, search }: Omit<ChosenProps, 'event'> & { r
           </Part>
         ))}
         <FaultEffects fault={faultOf(run, row)} />
-        <Operations run={run} event={event} choose={choose} />
+        <Operations {...{ run, event, choose, tell }} />
         {content !== '' && (
           <Part name={kindOf(run, row) === 'message' ? 'Message' : 'Content'}>
             <Content text={content} />
@@ -163,7 +172,7 @@ function FaultEffects({ fault }: { fault?: FaultData }) {
 }
 
 /** Shows the client operations that began or ended in this event. */
-function Operations({ run, event, choose }: Props) {
+function Operations({ run, event, choose, tell }: Props & Pick<ChosenProps, 'tell'>) {
   const { operations } = run;
   return (
     <>
@@ -184,6 +193,9 @@ function Operations({ run, event, choose }: Props) {
                 </>
               )}
             </p>
+            <button type="button" class="event-link" onClick={() => tell(operationOption(index))}>
+              Show its steps
+            </button>
             {other >= 0 && (
               <button
                 type="button"

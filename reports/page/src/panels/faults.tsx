@@ -18,6 +18,8 @@ export function Faults({ run, show }: Props) {
     ...fault,
     to: Math.min(fault.to, run.data.end),
   }));
+  // The first screen has the impact of those.
+  const isKeyMoment = (index: number) => run.data.moments?.some(({ fault }) => fault === index);
   const hasPhases = faults.some(({ impact }) => impact?.phases.length);
   const omitsPhases = faults.some(({ impact }) => impact?.omitsPhases);
   return (
@@ -48,7 +50,7 @@ export function Faults({ run, show }: Props) {
                   <bdi>{fault.skipped}</bdi>
                 </p>
               )}
-              {consequences(fault).map((effect) => (
+              {(isKeyMoment(index) ? [] : consequences(fault)).map((effect) => (
                 <p key={effect}>
                   <bdi>{effect}</bdi>
                 </p>

@@ -7,7 +7,7 @@ import type { Run } from '../run.ts';
 import { Availability } from '../service-levels/rows.tsx';
 import { Services } from '../services/index.tsx';
 import type { View } from '../view.ts';
-import { Charts, chartsOf } from './charts/index.tsx';
+import { Charts, chartsBesideOverview } from './charts/index.tsx';
 import { Checks } from './checks.tsx';
 import { Coverage } from './coverage.tsx';
 import { ChosenEvent } from './event.tsx';
@@ -56,7 +56,11 @@ function All({ run, view, program = '' }: Props) {
     reveal(events.current);
     events.current?.focus({ preventScroll: true });
   }, []);
-  const charts = useMemo(() => chartsOf(run), [run]);
+  const tell = useCallback((option: string) => {
+    latest.current.tell(option);
+    scrollTo(0, 0);
+  }, []);
+  const charts = useMemo(() => chartsBesideOverview(run), [run]);
   useKeys(run, latest, choose);
   const callGraph = run.data.families?.callGraph;
   return (
@@ -77,17 +81,23 @@ function All({ run, view, program = '' }: Props) {
       )}
       {useMemo(
         () => (
-          <LikelihoodPanel data={run.data} choose={choose} />
+          <LikelihoodPanel data={run.data} event={view.event} choose={choose} />
         ),
-        [run, choose],
+        [run, view.event, choose],
       )}
       <div class="inspector">
         <section ref={chosen} id="chosen" class="chosen" aria-label="Chosen event">
           {useMemo(
             () => (
-              <ChosenEvent run={run} event={view.event} choose={choose} search={search} />
+              <ChosenEvent
+                run={run}
+                event={view.event}
+                choose={choose}
+                search={search}
+                tell={tell}
+              />
             ),
-            [run, view.event, choose, search],
+            [run, view.event, choose, search, tell],
           )}
         </section>
         <section ref={events} id="events" class="events" aria-label="All events" tabIndex={-1}>
@@ -116,7 +126,12 @@ function All({ run, view, program = '' }: Props) {
         return (
           <>
             <Summary text={run.data.summary?.text} />
-            {run.data.serviceLevels && <Availability levels={run.data.serviceLevels} />}
+            {run.data.serviceLevels && (
+              <Availability
+                levels={run.data.serviceLevels}
+                hasSummary={run.data.opening === 'faults'}
+              />
+            )}
             <Faults run={run} show={show} />
             <div class="columns">
               <Checks data={run.data} />

@@ -1,6 +1,7 @@
 import { type FaultData, KINDS, type RunData } from '../data.ts';
 import { faultText } from '../event-text.ts';
-import { after, type Run } from '../run.ts';
+import type { Run } from '../run.ts';
+import { after } from '../table.ts';
 import { action, kindOf, lostMessage } from './words.ts';
 
 /** A filter for the event table. */

@@ -1,10 +1,16 @@
+import { useKeptOpen } from '../kept.ts';
+
 /** Shows the summary that the terminal prints. */
 export function Summary({ text = '' }: { text?: string }) {
+  const disclosure = useKeptOpen('summary');
   if (text === '') return null;
   return (
     <section aria-labelledby="summary">
       <h2 id="summary">Summary</h2>
-      <pre class="summary-text">{text}</pre>
+      <details {...disclosure}>
+        <summary>As the terminal prints it</summary>
+        <pre class="summary-text">{text}</pre>
+      </details>
     </section>
   );
 }

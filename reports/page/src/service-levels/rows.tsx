@@ -28,12 +28,20 @@ export function Rows({ of: rows }: { of: RowData[] }) {
   );
 }
 
-/** The section with the latency objective, the outages and the reasons for losses. */
-export function Availability({ levels }: { levels: ServiceLevelData }) {
+/**
+ * The section with the latency objective, the outages and the reasons for losses.
+ *
+ * @param hasSummary whether the first screen has the main figures
+ */
+export function Availability(props: { levels: ServiceLevelData; hasSummary: boolean }) {
+  const { levels, hasSummary } = props;
+  const others = levels.summary.filter(
+    ({ name }) => !levels.details.some((row) => row.name === name),
+  );
   return (
     <section aria-labelledby="availability">
       <h2 id="availability">Availability</h2>
-      <Rows of={levels.details} />
+      <Rows of={hasSummary ? levels.details : [...others, ...levels.details]} />
     </section>
   );
 }

@@ -1,5 +1,5 @@
 import type { GaugeData } from '../../data.ts';
-import { after } from '../../run.ts';
+import { after } from '../../table.ts';
 import { count } from '../words.ts';
 import type { Chart } from './chart.ts';
 

@@ -6,7 +6,7 @@ import { MeasuredPlot } from '../../measurements/plot.tsx';
 import type { Run } from '../../run.ts';
 import { outageCharts } from '../../service-levels/charts.ts';
 import { serviceCharts } from '../../services/charts.ts';
-import { isImpaired } from '../../under-load.ts';
+import { hasOverview, isImpaired } from '../../under-load.ts';
 import type { View } from '../../view.ts';
 import type { Choose } from '../links.tsx';
 import { moment } from '../words.ts';
@@ -48,6 +48,16 @@ export function chartsOf(run: Run): Chart[] {
     ...serviceCharts(run.data, MAX_LANES),
     ...lanes,
   ];
+}
+
+/** Returns the charts that the first screen does not have, or only in part. */
+export function chartsBesideOverview(run: Run): Chart[] {
+  const all = chartsOf(run);
+  if (!hasOverview(run.data)) return all;
+  const first = overviewOf(run);
+  return all.filter(
+    (chart) => !first.some(({ title, height }) => title === chart.title && height === chart.height),
+  );
 }
 
 /** Returns the few charts that best show what clients observed. */
@@ -131,7 +141,7 @@ export function Charts({
     () =>
       charts.length === 0 && !run.data.measurements?.plots.length ? null : (
         <section ref={container} class="charts" aria-labelledby="charts">
-          <h2 id="charts">Charts</h2>
+          <h2 id="charts">{hasOverview(run.data) ? 'More charts' : 'Charts'}</h2>
           <Zoom end={run.data.end} view={drawn} />
           {width > 0 &&
             charts.map((chart, index) => (
@@ -171,7 +181,7 @@ function useInView(element: { current: HTMLElement | null }): boolean {
 }
 
 /** Zoom buttons, for users who cannot drag with a mouse. */
-function Zoom({ end, view }: { end: number; view: View }) {
+export function Zoom({ end, view }: { end: number; view: View }) {
   const { from, to } = view;
   const whole = from <= 0 && to >= end;
   const scale = (factor: number) => () => {

@@ -23,9 +23,9 @@ const LOW = 7;
 
 /** Charts the leaders, the active faults, the warm-up and the recovery phase as lanes. */
 export function lanesChart(run: Run): Chart | null {
-  const leaders = run.data.leaders.map(({ node, term, from, to }): Span => {
+  const leaders = run.data.leaders.map(({ node, role, from, to }): Span => {
     const short = nodeName(run, node);
-    const text = `${short} ${leadership(run, term)}`;
+    const text = `${short} ${role}`;
     return { from, to, text, short, event: 0, light: true };
   });
   const faults = run.data.faults
@@ -66,14 +66,6 @@ export function lanesChart(run: Run): Chart | null {
       return lane.find((span) => area.x(span.from) - 3 <= x && x <= area.x(span.to) + 3);
     },
   };
-}
-
-const LEADS_TERM = 'leads term';
-
-function leadership({ data }: Run, term: number): string {
-  const words = data.measurements?.leadership ?? LEADS_TERM;
-  // Term 0 means that a system has no terms, unless it names them itself, as Kafka does its epochs.
-  return term === 0 && words === LEADS_TERM ? 'leads' : `${words} ${term}`;
 }
 
 /** Returns the end and the name of the time before the figures count. */

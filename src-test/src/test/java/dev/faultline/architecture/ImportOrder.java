@@ -45,6 +45,7 @@ record ImportOrder(String root, List<Rank> ranks) {
             tools("standin"),
             core("values", "random"),
             core("trace"),
+            core("stateview"),
             core("recording", "callgraph", "diagnostic"),
             core("engine"),
             core("clock", "disk", "network", "work"),

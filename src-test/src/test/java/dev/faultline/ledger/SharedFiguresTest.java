@@ -2,8 +2,6 @@ package dev.faultline.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.OutageExtent;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,48 +105,5 @@ class SharedFiguresTest {
 
     assertThat(run.completed().result().violations().getFirst().message())
         .contains("or one close to it");
-  }
-
-  @Test
-  void aCrashThatProlongsAnOutageIsChargedWithWhatItAdds() {
-    String scenario =
-        """
-        seed: 2
-        duration: 10s
-        system: { protocol: raft, nodes: 3 }
-        workload: { clients: 4, rate: 50/s, timeout: 100ms, open: unlimited }
-        faults: [{ at: 3s, for: 20ms, crash: { target: all } }%s]
-        """;
-    Run alone = Run.of(scenario.formatted(""));
-    Run both = Run.of(scenario.formatted(", { at: 3030ms, for: 1s, crash: { target: n1 } }"));
-
-    assertThat(both.json().at("/faults/0/lost").asLong())
-        .isGreaterThan(10)
-        .isEqualTo(alone.json().at("/faults/0/lost").asLong());
-    List<FaultImpact> impacts = both.completed().result().impacts();
-    long first = alone.completed().result().impacts().getFirst().outageNanos();
-    long total =
-        OutageExtent.of(
-                both.completed().result().availability().outages(),
-                both.completed().result().traffic().serviceLevels())
-            .nanos();
-    assertThat(total).isGreaterThan(first);
-    assertThat(impacts).extracting(FaultImpact::outageNanos).containsExactly(first, total - first);
-  }
-
-  @Test
-  void theOutageOfOneShardDoesNotHideThatOfAnother() {
-    String scenario =
-        """
-        duration: 12s
-        system: { protocol: two-phase-commit, nodes: 5 }
-        workload: { clients: 8, rate: 200/s, timeout: 100ms, open: unlimited, keys: { count: 5000, distribution: uniform } }
-        faults:
-          - { at: 2s, for: 8s, crash: { target: n4 } }
-          - { at: 4s, for: 2s, crash: { target: n5 } }
-        """;
-
-    assertThat(Run.of(scenario).completed().result().impacts().getLast().outageNanos())
-        .isBetween(1_800_000_000L, 2_500_000_000L);
   }
 }

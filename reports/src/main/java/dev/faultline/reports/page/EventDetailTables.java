@@ -28,7 +28,11 @@ record EventDetailTables(
   /** The number of most recent operations whose descriptions the page keeps. */
   private static final int MAX_OPERATIONS = 5_000;
 
-  Details details(List<String> stateTexts, String scenario) {
+  Details details(
+      List<String> stateTexts,
+      List<String> shapeTexts,
+      List<ReportPageData.MomentData> operationStories,
+      String scenario) {
     return new Details(
         selection.detailedRanges(),
         facts(),
@@ -36,6 +40,8 @@ record EventDetailTables(
         stateTexts,
         held(),
         operations(),
+        shapeTexts,
+        operationStories,
         scenario);
   }
 

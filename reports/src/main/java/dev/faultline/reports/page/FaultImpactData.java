@@ -4,6 +4,7 @@ import static dev.faultline.reports.page.ServiceLevelData.percent;
 
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.metrics.AddedOutage;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
@@ -12,7 +13,6 @@ import dev.faultline.metrics.FaultPhases.Phase;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.ServiceLevelFormatter;
-import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
@@ -83,7 +83,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
                 ", ",
                 Stream.of(
                         percent(share) + " served",
-                        outage(impact, levels),
+                        outage(impact, result),
                         time("detected", impact.detect()),
                         recovery(impact, levels),
                         count(FaultImpactAnalysis.slow(impact, result.ending()), "slow"),
@@ -109,21 +109,16 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
     return impact.overlaps() ? "overlaps another fault" : "";
   }
 
-  private static String outage(FaultImpact impact, ServiceLevels levels) {
+  private static String outage(FaultImpact impact, RunResult result) {
     if (impact.outages().isEmpty()) {
       return "";
     }
-    OutageExtent extent = OutageExtent.of(impact.outages(), levels);
-    boolean isOne =
-        OutageGroup.of(
-                    levels.outages(
-                        impact.outages().getFirst().from(), impact.outages().getLast().to()))
-                .size()
-            == 1;
-    String share = (isOne ? "" : "a mean of ") + extent.shareInWords();
+    AddedOutage added = FaultImpactAnalysis.outage(impact, result.ending());
+    OutageExtent extent = added.extent();
+    String share = (added.hasSeveralParts() ? "a mean of " : "") + extent.shareInWords();
     return NumberFormats.duration(extent.nanos())
         + " of "
-        + wholeOutage(impact, extent, levels)
+        + wholeOutage(impact, extent, result.traffic().serviceLevels())
         + (extent.isPartial() ? " for " + share + " of the load" : "");
   }
 

@@ -22,7 +22,6 @@ record MeasurementsData(
     List<Timeline> timelines,
     List<Plot> plots,
     long until,
-    String leadership,
     String lostOperations) {
   /** The size of the page's palette. */
   private static final int COLORS = 6;
@@ -83,7 +82,6 @@ record MeasurementsData(
                 panels.bars().stream().map(MeasurementsData::bars))
             .toList(),
         micros(charts.stream().mapToLong(MetricReportSection.Chart::until).max().orElse(0)),
-        measured.word(MetricReportSection.Term.LEADERSHIP),
         measured.word(MetricReportSection.Term.LOST_OPERATIONS));
   }
 

@@ -61,6 +61,10 @@ final class NodeIndex {
     return indexes.getOrDefault(node, 0);
   }
 
+  boolean has(NodeId node) {
+    return indexes.containsKey(node);
+  }
+
   List<Integer> of(List<NodeId> several) {
     return several.stream().map(this::of).toList();
   }

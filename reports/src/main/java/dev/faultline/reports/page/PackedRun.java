@@ -28,7 +28,7 @@ public record PackedRun(String program, String json) {
   public static PackedRun ofFinding(PageRun run, int share) {
     return switch (run.story().opening()) {
       case FACTS, OPERATIONS, EXCEPTION -> of(run, share, false);
-      case OUTAGE, LOAD, FAULTS -> of(run, share);
+      case OUTAGE, LOAD, FAULTS, MOMENT -> of(run, share);
     };
   }
 

@@ -13,17 +13,18 @@ import java.util.stream.Stream;
 
 /**
  * Selects the events of a long run that fit on the report page. It always keeps the events of the
- * run's explanation (its {@link Story}), the last events, and the events that follow each of the
- * first faults.
+ * run's {@link Story stories}, the last events, and the events that follow each of the first
+ * faults.
  */
 final class PageEventSelector {
   /** The most events that are kept with their time, node, type and cause. */
   private static final int MAX_EVENTS = 250_000;
 
-  /**
-   * The number of most recent events that are kept with their details, such as message contents.
-   */
+  /** Up to this many events, all are kept with their details, such as message contents. */
   private static final int MAX_DETAILED_EVENTS = 20_000;
+
+  /** A longer run has details for its stories, and for this many of its last events. */
+  private static final int LAST_DETAILED_EVENTS = 8_000;
 
   /** The number of events kept after each fault, to show its effect. */
   private static final int EVENTS_AFTER_FAULT = 100;
@@ -39,15 +40,22 @@ final class PageEventSelector {
   private final String afterFaults;
 
   /** Selects the events of one of {@code share} runs, which share the page's size budget. */
-  PageEventSelector(Recording recording, Story story, List<FaultSpan> faults, int share) {
+  PageEventSelector(Recording recording, List<Story> stories, List<FaultSpan> faults, int share) {
     this.steps = Math.min(MAX_EVENTS / share, recording.steps().size());
     this.onlyLast = recording.steps().size() <= MAX_EVENTS && recording.forgotten() > 0;
-    this.detailed = Math.min(MAX_DETAILED_EVENTS / share, steps);
+    this.detailed =
+        Math.min(
+            (steps <= MAX_DETAILED_EVENTS ? MAX_DETAILED_EVENTS : LAST_DETAILED_EVENTS) / share,
+            steps);
     this.total = recording.events();
-    story.picture().events().forEach(event -> pinned.set(event.intValue()));
-    story.steps().forEach(step -> step.events().forEach(event -> pinned.set(event.intValue())));
+    for (Story story : stories) {
+      story.picture().events().forEach(event -> pinned.set(event.intValue()));
+      story.steps().forEach(step -> step.events().forEach(event -> pinned.set(event.intValue())));
+    }
     List<Long> begun =
-        Stream.concat(story.picture().faults().stream(), faults.stream())
+        Stream.concat(
+                stories.stream().flatMap(story -> story.picture().faults().stream()),
+                faults.stream())
             .distinct()
             .map(fault -> FaultStartEventFinder.of(recording, fault))
             .filter(event -> event > 0)
@@ -99,7 +107,7 @@ final class PageEventSelector {
               + ".");
     }
     String texts =
-        "Message contents and fact descriptions are kept for the explanation, for "
+        "Message contents and fact descriptions are kept for the stories, for "
             + afterFaults
             + ", and for the last "
             + NumberFormats.count(detailed)
@@ -109,7 +117,7 @@ final class PageEventSelector {
             + NumberFormats.count(total)
             + " events the last "
             + NumberFormats.count(steps)
-            + " are kept, the explanation, and "
+            + " are kept, the stories, and "
             + afterFaults
             + ".";
     return total <= steps ? List.of(texts) : List.of(events, texts);

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param label its name in the run selector
  * @param program name and version of the program that ran it
  * @param scenario the name of the scenario
+ * @param about what the scenario shows; may be empty
  * @param expected how the result compares with the expectation: {@code "as expected"}; may be empty
  * @param replay the command that replays it
  * @param scenarioText the effective scenario, as YAML
@@ -33,6 +34,7 @@ public record PageRun(
     String label,
     String program,
     String scenario,
+    String about,
     String expected,
     String replay,
     String scenarioText,
@@ -59,6 +61,7 @@ public record PageRun(
         label,
         program,
         scenario,
+        "",
         expected,
         replay,
         scenarioText,
@@ -79,6 +82,7 @@ public record PageRun(
         other,
         program,
         scenario,
+        about,
         expected,
         replay,
         scenarioText,

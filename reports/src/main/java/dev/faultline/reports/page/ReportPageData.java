@@ -31,9 +31,13 @@ public record ReportPageData(int format, String program, String title) {
       Optional<ModelScope> scope,
       String check,
       String headline,
+      String about,
       String replay,
+      String explain,
       String opening,
       StoryData story,
+      List<MomentData> moments,
+      Shapes shapes,
       Optional<HistoryReportView> anomalies,
       String reason,
       String stack,
@@ -79,9 +83,24 @@ public record ReportPageData(int format, String program, String title) {
       List<Mark> marks,
       String contradiction,
       List<Bar> bars,
-      List<Gap> gaps) {}
+      List<Gap> gaps,
+      List<Integer> faults,
+      List<Integer> subjects) {}
 
-  record Step(String text, List<Long> events, long time, boolean culprit) {}
+  record MomentData(
+      String kind,
+      String title,
+      long time,
+      String option,
+      int fault,
+      String note,
+      StoryData story) {}
+
+  record Shapes(List<ShapeData> all, Packed changes) {}
+
+  record ShapeData(String kind, String title, List<String> labels, List<String> fields) {}
+
+  record Step(String text, String details, List<Long> events, long time, boolean culprit) {}
 
   record Mark(long event, int node, String label, int value, boolean culprit, String words) {}
 
@@ -99,12 +118,11 @@ public record ReportPageData(int format, String program, String title) {
       long to,
       List<Long> exits,
       long event,
-      boolean inStory,
       List<String> effects,
       String skipped,
       Optional<FaultImpactData> impact) {}
 
-  record Leader(int node, long term, long from, long to) {}
+  record Leader(int node, long term, String role, long from, long to) {}
 
   record Level(String name, List<List<Long>> changes) {}
 
@@ -118,6 +136,8 @@ public record ReportPageData(int format, String program, String title) {
       List<String> stateTexts,
       Held held,
       Operations operations,
+      List<String> shapeTexts,
+      List<MomentData> operationStories,
       String scenario) {}
 
   record Facts(List<Long> event, List<Integer> node, List<Integer> type, List<String> words) {}

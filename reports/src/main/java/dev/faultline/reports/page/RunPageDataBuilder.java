@@ -8,7 +8,6 @@ import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.fault.EffectKind;
-import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.LeaderSpan;
@@ -23,8 +22,11 @@ import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.CrashDataLossDescriber;
+import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.ExplainCommandLine;
 import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.FaultStartEventFinder;
+import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.NodeLogExcerpt;
 import dev.faultline.reports.story.PartitionSideFinder;
 import dev.faultline.reports.story.RestartTimeFinder;
@@ -32,12 +34,14 @@ import dev.faultline.reports.story.Story;
 import dev.faultline.servicelevel.StartUp;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.trace.Leadership;
+import dev.faultline.trace.TraceEntry.Reported;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -81,7 +85,17 @@ final class RunPageDataBuilder {
 
   private ReportPageData.Run data(int share, ParallelTasks tasks) {
     boolean showsFigures = hasServiceLevels && !account.hasSchedule();
-    PageEventSelector selection = new PageEventSelector(recording, story, result.faults(), share);
+    DrawnState state = DrawnState.of(account);
+    ShapeTable shapes = new ShapeTable(state.drawing(), nodes);
+    Task<Packed> shapeChanges = tasks.start(shapes.columns()::packed);
+    PageMoments moments = PageMoments.of(run, state);
+    StoryDataBuilder stories = new StoryDataBuilder(run, nodes, shapes);
+    PageEventSelector selection =
+        new PageEventSelector(
+            recording,
+            Stream.concat(Stream.of(story), moments.key().stream().map(Moment::story)).toList(),
+            result.faults(),
+            share);
     EventTables tables = new EventTables(recording, nodes, names);
     Task<Packed> steps = tasks.start(tables.steps(selection)::packed);
     Task<Packed> lost = tasks.start(tables.lost()::packed);
@@ -91,7 +105,11 @@ final class RunPageDataBuilder {
     Task<Packed> states = tasks.start(stateTable.columns()::packed);
     ReportPageData.Details texts =
         new EventDetailTables(account, selection, nodes, names)
-            .details(stateTable.texts(), run.scenarioText());
+            .details(
+                stateTable.texts(),
+                shapes.texts(),
+                moments.operations().stream().map(stories::of).toList(),
+                run.scenarioText());
     Task<String> details = tasks.start(() -> Packed.deflatedJson(texts));
     return new ReportPageData.Run(
         run.label(),
@@ -106,20 +124,24 @@ final class RunPageDataBuilder {
         run.scope(),
         account.violation().map(Violation::check).orElse(""),
         story.headline(),
+        run.about(),
         run.replay(),
+        ExplainCommandLine.of(run.replay()),
         word(story.opening()),
-        storyData(),
+        stories.of(story, List.of()),
+        moments.key().stream().map(stories::of).toList(),
+        new ReportPageData.Shapes(shapes.shapes(), shapeChanges.get()),
         account.violation().flatMap(HistoryReportView::of),
         story.reason(),
         story.stack(),
-        notes(selection),
+        Stream.concat(notes(selection).stream(), state.note().stream()).toList(),
         account.hasSchedule(),
         figures(),
         hasServiceLevels ? run.summary().get() : TerminalSummary.NONE,
         showsFigures ? ServiceLevelData.ifAny(result) : Optional.empty(),
         nodes.nodes(),
         faults(showsFigures ? FaultImpactData.of(result) : Map.of()),
-        leaders().stream().map(this::leader).toList(),
+        leaders(),
         ChartedGauges.of(result).stream().map(RunPageDataBuilder::level).toList(),
         WindowedMetricsData.of(result, run.limits(), showsFigures),
         familyData(share),
@@ -166,15 +188,28 @@ final class RunPageDataBuilder {
     return data;
   }
 
-  private List<LeaderSpan> leaders() {
-    return recording.skippedFacts() == 0
-        ? LeadershipIntervalFinder.of(recording, recorded)
-        : result.leaders();
-  }
-
-  private ReportPageData.Leader leader(LeaderSpan span) {
-    return new ReportPageData.Leader(
-        nodes.of(span.node()), span.term(), micros(span.from()), micros(span.to()));
+  private List<ReportPageData.Leader> leaders() {
+    Map<List<?>, String> roles = new HashMap<>();
+    for (List<Reported> facts : List.of(recording.rareSkippedFacts(), recording.facts())) {
+      for (Reported fact : facts) {
+        if (fact.fact() instanceof Leadership leadership) {
+          roles.put(List.of(fact.node(), leadership.term()), leadership.role());
+        }
+      }
+    }
+    List<LeaderSpan> spans =
+        recording.skippedFacts() == 0
+            ? LeadershipIntervalFinder.of(recording, recorded)
+            : result.leaders();
+    return spans.stream()
+        .map(span ->
+            new ReportPageData.Leader(
+                nodes.of(span.node()),
+                span.term(),
+                roles.getOrDefault(List.of(span.node(), span.term()), "leads"),
+                micros(span.from()),
+                micros(span.to())))
+        .toList();
   }
 
   private List<String> notes(PageEventSelector selection) {
@@ -209,57 +244,14 @@ final class RunPageDataBuilder {
         micros(result.traffic().serviceLevels().startUp().map(StartUp::until).orElse(0L)));
   }
 
-  private ReportPageData.StoryData storyData() {
-    Story.Picture picture = story.picture();
-    return new ReportPageData.StoryData(
-        story.steps().stream()
-            .map(step ->
-                new ReportPageData.Step(
-                    step.text(), step.events(), micros(step.time()), step.culprit()))
-            .toList(),
-        List.copyOf(picture.events()),
-        nodes.of(picture.nodes()),
-        picture.subject(),
-        picture.values(),
-        picture.marks().stream().map(this::mark).toList(),
-        picture.contradiction(),
-        picture.operations().stream().map(this::bar).toList(),
-        picture.gaps().stream()
-            .map(gap -> new ReportPageData.Gap(micros(gap.from()), micros(gap.to()), gap.text()))
-            .toList());
-  }
-
-  private ReportPageData.Mark mark(Story.Mark mark) {
-    return new ReportPageData.Mark(
-        mark.event(),
-        nodes.of(mark.node()),
-        mark.value(),
-        story.picture().values().indexOf(mark.value()),
-        mark.culprit(),
-        run.names().in(mark.words()));
-  }
-
-  private ReportPageData.Bar bar(Story.Bar bar) {
-    return new ReportPageData.Bar(
-        nodes.of(bar.operation().client()),
-        micros(bar.operation().invoked()),
-        micros(bar.operation().completed()),
-        account.barText(bar.operation()),
-        EventDetailTables.result(bar.operation()),
-        HistoryReportView.outcome(bar.operation()),
-        bar.culprit());
-  }
-
   private List<ReportPageData.Fault> faults(Map<FaultSpan, FaultImpactData> impacts) {
-    Set<FaultSpan> pictured = Set.copyOf(story.picture().faults());
+
     return result.faults().stream()
-        .map(fault ->
-            fault(fault, pictured.contains(fault), Optional.ofNullable(impacts.get(fault))))
+        .map(fault -> fault(fault, Optional.ofNullable(impacts.get(fault))))
         .toList();
   }
 
-  private ReportPageData.Fault fault(
-      FaultSpan fault, boolean isPictured, Optional<FaultImpactData> impact) {
+  private ReportPageData.Fault fault(FaultSpan fault, Optional<FaultImpactData> impact) {
     return new ReportPageData.Fault(
         fault.kind(),
         run.names().in(fault.label()),
@@ -269,7 +261,6 @@ final class RunPageDataBuilder {
         micros(end(fault)),
         exits(fault),
         FaultStartEventFinder.of(recording, fault),
-        isPictured,
         effects(fault),
         fault.skipped(),
         impact);
@@ -309,7 +300,7 @@ final class RunPageDataBuilder {
   /** Returns why a fault that was not skipped had no effect; the page shows skipped ones itself. */
   private Stream<String> whyIdle(FaultSpan fault) {
     return account.result().idleFaults().stream()
-        .filter(idle -> fault.skipped().isEmpty() && idle.id().equals(FaultRule.idOf(fault.id())))
+        .filter(idle -> fault.skipped().isEmpty() && idle.includes(fault))
         .map(idle -> "never acted: " + idle.why());
   }
 

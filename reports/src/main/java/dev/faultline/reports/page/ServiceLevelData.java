@@ -136,10 +136,13 @@ record ServiceLevelData(
 
     private List<Row> details() {
       return withItems(
-          figures("Availability", availabilityByKind()),
-          figures("Operations", outcomes()),
+          figures("By operation", availabilityByKind()),
           figures("Latency objective", objective.map(this::withSource).stream().toList()),
-          list("Outages", outages(MAX_LISTED)),
+          list(
+              "Outages",
+              Optional.of(outages(MAX_LISTED))
+                  .filter(all -> !all.equals(outages(1)))
+                  .orElse(List.of())),
           list("Not measurable", resolution().stream().toList()),
           list("Losses", ServiceLevelFormatter.losses(failures, MAX_LISTED)),
           list(OPEN_AT_END, whyOpenIsLost()),
@@ -168,7 +171,7 @@ record ServiceLevelData(
     }
 
     private List<String> availabilityByKind() {
-      List<String> items = new ArrayList<>(List.of(texts.availability()));
+      List<String> items = new ArrayList<>();
       var kinds = result.traffic().byKind();
       if (kinds.size() > 1 && availability.share() < 1) {
         kinds.forEach((kind, served) -> items.add(kind + " " + percent(served.share())));

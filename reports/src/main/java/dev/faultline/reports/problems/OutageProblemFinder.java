@@ -100,10 +100,13 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
                 impact, "service was down for " + NumberFormats.duration(totalOutage(impact))));
   }
 
+  /** Returns the whole length of the total outages to which a fault adds anything. */
   private long totalOutage(FaultImpact impact) {
-    return impact.outages().stream()
-        .flatMap(span -> levels().outages(span.from(), span.to()).stream())
+    return levels().outages().stream()
         .filter(outage -> outage.subject().isAll())
+        .filter(outage ->
+            impact.outages().stream()
+                .anyMatch(own -> own.from() < outage.to() && outage.from() < own.to()))
         .mapToLong(SubjectOutage::length)
         .sum();
   }

@@ -20,6 +20,7 @@ import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
+import dev.faultline.stateview.StateView;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +39,7 @@ import java.util.TreeSet;
  * @param service the service that its clients used, if any
  * @param minimal whether the scenario was shrunk, so that the violation needs every fault
  * @param workloadClients the clients of the workload, whether or not they started
+ * @param stateView how the system draws its state, if it does
  */
 public record Account(
     RunResult result,
@@ -46,7 +48,8 @@ public record Account(
     List<Invariant> rules,
     Optional<Service> service,
     boolean minimal,
-    List<NodeId> workloadClients) {
+    List<NodeId> workloadClients,
+    Optional<StateView.Provider> stateView) {
 
   public Account {
     system = List.copyOf(system);
@@ -61,7 +64,7 @@ public record Account(
       List<NodeId> system,
       List<Invariant> rules,
       Optional<Service> service) {
-    this(result, recording, system, rules, service, false, List.of());
+    this(result, recording, system, rules, service, false, List.of(), Optional.empty());
   }
 
   /** Returns the run's first violation, which is the one to explain. */
@@ -144,13 +147,21 @@ public record Account(
 
   /** Describes an operation and its result, to follow the client's name: {@code "got k4 = v17"}. */
   public String words(Operation operation) {
+    return description(operation).orElseGet(() -> "did " + operation.operation());
+  }
+
+  /** Returns whether the service has words for an operation and its result. */
+  boolean isDescribed(Operation operation) {
+    return description(operation).isPresent();
+  }
+
+  private Optional<String> description(Operation operation) {
     return model()
         .map(model -> model.describe(operation.operation(), result(operation)))
         .or(() ->
             DescribedService.of(service)
                 .map(own -> own.describe(operation.operation(), result(operation))))
-        .or(() -> customWords(operation))
-        .orElseGet(() -> "did " + operation.operation());
+        .or(() -> customWords(operation));
   }
 
   private static Optional<String> customWords(Operation operation) {

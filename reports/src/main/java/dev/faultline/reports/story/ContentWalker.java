@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Visits the records, strings and numbers in a message, fact or operation of any protocol. */
@@ -32,6 +33,17 @@ final class ContentWalker {
 
   static void walk(@Nullable Object content, Visitor visitor) {
     walk("", content, MAX_DEPTH, visitor);
+  }
+
+  static boolean contains(@Nullable Object content, Predicate<Object> isWanted) {
+    boolean[] isFound = {false};
+    walk(
+        content,
+        (name, part) -> {
+          isFound[0] |= isWanted.test(part);
+          return !isFound[0];
+        });
+    return isFound[0];
   }
 
   private static void walk(String name, @Nullable Object part, int depth, Visitor visitor) {

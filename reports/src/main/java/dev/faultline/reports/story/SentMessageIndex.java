@@ -11,28 +11,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Indexes the messages sent in a time range by their sending event, and tracks the lost ones. */
+/** Looks up the messages that an event sent in a time range, and the lost ones among them. */
 final class SentMessageIndex {
-  /** The sent messages, keyed by the event that sent them; never iterated. */
-  private final Map<Long, List<Sending>> byEvent = new HashMap<>();
+  private final Recording recording;
+  private final long from;
+  private final long to;
 
   /** The lost messages, keyed by message number; never iterated. */
   private final Map<Long, Lost> lost = new HashMap<>();
 
-  /** Indexes the messages sent in {@code [from, to]}, in virtual nanoseconds. */
+  /** Covers the messages sent in {@code [from, to]}, in virtual nanoseconds. */
   SentMessageIndex(Recording recording, long from, long to) {
-    for (Happening happening : recording.happenings()) {
-      if (happening instanceof Sending sending && sending.time() >= from && sending.time() <= to) {
-        byEvent.computeIfAbsent(sending.event(), event -> new ArrayList<>()).add(sending);
-      }
-    }
+    this.recording = recording;
+    this.from = from;
+    this.to = to;
     BinarySearch.since(from, recording.lost(), Lost::time).stream()
         .takeWhile(message -> message.time() <= to)
         .forEach(message -> lost.put(message.message(), message));
   }
 
   List<Sending> of(long event) {
-    return byEvent.getOrDefault(event, List.of());
+    List<Sending> sent = new ArrayList<>();
+    for (Happening happening : recording.after(event)) {
+      if (happening instanceof Sending sending
+          && sending.event() == event
+          && sending.time() >= from
+          && sending.time() <= to) {
+        sent.add(sending);
+      }
+    }
+    return sent;
   }
 
   Optional<Lost> loss(Sending sending) {

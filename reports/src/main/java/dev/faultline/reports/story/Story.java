@@ -72,7 +72,9 @@ public record Story(
     /** A handler threw or never returned. */
     EXCEPTION,
     /** There was no violation, or its cause is unknown; the run's faults are listed. */
-    FAULTS
+    FAULTS,
+    /** A part of a run that needs no violation: an operation, a fault or an election. */
+    MOMENT
   }
 
   /**

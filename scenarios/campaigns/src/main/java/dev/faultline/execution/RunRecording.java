@@ -5,6 +5,7 @@ import dev.faultline.reports.story.Account;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.stateview.StateView;
 
 /**
  * A run together with everything that happened in it: the input of reports and explanations.
@@ -27,6 +28,7 @@ public record RunRecording(
         prepared.invariants(),
         protocols.service(scenario),
         scenario.found().isPresent(),
-        prepared.settings().clients());
+        prepared.settings().clients(),
+        prepared.deployment().capability(StateView.Provider.class));
   }
 }

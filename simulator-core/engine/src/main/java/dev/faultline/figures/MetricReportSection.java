@@ -72,9 +72,7 @@ public record MetricReportSection(
   /** A word of the general outputs that a system may replace, if the usual one would mislead. */
   public enum Term {
     /** What the operations are that a fault kept from succeeding. */
-    LOST_OPERATIONS("lost"),
-    /** What a node in the lane of leaders does, before the number of its term. */
-    LEADERSHIP("leads term");
+    LOST_OPERATIONS("lost");
 
     final String usual;
 

@@ -7,4 +7,9 @@ import org.apiguardian.api.API;
 public interface Leadership extends Fact {
   /** Returns the term, ballot, epoch or view in which the node leads; newer is greater. */
   long term();
+
+  /** Says what the node does while it leads, as a phrase that follows its name on a timeline. */
+  default String role() {
+    return term() == 0 ? "leads" : "leads term " + term();
+  }
 }

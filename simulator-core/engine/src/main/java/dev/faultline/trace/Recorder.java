@@ -268,6 +268,9 @@ public final class Recorder {
       NodeId node = reporters[i];
       Handling how = handlings[i];
       if (how.hasher() == null) {
+        if (tape != null) {
+          tape.reportedSilently(event, time, node.machine(), fact);
+        }
         how.listener().onSilent(fact, node, time, event);
         continue;
       }

@@ -69,6 +69,9 @@ public interface Tape {
     view.get().ifPresent(snapshot -> state(event, node, snapshot));
   }
 
+  /** Called for a {@link SilentFact}, which is no part of a trace. */
+  default void reportedSilently(long event, long time, NodeId node, Fact fact) {}
+
   /** Called with a snapshot of a node's state after one of its handlers. */
   default void state(long event, NodeId node, Record view) {}
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Finds the outages that each fault, given by its index, adds in the dips that belong to it. */
 final class CausedOutages {
@@ -27,72 +28,68 @@ final class CausedOutages {
     this.outages = levels.outageSpans();
     for (int fault = 0; fault < faults; fault++) {
       for (Dip dip : dips.dipsOf(fault)) {
-        for (Tally.Span outage : overlapping(outages, dip.from(), dip.to())) {
+        for (Tally.Span outage : overlapping(dip.from(), dip.to())) {
           lastFaults.put(outage, earlier.group(fault));
         }
       }
     }
   }
 
-  /** Returns them clipped to a period. */
-  List<Availability.Outage> of(int fault, long from, long to) {
-    List<Availability.Outage> found = new ArrayList<>();
-    for (Dip dip : dips.dipsOf(fault)) {
-      long start = Math.max(from, dip.from());
-      long end = Math.min(to, dip.to());
-      for (Tally.Span outage : overlapping(outages, start, end)) {
-        Tally.Span own = withoutLaterFaults(outage, fault);
-        if (Math.max(start, own.from()) < Math.min(end, own.to())) {
-          withoutEarlierFaults(Math.max(start, own.from()), Math.min(end, own.to()), fault)
-              .forEach(part -> found.add(new Availability.Outage(part.from(), part.to())));
-        }
-      }
-    }
-    return found;
-  }
-
   /**
-   * Returns an outage without the part that a later fault adds. That can be all of it, as within a
-   * long dip of errors.
+   * Compares the runs with and without a fault, both without later faults, where the run itself has
+   * an outage in a period.
    */
-  private Tally.Span withoutLaterFaults(Tally.Span outage, int fault) {
-    if (lastFaults.getOrDefault(outage, fault) <= fault) {
-      return outage;
-    }
-    List<Tally.Span> inRerun =
-        overlapping(earlier.withoutLater(fault).outageSpans(), outage.from(), outage.to());
-    return inRerun.isEmpty()
-        ? new Tally.Span(outage.from(), outage.from())
-        : new Tally.Span(
-            Math.max(outage.from(), inRerun.getFirst().from()),
-            Math.min(outage.to(), inRerun.getLast().to()));
-  }
-
-  /** Returns the parts of an outage in which a subject is out that earlier faults alone spare. */
-  private List<Tally.Span> withoutEarlierFaults(long from, long to, int fault) {
+  AddedOutage of(int fault, long from, long to) {
     int first = earlier.group(fault);
-    if (!earlier.hasOwnRerun(first)) {
-      return List.of(new Tally.Span(from, to));
-    }
-    List<SubjectOutage> anyway = earlier.before(first).orElseThrow().outages(from, to);
-    List<Dip> added = new ArrayList<>();
-    for (SubjectOutage outage : levels.outages(from, to)) {
-      long since = outage.from();
-      for (SubjectOutage other : anyway) {
-        if (other.subject().includes(outage.subject())) {
-          added.add(new Dip(since, Math.min(other.from(), outage.to()), true, 0));
-          since = Math.max(since, other.to());
+    Optional<ServiceLevels> without =
+        earlier.hasOwnRerun(first) ? earlier.before(first) : Optional.empty();
+    List<SubjectOutage> added = new ArrayList<>();
+    List<SubjectOutage> narrower = new ArrayList<>();
+    for (Dip dip : dips.dipsOf(fault)) {
+      for (Tally.Span span : overlapping(Math.max(from, dip.from()), Math.min(to, dip.to()))) {
+        long start = Math.max(span.from(), Math.max(from, dip.from()));
+        long end = Math.min(span.to(), Math.min(to, dip.to()));
+        ServiceLevels with =
+            lastFaults.getOrDefault(span, fault) <= fault ? levels : earlier.withoutLater(fault);
+        List<SubjectOutage> anyway = without.map(run -> run.outages(start, end)).orElse(List.of());
+        for (SubjectOutage outage : with.outages(start, end)) {
+          for (SubjectOutage part : minus(outage, anyway)) {
+            added.add(part);
+            narrower.addAll(narrowerDuring(part, anyway));
+          }
         }
       }
-      added.add(new Dip(since, outage.to(), true, 0));
     }
-    added.removeIf(part -> part.from() >= part.to());
-    return Dip.merged(added).stream().map(part -> new Tally.Span(part.from(), part.to())).toList();
+    return AddedOutage.of(added, narrower);
   }
 
-  private static List<Tally.Span> overlapping(List<Tally.Span> consecutive, long from, long to) {
+  /** Returns the parts of an outage that none of the others, in order of their start, covers. */
+  private static List<SubjectOutage> minus(SubjectOutage outage, List<SubjectOutage> others) {
+    List<SubjectOutage> parts = new ArrayList<>();
+    long since = outage.from();
+    for (SubjectOutage other : others) {
+      if (other.subject().includes(outage.subject())) {
+        parts.add(outage.within(since, other.from()));
+        since = Math.max(since, other.to());
+      }
+    }
+    parts.add(outage.within(since, outage.to()));
+    parts.removeIf(part -> part.length() <= 0);
+    return parts;
+  }
+
+  private static List<SubjectOutage> narrowerDuring(
+      SubjectOutage outage, List<SubjectOutage> others) {
+    return others.stream()
+        .filter(other -> outage.subject().includes(other.subject()))
+        .map(other -> other.within(outage.from(), outage.to()))
+        .filter(other -> other.length() > 0)
+        .toList();
+  }
+
+  private List<Tally.Span> overlapping(long from, long to) {
     return from < to
-        ? BinarySearch.overlapping(from, to, consecutive, Tally.Span::from, Tally.Span::to)
+        ? BinarySearch.overlapping(from, to, outages, Tally.Span::from, Tally.Span::to)
         : List.of();
   }
 }

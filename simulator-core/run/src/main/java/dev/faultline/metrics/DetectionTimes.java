@@ -6,6 +6,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
 import dev.faultline.servicelevel.Dip;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Assigns the suspicions of a run to its faults, and times their detection. */
 final class DetectionTimes {
@@ -58,13 +60,31 @@ final class DetectionTimes {
   }
 
   TimeTo of(FaultSpan fault, long until, TimeTo recovery) {
+    return of(
+        fault,
+        until,
+        recovery,
+        suspicions.subMap(fault.from(), true, until, true).values().stream().flatMap(List::stream));
+  }
+
+  /** Times the detection in a rerun that lacks later faults. */
+  TimeTo in(ServiceLevels rerun, FaultSpan fault, long until, TimeTo recovery) {
+    return of(
+        fault,
+        until,
+        recovery,
+        rerun.suspicions().stream()
+            .filter(each -> fault.from() <= each.time() && each.time() <= until));
+  }
+
+  private TimeTo of(
+      FaultSpan fault, long until, TimeTo recovery, Stream<Symptoms.Suspicion> inPeriod) {
     // A rollout is no failure, and a suspicion of its service may be due to any other fault.
     if (!isReported || fault.effectKind() == EffectKind.ROLLOUT) {
       return TimeTo.UNTOLD;
     }
     Map<NodeId, Long> firstBySuspect = new LinkedHashMap<>();
-    suspicions.subMap(fault.from(), true, until, true).values().stream()
-        .flatMap(List::stream)
+    inPeriod
         .filter(suspicion -> concerns(suspicion, fault))
         .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfOtherFault(suspicion, fault))
         .forEach(suspicion -> firstBySuspect.putIfAbsent(suspicion.suspect(), suspicion.time()));

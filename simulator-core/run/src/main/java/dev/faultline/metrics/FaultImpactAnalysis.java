@@ -35,7 +35,7 @@ public final class FaultImpactAnalysis {
   private final RecoveryTimes recoveries;
   private final long[] periodEnds;
   private final CausedCounts counts;
-  private final CausedOutages causedOutages;
+  private final List<AddedOutage> addedOutages;
   private final DetectionTimes detections;
   private final Optional<List<Optional<Long>>> writesLost;
   private final List<FaultImpact> impacts;
@@ -71,7 +71,11 @@ public final class FaultImpactAnalysis {
     recoveries = new RecoveryTimes(faults, timeline, dips, planned);
     periodEnds = IntStream.range(0, faults.size()).mapToLong(this::impactPeriodEnd).toArray();
     counts = new CausedCounts(faults, periodEnds, levels, earlier, dips, recoveries);
-    causedOutages = new CausedOutages(faults.size(), levels, earlier, dips);
+    CausedOutages caused = new CausedOutages(faults.size(), levels, earlier, dips);
+    addedOutages =
+        IntStream.range(0, faults.size())
+            .mapToObj(i -> caused.of(i, faults.get(i).from(), counts.end(i)))
+            .toList();
     detections = new DetectionTimes(faults, dips, ending);
     writesLost = symptoms.writesLost().map(all -> CausedWriteLosses.of(faults, all, levels));
     impacts = measureAll();
@@ -85,6 +89,12 @@ public final class FaultImpactAnalysis {
   /** Returns the impact of each fault, in order; none without an analysis. */
   static List<FaultImpact> perFault(Optional<FaultImpactAnalysis> analysis) {
     return analysis.map(found -> found.perFault).orElse(List.of());
+  }
+
+  /** Returns the subjects and the extent of a fault's outages. */
+  public static AddedOutage outage(FaultImpact impact, Ending ending) {
+    FaultImpactAnalysis all = of(ending).orElseThrow();
+    return all.indexOf(impact.fault()).map(all.addedOutages::get).orElse(AddedOutage.NONE);
   }
 
   /** Returns the slow successes that a fault caused. */
@@ -199,11 +209,28 @@ public final class FaultImpactAnalysis {
         overlaps,
         served,
         counts.lost(index),
-        causedOutages.of(index, fault.from(), counts.end(index)),
-        detections.of(fault, until, recovery),
+        addedOutages.get(index).spans(),
+        detection(index, recovery),
         recovery,
         symptoms.executedTwice().map(all -> counts.executedTwice(index, next, all)),
         writesLost.flatMap(caused -> caused.get(index)));
+  }
+
+  /** A suspicion after a later fault has begun counts only if it comes without that fault too. */
+  private TimeTo detection(int index, TimeTo recovery) {
+    FaultSpan fault = faults.get(index);
+    TimeTo time = detections.of(fault, periodEnds[index], recovery);
+    boolean isAfterNext =
+        time.measured()
+            .flatMap(nanos ->
+                earlier
+                    .nextWithRerun(index)
+                    .filter(next ->
+                        faults.get(next).from() > fault.from()
+                            && faults.get(next).from() <= fault.from() + nanos))
+            .isPresent();
+    ServiceLevels run = isAfterNext ? earlier.withoutLater(index) : levels;
+    return run == levels ? time : detections.in(run, fault, periodEnds[index], recovery);
   }
 
   private FaultImpact measureIdle(FaultSpan fault) {

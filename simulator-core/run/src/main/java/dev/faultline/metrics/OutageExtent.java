@@ -32,7 +32,7 @@ public record OutageExtent(long nanos, double share) {
   }
 
   /** Subjects can have operations in common, so their shares may add up to more than the load. */
-  private static double weightedNanos(List<SubjectOutage> outages) {
+  static double weightedNanos(List<SubjectOutage> outages) {
     NavigableMap<Long, Double> changes = new TreeMap<>();
     // By group, so that an outage of several parts has the share with which it is named.
     for (OutageGroup outage : OutageGroup.of(outages)) {

@@ -219,12 +219,17 @@ public final class SymptomCollector implements LostWritesMetricCollector {
     return Optional.ofNullable(executed).map(keys -> new Symptoms.Counts(keys.counts()));
   }
 
+  /** Returns the suspicions so far; empty if the system reports none. */
+  public Optional<List<Symptoms.Suspicion>> suspicions() {
+    return detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty();
+  }
+
   /** Returns a section with the {@link Symptoms} as its details, from which outputs show them. */
   @Override
   public Measurements measure(long end) {
     Symptoms symptoms =
         new Symptoms(
-            detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty(),
+            suspicions(),
             executedTwice(),
             reportedLosses.or(() -> lostWrites.map(counted -> new Symptoms.Counts(writesLost))),
             unsettledWrites(),

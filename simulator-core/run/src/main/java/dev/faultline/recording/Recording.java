@@ -10,6 +10,7 @@ import dev.faultline.trace.LogMark;
 import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.trace.TypeName;
+import dev.faultline.values.IntList;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,14 +51,19 @@ public class Recording implements NodeLogListener {
   private final int maxEvents;
   private final List<Happening> happenings = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
+
+  /** For each of the steps, its index in the happenings. */
+  private final IntList positions = new IntList();
+
   private final List<Step> starts = new ArrayList<>();
   private final List<TraceEntry.Reported> facts = new ArrayList<>();
+  private final List<TraceEntry.Reported> silentFacts = new ArrayList<>();
   private final List<TraceEntry.Lost> lost = new ArrayList<>();
   private final NodeStateDiffTracker states = new NodeStateDiffTracker();
   private final List<Wait> waits = new ArrayList<>();
   private final List<Stop> stops = new ArrayList<>();
   private final Set<Stop> stopsBetweenEvents = new HashSet<>();
-  private final Map<Class<?>, long[]> skippedFacts = new HashMap<>();
+  private final SkippedFacts skippedFacts = new SkippedFacts();
   private final SortedMap<NodeId, NodeLog> logs = new TreeMap<>();
   private UnaryOperator<String> logFilter = UnaryOperator.identity();
   private Consumer<NodeLog.Line> logListener = line -> {};
@@ -128,7 +134,9 @@ public class Recording implements NodeLogListener {
   private void abandon() {
     skipped = Long.MAX_VALUE;
     droppedSteps += steps.size();
-    Stream.of(happenings, steps, facts, lost, waits, states.changes()).forEach(List::clear);
+    positions.clear();
+    Stream.of(happenings, steps, facts, silentFacts, lost, waits, states.changes())
+        .forEach(List::clear);
     Stream.of(waiting, operationStarts, operationEnds).forEach(Map::clear);
   }
 
@@ -167,6 +175,7 @@ public class Recording implements NodeLogListener {
     if (steps.size() == maxEvents) {
       dropOlderHalf();
     }
+    positions.add(happenings.size());
     happenings.add(step);
     steps.add(step);
     Wait wait = message == 0 || waiting.isEmpty() ? null : waiting.remove(message);
@@ -176,10 +185,13 @@ public class Recording implements NodeLogListener {
   }
 
   private void dropOlderHalf() {
-    Step first = steps.get(maxEvents / 2);
+    int index = positions.get(maxEvents / 2);
+    int[] later =
+        positions.stream().skip(maxEvents / 2).map(position -> position - index).toArray();
+    positions.clear();
+    positions.addAll(later, 0, later.length);
     steps.subList(0, maxEvents / 2).clear();
     droppedSteps += maxEvents / 2;
-    int index = happenings.indexOf(first);
     happenings.subList(0, index).clear();
     droppedEntries += index;
   }
@@ -187,12 +199,24 @@ public class Recording implements NodeLogListener {
   @Override
   public void reported(TraceEntry.Reported fact) {
     if (isSkipping()) {
-      skippedFacts.computeIfAbsent(fact.fact().getClass(), kind -> new long[1])[0]++;
+      skippedFacts.add(fact);
       droppedEntries++;
       return;
     }
     happenings.add(new Told(fact));
     facts.add(fact);
+  }
+
+  @Override
+  public void reportedSilently(long event, long time, NodeId node, Fact fact) {
+    // A fact between two events has no number of its own.
+    TraceEntry.Reported reported =
+        new TraceEntry.Reported(event == 0 ? events() : event, time, node, fact);
+    if (isSkipping()) {
+      skippedFacts.add(reported);
+    } else {
+      silentFacts.add(reported);
+    }
   }
 
   @Override
@@ -335,6 +359,21 @@ public class Recording implements NodeLogListener {
         : Optional.of(steps.get((int) (event - droppedSteps - 1)));
   }
 
+  /** Returns what followed an event until the next: its messages and facts, and lost messages. */
+  public List<Happening> after(long event) {
+    if (step(event).isEmpty()) {
+      return List.of();
+    }
+    int index = (int) (event - droppedSteps - 1);
+    int end = index + 1 < positions.size() ? positions.get(index + 1) : happenings.size();
+    return happenings().subList(positions.get(index) + 1, end);
+  }
+
+  /** Returns the ids of the operations that began in retained events, in no defined order. */
+  public Set<Long> operations() {
+    return Collections.unmodifiableSet(operationStarts.keySet());
+  }
+
   /** Returns the virtual time of an event in nanoseconds, or 0 if it was not retained. */
   public long timeOf(long event) {
     return step(event).map(Step::time).orElse(0L);
@@ -347,13 +386,30 @@ public class Recording implements NodeLogListener {
 
   /** Returns how many early facts were not retained, and so are missing from {@link #facts}. */
   public long skippedFacts() {
-    return skippedFacts.values().stream().mapToLong(count -> count[0]).sum();
+    return skippedFacts.counts().values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** Returns those of the {@link #skippedFacts} that are rare, with the silent ones, in order. */
+  public List<TraceEntry.Reported> rareSkippedFacts() {
+    return skippedFacts.rare();
+  }
+
+  /** Returns the types of the facts that are neither retained nor {@link #rareSkippedFacts}. */
+  public Set<Class<?>> incompleteFactTypes() {
+    return skippedFacts.frequentTypes();
+  }
+
+  /** Returns the retained facts that are no part of a trace, in order. */
+  public List<TraceEntry.Reported> silentFacts() {
+    return Collections.unmodifiableList(silentFacts);
   }
 
   /** Returns how many facts of each type were reported, including those that were not retained. */
   public SortedMap<String, Long> factCounts() {
     SortedMap<String, Long> counts = new TreeMap<>();
-    skippedFacts.forEach((kind, count) -> counts.merge(kind.getSimpleName(), count[0], Long::sum));
+    skippedFacts
+        .counts()
+        .forEach((kind, count) -> counts.merge(kind.getSimpleName(), count, Long::sum));
     facts.forEach(fact -> counts.merge(fact.fact().getClass().getSimpleName(), 1L, Long::sum));
     return counts;
   }

@@ -156,6 +156,11 @@ public final class TailRecorder implements NodeLogListener {
   }
 
   @Override
+  public void reportedSilently(long event, long time, NodeId node, Fact fact) {
+    forward(() -> recording.reportedSilently(event, time, node, fact));
+  }
+
+  @Override
   public void sent(
       long event, long time, NodeId from, NodeId to, String type, Object content, long number) {
     forward(() -> recording.sent(event, time, from, to, type, content, number));

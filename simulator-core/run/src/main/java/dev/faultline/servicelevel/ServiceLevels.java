@@ -42,6 +42,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Lazy<BlockedClients> blocked = new Lazy<>(() -> new BlockedClients(this));
   private final Lazy<Disruptions> disruptions =
       new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
+  private List<Symptoms.Suspicion> suspicions = List.of();
   private Symptoms.Counts duplicates = new Symptoms.Counts(new TreeMap<>());
 
   /**
@@ -121,6 +122,15 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   /** Sets the requests that took effect twice in a rerun, which has no other readings. */
   public void useDuplicates(Symptoms.Counts counts) {
     duplicates = counts;
+  }
+
+  /** Sets the suspicions that nodes reported in a rerun. */
+  public void useSuspicions(List<Symptoms.Suspicion> reported) {
+    suspicions = List.copyOf(reported);
+  }
+
+  public List<Symptoms.Suspicion> suspicions() {
+    return suspicions;
   }
 
   public Symptoms.Counts duplicates() {

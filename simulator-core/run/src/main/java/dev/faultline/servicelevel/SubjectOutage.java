@@ -25,7 +25,7 @@ public record SubjectOutage(
   }
 
   /** Returns its part in a period that it overlaps; {@link #lost} stays that of the whole. */
-  SubjectOutage within(long start, long end) {
+  public SubjectOutage within(long start, long end) {
     return new SubjectOutage(
         subject, Math.max(start, from), Math.min(end, to), isOver || end < to, share, lost, margin);
   }

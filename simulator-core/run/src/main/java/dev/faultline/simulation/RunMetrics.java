@@ -255,6 +255,7 @@ final class RunMetrics {
     ServiceLevels levels =
         OperationStatsAccumulator.serviceLevels(totals.breakdown(end, faults, List.of()));
     symptoms.executedTwice().ifPresent(levels::useDuplicates);
+    symptoms.suspicions().ifPresent(levels::useSuspicions);
     return levels;
   }
 

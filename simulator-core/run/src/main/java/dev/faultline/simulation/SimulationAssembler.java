@@ -47,6 +47,7 @@ import dev.faultline.trace.LogLine;
 import dev.faultline.trace.LogMark;
 import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.Recorder;
+import dev.faultline.trace.SilentFact;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.trace.Wiped;
@@ -410,8 +411,7 @@ final class SimulationAssembler {
 
     @Override
     public void stopped(NodeId node) {
-      invariantRunner.on(new Crashed(), node, engine.now(), recorder.events());
-      passToCollectors(new Crashed(), node, engine.now());
+      announce(new Crashed(), node);
       gauges.stopped(node, engine.now());
       network.stopped(node);
       if (workload != null && CLIENT_CRASH_ENDS_OPERATIONS.appliesIn(settings.semantics())) {
@@ -419,10 +419,18 @@ final class SimulationAssembler {
       }
     }
 
+    private void announce(SilentFact fact, NodeId node) {
+      invariantRunner.on(fact, node, engine.now(), recorder.events());
+      passToCollectors(fact, node, engine.now());
+      Tape tape = recorder.tape();
+      if (tape != null) {
+        tape.reportedSilently(recorder.events(), engine.now(), node.machine(), fact);
+      }
+    }
+
     @Override
     public void wiped(NodeId node) {
-      invariantRunner.on(new Wiped(), node, engine.now(), recorder.events());
-      passToCollectors(new Wiped(), node, engine.now());
+      announce(new Wiped(), node);
     }
 
     @Override

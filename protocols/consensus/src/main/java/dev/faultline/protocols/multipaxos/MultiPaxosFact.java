@@ -79,6 +79,11 @@ public sealed interface MultiPaxosFact extends Fact {
     }
 
     @Override
+    public String role() {
+      return "leads with ballot " + ballot;
+    }
+
+    @Override
     public String inWords() {
       return "became leader with ballot " + ballot + ", from slot " + firstSlot + " on";
     }

@@ -75,6 +75,11 @@ public sealed interface PaxosFact extends Fact {
     }
 
     @Override
+    public String role() {
+      return "proposes in round " + term();
+    }
+
+    @Override
     public String inWords() {
       return "proposed " + key + " = " + proposal;
     }

@@ -125,6 +125,11 @@ public sealed interface KafkaFact extends Fact {
   /** Makes the leader of the cluster's first partition the fault target {@code leader}. */
   record LeadsFirstPartition(long term) implements KafkaFact, Leadership {
     @Override
+    public String role() {
+      return inWords();
+    }
+
+    @Override
     public String inWords() {
       return "leads the first partition in epoch " + term;
     }

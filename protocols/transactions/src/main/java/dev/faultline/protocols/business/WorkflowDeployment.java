@@ -17,6 +17,8 @@ import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.stateview.Shapes;
+import dev.faultline.stateview.StateView;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Semantics;
 import java.time.Duration;
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
  */
 public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
     extends OrderServiceDeployment<M>
-    implements MetricCollector.Provider, DiagnosticProvider, ServerTraits {
+    implements MetricCollector.Provider, DiagnosticProvider, ServerTraits, StateView.Provider {
   /** The time that a new order may wait until slow services have cleared their backlog. */
   protected static final Duration BACKLOG = Duration.ofSeconds(10);
 
@@ -184,5 +186,10 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
             .max(Comparator.naturalOrder())
             .orElse(Duration.ZERO);
     return recovery(bound.plus(work), rest.plus(work).plus(reconciliation), perOrder.plus(retries));
+  }
+
+  @Override
+  public final StateView stateView(Shapes shapes) {
+    return new WorkflowStateView(shapes, plan);
   }
 }

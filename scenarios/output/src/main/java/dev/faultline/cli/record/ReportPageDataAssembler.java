@@ -40,6 +40,7 @@ public class ReportPageDataAssembler {
         scenario.name(),
         "Faultline " + version,
         scenario.name(),
+        scenario.about(),
         expected(run),
         replay,
         LongListTruncator.abbreviated(

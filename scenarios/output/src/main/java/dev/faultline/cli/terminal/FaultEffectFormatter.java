@@ -3,12 +3,12 @@ package dev.faultline.cli.terminal;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.metrics.AddedOutage;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.ServiceLevelFormatter;
-import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
@@ -142,7 +142,8 @@ final class FaultEffectFormatter {
     if (impact.outages().isEmpty()) {
       return Optional.empty();
     }
-    OutageExtent extent = OutageExtent.of(impact.outages(), levels);
+    AddedOutage added = FaultImpactAnalysis.outage(impact, result.ending());
+    OutageExtent extent = added.extent();
     return Optional.of(
         (impact.outages().size() == 1
                 ? NumberFormats.duration(extent.nanos()) + " outage"
@@ -154,7 +155,7 @@ final class FaultEffectFormatter {
                 ? " of "
                     + extent.shareInWords()
                     + " of the load"
-                    + (isOfSeveralSubjects(impact) ? " on average" : "")
+                    + (added.hasSeveralParts() ? " on average" : "")
                 : "")
             + (FaultImpactTable.hasLateOutage(impact)
                 ? " from " + NumberFormats.since(impact.outages().getFirst().from())
@@ -165,11 +166,6 @@ final class FaultEffectFormatter {
     long length = impact.fault().to() - impact.fault().from();
     long tolerance = Math.min(length / SAME_LENGTH_ONE_IN, levels.objective().nanos());
     return Math.abs(impact.recover().nanos() - length) <= tolerance;
-  }
-
-  private boolean isOfSeveralSubjects(FaultImpact impact) {
-    long from = impact.outages().getFirst().from();
-    return OutageGroup.of(levels.outages(from, impact.outages().getLast().to())).size() > 1;
   }
 
   private Optional<String> recovery(FaultImpact impact) {

@@ -9,7 +9,6 @@ import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
-import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.reports.ServiceLevelFormatter;
@@ -139,7 +138,7 @@ public final class FaultImpactTable {
             impact ->
                 impact.outages().isEmpty()
                     ? NONE
-                    : OutageExtent.of(impact.outages(), levels).inWords())
+                    : FaultImpactAnalysis.outage(impact, result.ending()).extent().inWords())
         .column("detect", impact -> impact.detect().inWords(NumberFormats::duration))
         .column("recover", impact -> recover(impact, levels))
         .column(

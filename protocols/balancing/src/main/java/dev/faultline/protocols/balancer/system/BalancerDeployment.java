@@ -25,6 +25,8 @@ import dev.faultline.simulation.RunRequirements;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.stateview.Shapes;
+import dev.faultline.stateview.StateView;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -38,7 +40,7 @@ import java.util.stream.Stream;
 
 /** The servers, any balancers in front of them, and the route to the servers. */
 record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route route)
-    implements Deployment<BalancerMessage>, ServerTraits, RunRequirements {
+    implements Deployment<BalancerMessage>, ServerTraits, RunRequirements, StateView.Provider {
   private static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(5);
 
   /** The recovery time allowed for load reports, latency averages and breakers, in periods. */
@@ -235,5 +237,10 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
             ? policy.settings().contains(BuiltInPolicy.Setting.DECAY)
             : !route.policy().goesByKey();
     return mayDecay ? config.decay() : Duration.ZERO;
+  }
+
+  @Override
+  public StateView stateView(Shapes shapes) {
+    return new BalancerStateView(shapes, servers);
   }
 }

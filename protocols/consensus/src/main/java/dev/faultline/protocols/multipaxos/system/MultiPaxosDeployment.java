@@ -46,6 +46,8 @@ import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.stateview.Shapes;
+import dev.faultline.stateview.StateView;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.ArrayList;
@@ -56,7 +58,9 @@ import java.util.function.Function;
 /** A deployment of Multi-Paxos: its servers, clients, invariants and fault budget. */
 record MultiPaxosDeployment(
     MultiPaxosConfig config, List<NodeId> servers, QuorumSystem quorums, MultiPaxosRules rules)
-    implements ReplicatedLog<MultiPaxosMessage>, LostWritesMetricCollector.OnDemand {
+    implements ReplicatedLog<MultiPaxosMessage>,
+        LostWritesMetricCollector.OnDemand,
+        StateView.Provider {
   static final String KV = "kv";
   static final String REGISTER = "register";
 
@@ -168,5 +172,10 @@ record MultiPaxosDeployment(
   @Override
   public Recovery recovery() {
     return new MultiPaxosRecoveryTimeBound(config, servers.size(), quorums).recovery();
+  }
+
+  @Override
+  public StateView stateView(Shapes shapes) {
+    return new MultiPaxosStateView(shapes);
   }
 }

@@ -17,13 +17,15 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.stateview.Shapes;
+import dev.faultline.stateview.StateView;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 
 /** A deployment of Paxos: its servers, clients, invariants and fault budget. */
 record PaxosDeployment(PaxosConfig config, int servers, Roles roles, PaxosRules rules)
-    implements Deployment<PaxosMessage> {
+    implements Deployment<PaxosMessage>, StateView.Provider {
   static final String DECISION = "decision";
 
   /** The message hops of a ballot: prepare, promise, accept, accepted. */
@@ -85,5 +87,10 @@ record PaxosDeployment(PaxosConfig config, int servers, Roles roles, PaxosRules 
         new PaxosRecoveryTimeBound(
             config.pace(), config.clientRetry(), roles.proposers().size(), HOPS);
     return bound.recovery(servers - toleratedFailures(), thriftyDelay());
+  }
+
+  @Override
+  public StateView stateView(Shapes shapes) {
+    return new PaxosStateView(shapes);
   }
 }

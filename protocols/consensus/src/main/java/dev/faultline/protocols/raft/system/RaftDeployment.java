@@ -50,6 +50,8 @@ import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.stateview.Shapes;
+import dev.faultline.stateview.StateView;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.ArrayList;
@@ -59,7 +61,7 @@ import java.util.function.Function;
 
 /** A deployment of Raft: its servers, clients, invariants and fault budget. */
 record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
-    implements ReplicatedLog<RaftMessage>, LostWritesMetricCollector.OnDemand {
+    implements ReplicatedLog<RaftMessage>, LostWritesMetricCollector.OnDemand, StateView.Provider {
   static final String KV = "kv";
   static final String REGISTER = "register";
 
@@ -177,5 +179,10 @@ record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
   @Override
   public Recovery recovery() {
     return new RaftRecoveryTimeBound(config, servers.size()).recovery();
+  }
+
+  @Override
+  public StateView stateView(Shapes shapes) {
+    return new RaftStateView(shapes);
   }
 }

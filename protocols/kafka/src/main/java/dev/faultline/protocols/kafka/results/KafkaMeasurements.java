@@ -62,12 +62,7 @@ public final class KafkaMeasurements {
             .withFormat(
                 new Format(
                     log, annotations, Stream.concat(known.stream(), found.stream()).toList()))
-            .withTerms(
-                Map.of(
-                    Term.LOST_OPERATIONS,
-                    KafkaMetric.LOST_OPERATIONS,
-                    Term.LEADERSHIP,
-                    "leads the first partition in epoch"))
+            .withTerms(Map.of(Term.LOST_OPERATIONS, KafkaMetric.LOST_OPERATIONS))
             .withDetails(log);
     return Measurements.NONE
         .withSection(section)

@@ -28,6 +28,11 @@ public sealed interface CommitmentFact extends Fact {
    */
   record Coordinates(long term) implements CommitmentFact, Leadership {
     @Override
+    public String role() {
+      return "coordinates";
+    }
+
+    @Override
     public String inWords() {
       return term == 1 ? "became coordinator" : "became coordinator again, in life " + term;
     }

@@ -40,6 +40,8 @@ import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunDependentDeployment;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.stateview.Shapes;
+import dev.faultline.stateview.StateView;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -64,6 +66,7 @@ record TwoPhaseDeployment(
     implements DeclaredDeployment<TwoPhaseMessage>,
         RunDependentDeployment,
         ConsistencyGuarantees,
+        StateView.Provider,
         MetricCollector.Provider,
         DiagnosticProvider {
   private static final Duration LATENCY = Duration.ofMillis(1);
@@ -268,5 +271,10 @@ record TwoPhaseDeployment(
                 "orders time out before a step can complete"))
         .distinct()
         .toList();
+  }
+
+  @Override
+  public StateView stateView(Shapes shapes) {
+    return new TwoPhaseStateView(shapes);
   }
 }

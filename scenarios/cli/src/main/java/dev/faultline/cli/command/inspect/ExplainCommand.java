@@ -12,6 +12,7 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.ExplanationFormatter;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.MomentFormatter;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.cli.terminal.Verbosity;
@@ -19,17 +20,22 @@ import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Retention;
 import dev.faultline.values.NodeNames;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
-/** The {@code explain} command: describes what led to a violation. */
+/** The {@code explain} command: describes what led to a violation, or a part of any run. */
 @Command(
     name = "explain",
     description = {
-      "Explains in a few sentences what led to a violation.",
+      "Explains in a few sentences what led to a violation, or what a run did.",
+      "Without a violation it lists the run's key moments, and tells the first in steps.",
       "It reruns the scenario. --verbose adds the fields of messages and states; a run's",
       "report.html has them with a diagram."
     },
@@ -43,6 +49,8 @@ import picocli.CommandLine.Mixin;
       "",
       "Examples:",
       "  faultline explain raft/flaw-r01-commit-by-counting",
+      "  faultline explain two-phase-commit/coordinator-dies",
+      "  faultline explain raft/minority-partition --fault 2",
       "  faultline explain faultline-out/my-scenario/latest"
     })
 public final class ExplainCommand implements Callable<Integer> {
@@ -50,6 +58,8 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Mixin private ScenarioOptions options;
 
+  @Spec private CommandSpec spec;
+  @Mixin private MomentOptions moment;
   @Mixin private VerbosityOptions verbosity;
 
   @Mixin private HangTimeoutOption hangTimeout;
@@ -60,6 +70,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    boolean isOfMoment = moment.selectsOne(spec.commandLine());
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     environment.report(selected.diagnosticsForInspection());
 
@@ -68,7 +79,10 @@ public final class ExplainCommand implements Callable<Integer> {
     Account account;
     NodeNames names = NodeNames.NONE;
     try {
-      Execution execution = new Execution(selected.scenario(), selected.protocols(), false);
+      // Without a history, only the last events are recorded.
+      Scenario scenario =
+          isOfMoment ? selected.scenario().keeping(Retention.FULL) : selected.scenario();
+      Execution execution = new Execution(scenario, selected.protocols(), false);
       RunRecording recorded =
           new ForegroundRunner(environment).record(execution, hangTimeout.duration());
       account = recorded.account();
@@ -79,11 +93,17 @@ public final class ExplainCommand implements Callable<Integer> {
               .orElseThrow(() -> hung)
               .account();
     }
-    environment.print(text(account, names, replay));
+    environment.print(
+        isOfMoment
+            ? MomentFormatter.of(
+                moment.find(account, spec.commandLine()).named(names),
+                verbosity.in(environment),
+                environment.ink())
+            : text(account, names, selected.scenario().about(), replay));
     return ExitCode.AS_EXPECTED;
   }
 
-  private String text(Account account, NodeNames names, String replay) {
+  private String text(Account account, NodeNames names, String about, String replay) {
     Ink ink = environment.ink();
     Verbosity detail = verbosity.in(environment);
     Optional<SummaryLayout> concise =
@@ -92,6 +112,9 @@ public final class ExplainCommand implements Callable<Integer> {
             : ExplanationFormatter.concise(account, names, ink);
     if (concise.isPresent()) {
       return concise.get().next("Reproduce", replay).format(detail);
+    }
+    if (detail != Verbosity.QUIET && MomentFormatter.appliesTo(account)) {
+      return MomentFormatter.ofRun(account, names, about, replay, detail, ink);
     }
     return detail == Verbosity.QUIET
         ? new Rows(ink).line(0, names.in(ExplanationBuilder.of(account).headline())).toString()

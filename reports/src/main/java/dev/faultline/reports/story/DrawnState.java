@@ -1,0 +1,74 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.network.Envelope;
+import dev.faultline.recording.Happening;
+import dev.faultline.recording.Happening.Sending;
+import dev.faultline.recording.Recording;
+import dev.faultline.stateview.StateDrawing;
+import dev.faultline.trace.TraceEntry.Reported;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * What a system's {@link StateView} has drawn of a recorded run.
+ *
+ * @param note says why the drawing is empty although the system has a view
+ */
+public record DrawnState(StateDrawing drawing, Optional<String> note) {
+  public static DrawnState of(Account account) {
+    try {
+      return account
+          .stateView()
+          .map(StateDrawing::new)
+          .map(drawing -> draw(drawing, account.recording()))
+          .orElseGet(() -> new DrawnState(StateDrawing.empty(), Optional.empty()));
+    } catch (RuntimeException | AssertionError | StackOverflowError thrown) { // Protocol code.
+      return without(
+          "The system's state is not drawn, because its StateView threw " + thrown + ".");
+    }
+  }
+
+  private static DrawnState without(String why) {
+    return new DrawnState(StateDrawing.empty(), Optional.of(why));
+  }
+
+  private static DrawnState draw(StateDrawing drawing, Recording recording) {
+    if (recording.incompleteFactTypes().stream().anyMatch(drawing::observes)) {
+      return without(
+          "The system's state is not drawn, because early events were not kept; with history: full they are.");
+    }
+    recording.rareSkippedFacts().forEach(drawing::on);
+    // A recording that dropped its older half still has the facts of that half.
+    Deque<Reported> facts = new ArrayDeque<>(recording.facts());
+    Deque<Reported> silent = new ArrayDeque<>(recording.silentFacts());
+    for (Happening happening : recording.happenings()) {
+      if (happening instanceof Sending sent) {
+        passOn(facts, silent, sent.event() - 1, drawing);
+        drawing.onSend(
+            sent.event(),
+            Envelope.open(sent.content()),
+            sent.from().machine(),
+            sent.to().machine());
+      }
+    }
+    passOn(facts, silent, Long.MAX_VALUE, drawing);
+    return new DrawnState(drawing, Optional.empty());
+  }
+
+  /** Merges both queues up to an event. Within one event, the silent facts come first. */
+  private static void passOn(
+      Deque<Reported> facts, Deque<Reported> silent, long until, StateDrawing drawing) {
+    while (true) {
+      Deque<Reported> next =
+          facts.isEmpty()
+                  || (!silent.isEmpty() && silent.getFirst().event() <= facts.getFirst().event())
+              ? silent
+              : facts;
+      if (next.isEmpty() || next.getFirst().event() > until) {
+        return;
+      }
+      drawing.on(next.removeFirst());
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.recording.Happening.Sending;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What one node did in an {@link Episode}: a handler and the syncs that follow it, with only the
+ * facts and messages that belong to the story.
+ */
+final class EpisodeAction {
+  final List<Step> steps = new ArrayList<>();
+  final List<Reported> facts = new ArrayList<>();
+  final List<Sending> sent = new ArrayList<>();
+
+  /** Earlier messages of the same type that had no visible effect, such as a quorum's replies. */
+  final List<Step> earlier = new ArrayList<>();
+
+  EpisodeAction(Step first) {
+    steps.add(first);
+  }
+
+  Step first() {
+    return steps.getFirst();
+  }
+
+  NodeId node() {
+    return first().node();
+  }
+
+  boolean hasEffect() {
+    return !facts.isEmpty() || !sent.isEmpty();
+  }
+
+  Stream<Step> allSteps() {
+    return Stream.concat(earlier.stream(), steps.stream());
+  }
+
+  /** Returns the subjects that its messages are about. */
+  List<Object> subjectsAmong(Collection<Object> subjects) {
+    return subjects.stream()
+        .filter(subject ->
+            SubjectIndex.isAbout(first().content(), subject)
+                || sent.stream().anyMatch(each -> SubjectIndex.isAbout(each.content(), subject)))
+        .toList();
+  }
+
+  /** Returns a value that is equal for actions of the same kind, whatever their contents. */
+  List<?> behaviour() {
+    return List.of(
+        first().kind(),
+        first().type(),
+        facts.stream().map(fact -> fact.fact().getClass()).distinct().toList(),
+        sent.stream().map(Sending::type).distinct().toList());
+  }
+}

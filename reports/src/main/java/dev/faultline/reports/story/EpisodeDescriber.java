@@ -1,0 +1,212 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.recording.Recording;
+import dev.faultline.trace.Candidacy;
+import dev.faultline.trace.EventKind;
+import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Writes the steps of an {@link Episode}: one short sentence for the nodes that acted alike. */
+final class EpisodeDescriber {
+  /** More steps are no longer read at a glance, and their arrows hide each other. */
+  static final int MAX_STEPS = 16;
+
+  private static final int MAX_FAULTS = 3;
+
+  /** Actions that share a sentence, and later ones that only repeat them. */
+  private record Group(List<EpisodeAction> actions, List<EpisodeAction> repetitions) {
+    EpisodeAction first() {
+      return actions.getFirst();
+    }
+  }
+
+  private final Account account;
+  private final Recording recording;
+  private final RecordedOperations operations;
+  private final Episode episode;
+  private final EpisodeSentences sentences;
+
+  EpisodeDescriber(
+      Account account, SentMessageIndex sent, RecordedOperations operations, Episode episode) {
+    this.account = account;
+    this.recording = account.recording();
+    this.operations = operations;
+    this.episode = episode;
+    this.sentences = new EpisodeSentences(account, sent, operations, episode);
+  }
+
+  Story story(String headline) {
+    List<Group> all = groups(/* isCoarse= */ false);
+    if (all.size() > MAX_STEPS) {
+      new EpisodeNarrower(recording, account.clients(), episode).narrow();
+      all = groups(/* isCoarse= */ false);
+    }
+    all = all.size() > MAX_STEPS ? groups(/* isCoarse= */ true) : all;
+    List<Group> shown = withinLimit(all);
+    List<Story.Step> steps = new ArrayList<>();
+    SortedSet<Long> events = new TreeSet<>();
+    for (Group group : shown) {
+      steps.add(sentences.of(group.actions(), group.repetitions()));
+      group.actions().stream()
+          .flatMap(EpisodeAction::allSteps)
+          .forEach(step -> addWithSender(events, step));
+    }
+    episode.keyFacts.stream()
+        .filter(fact -> recording.step(fact.event()).isEmpty())
+        .map(sentences::of)
+        .forEach(steps::add);
+    episode.operations.stream()
+        .filter(each ->
+            recording.ending(each.id()) == 0 || !events.contains(recording.ending(each.id())))
+        .forEach(each ->
+            steps.add(
+                new Story.Step(
+                    each.completed(),
+                    List.of(),
+                    each.client() + " " + operations.ending(each),
+                    false)));
+    List<FaultSpan> faults = faults(events, steps);
+    long until = steps.stream().mapToLong(Story.Step::time).max().orElse(0);
+    faults.forEach(
+        fault -> steps.add(step(fault, fault.equals(episode.fault) ? Long.MAX_VALUE : until + 1)));
+    steps.sort(
+        Comparator.comparingLong(Story.Step::time)
+            .thenComparingLong(
+                step -> step.events().isEmpty() ? Long.MAX_VALUE : step.events().getFirst()));
+    String omitted =
+        all.size() == shown.size()
+            ? ""
+            : NumberFormats.count(all.size() - shown.size(), "step") + " in between omitted.";
+    return new Story(Story.Opening.MOMENT, headline, omitted, "", steps, picture(events, faults));
+  }
+
+  private void addWithSender(SortedSet<Long> events, Step step) {
+    events.add(step.event());
+    if (step.kind() == EventKind.MESSAGE
+        && !episode.context.contains(step.event())
+        && recording.step(step.cause()).isPresent()) {
+      events.add(step.cause());
+    }
+  }
+
+  /**
+   * Groups the receivers of one broadcast that reacted alike. A coarse grouping also joins nodes
+   * that did the same kind of thing, until one of them acts so again.
+   */
+  private List<Group> groups(boolean isCoarse) {
+    List<Group> groups = new ArrayList<>();
+    Map<List<?>, Group> open = new HashMap<>();
+    Map<List<?>, Group> repeatable = new HashMap<>();
+    for (EpisodeAction action : new EpisodeActionFinder(account, episode).actions()) {
+      List<?> repeated =
+          List.of(
+              action.node(),
+              action.behaviour(),
+              action.subjectsAmong(episode.subjects),
+              sentences.fates(action));
+      Group original =
+          sentences.isOfOperation(action) || isKey(action) ? null : repeatable.get(repeated);
+      if (original != null
+          && action.facts.stream().allMatch(fact -> fact.fact() instanceof Candidacy)) {
+        original.repetitions().add(action);
+        continue;
+      }
+      List<?> key =
+          sentences.isOfOperation(action)
+              ? List.of(action.first().event())
+              : isCoarse || episode.context.contains(action.first().event())
+                  ? List.of(action.behaviour(), episode.context.contains(action.first().event()))
+                  : List.of(
+                      action.behaviour(), sentences.factWords(action), sentences.origin(action));
+      Group group = open.get(key);
+      if (group == null
+          || group.actions().stream().anyMatch(each -> each.node().equals(action.node()))) {
+        group = new Group(new ArrayList<>(), new ArrayList<>());
+        open.put(key, group);
+        groups.add(group);
+      }
+      group.actions().add(isKey(action) ? 0 : group.actions().size(), action);
+      repeatable.put(repeated, group);
+    }
+    return groups;
+  }
+
+  private boolean isKey(EpisodeAction action) {
+    return action.facts.stream().anyMatch(episode.keyFacts::contains);
+  }
+
+  /** Omits steps from the middle, first those without a fact, but none that the story is about. */
+  private List<Group> withinLimit(List<Group> all) {
+    Comparator<Integer> byNeed =
+        Comparator.comparing((Integer i) ->
+                all.get(i).actions().stream()
+                    .anyMatch(each -> isKey(each) || sentences.isOfOperation(each)))
+            .thenComparing(i -> !all.get(i).first().facts.isEmpty())
+            .thenComparing(i -> Math.abs(2 * i - all.size()));
+    return IntStream.range(0, all.size())
+        .boxed()
+        .sorted(byNeed.reversed())
+        .limit(MAX_STEPS)
+        .sorted()
+        .map(all::get)
+        .toList();
+  }
+
+  /** Returns the story's own fault, and those that hit its nodes while it took place. */
+  private List<FaultSpan> faults(SortedSet<Long> events, List<Story.Step> steps) {
+    LongSummaryStatistics times = steps.stream().mapToLong(Story.Step::time).summaryStatistics();
+    Set<NodeId> nodes = new HashSet<>(new DiagramNodeOrder(account, events).nodes());
+    nodes.addAll(sentences.receiversOfLostMessages());
+    Stream<FaultSpan> others =
+        account.faults().stream()
+            .filter(fault ->
+                fault.hasActed()
+                    && fault.from() <= times.getMax()
+                    && fault.spent() >= times.getMin())
+            .filter(fault ->
+                fault.nodes().isEmpty() || fault.nodes().stream().anyMatch(nodes::contains));
+    return Stream.concat(Stream.ofNullable(episode.fault), others)
+        .distinct()
+        .limit(MAX_FAULTS)
+        .toList();
+  }
+
+  private Story.Step step(FaultSpan fault, long until) {
+    long event = FaultStartEventFinder.of(recording, fault);
+    return new Story.Step(
+        fault.from(),
+        event == 0 ? List.of() : List.of(event),
+        new FaultDescriber(account, fault, until).text(),
+        false);
+  }
+
+  private Story.Picture picture(SortedSet<Long> events, List<FaultSpan> faults) {
+    Set<NodeId> nodes = new TreeSet<>(new DiagramNodeOrder(account, events).nodes());
+    nodes.addAll(sentences.receiversOfLostMessages());
+    Set<NodeId> clients = account.clients();
+    DiagramNodeOrder order = new DiagramNodeOrder(account, List.of());
+    nodes.stream()
+        .sorted(Comparator.comparing(node -> !clients.contains(node)))
+        .forEach(order::add);
+    List<Story.Bar> bars =
+        account.result().hasHistory()
+            ? episode.operations.stream().map(each -> new Story.Bar(each, false)).toList()
+            : List.of();
+    return Story.Picture.of(events, events.isEmpty() ? List.of() : order.lanes(faults), faults)
+        .with(bars, List.of());
+  }
+}

@@ -1,0 +1,268 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.history.Operation;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.recording.Recording;
+import dev.faultline.trace.Detection;
+import dev.faultline.trace.EventKind;
+import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.BinarySearch;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Selects the events that show an operation, a fact or a fault. It knows no protocol. */
+final class EpisodeSelector {
+  /** A chain of causes is followed through at most so many events. */
+  private static final int MAX_CAUSES = 10;
+
+  /** Only this many events are searched for an operation's requests, or for a round's replies. */
+  private static final int MAX_SEARCHED = 50_000;
+
+  /** The deliveries of a broadcast are looked for among so many events. */
+  private static final int MAX_ROUND_EVENTS = 2_000;
+
+  private final Recording recording;
+  private final SentMessageIndex sent;
+  private final SubjectIndex subjects;
+  private final RecordedOperations operations;
+
+  EpisodeSelector(
+      Account account,
+      SentMessageIndex sent,
+      SubjectIndex subjects,
+      RecordedOperations operations) {
+    this.recording = account.recording();
+    this.sent = sent;
+    this.subjects = subjects;
+    this.operations = operations;
+  }
+
+  /** Adds an operation's requests and replies, and what else happened to their subjects. */
+  void addOperation(Episode episode, Operation operation) {
+    long begins = recording.beginning(operation.id());
+    if (recording.step(begins).isEmpty() || episode.operations.contains(operation)) {
+      return;
+    }
+    episode.operations.add(operation);
+    long ends = lastEventOf(operation);
+    SortedSet<Long> requests = requests(operation, begins, ends);
+    episode.events.addAll(requests);
+    List<Object> own = subjectsOf(requests);
+    episode.subjects.addAll(own);
+    own.forEach(subject -> episode.events.addAll(subjects.events(subject, begins, ends)));
+    List<Step> trace = new OperationTrace(recording, sent, operation, recording.events()).steps();
+    for (Step step : trace) {
+      if (step.node().equals(operation.client())) {
+        episode.events.addAll(
+            step.kind() == EventKind.MESSAGE
+                ? List.of(step.cause(), step.event())
+                : List.of(step.event()));
+      }
+    }
+    episode.required.addAll(List.of(begins, requests.last(), recording.ending(operation.id())));
+    // The causes of a reply include the events of other operations, which shared a batch or a lock.
+    if (own.isEmpty() && !addReplication(episode, operation, requests, ends)) {
+      long since = isCausedBy(requests, trace) ? begins : requests.last();
+      trace.stream()
+          .filter(step -> step.event() >= since)
+          .forEach(step -> episode.events.add(step.event()));
+    }
+  }
+
+  /** Returns whether an operation's requests caused all of its trace. */
+  private static boolean isCausedBy(SortedSet<Long> requests, List<Step> trace) {
+    Set<Long> caused = new HashSet<>(requests);
+    return trace.stream()
+        .allMatch(step ->
+            caused.contains(step.event())
+                || (caused.contains(step.cause()) && caused.add(step.event())));
+  }
+
+  /**
+   * Adds the messages in which servers passed an operation on, with their replies, and returns
+   * whether there are any. Another client's equal operation is another object.
+   */
+  private boolean addReplication(
+      Episode episode, Operation operation, SortedSet<Long> requests, long ends) {
+    Map<Long, NodeId> senders = new HashMap<>();
+    Set<NodeId> reached = new HashSet<>();
+    for (Step step : steps(requests.first() + 1, Math.min(ends, requests.first() + MAX_SEARCHED))) {
+      NodeId sender = senders.get(step.cause());
+      if (step.kind() == EventKind.SYNC && sender != null) {
+        senders.put(step.event(), sender);
+        episode.events.add(step.event());
+      } else if (step.kind() == EventKind.MESSAGE && step.node().equals(sender)) {
+        episode.events.add(step.event());
+      } else if (step.kind() == EventKind.MESSAGE
+          && !requests.contains(step.event())
+          && step.peer() != null
+          && ContentWalker.contains(step.content(), part -> part == operation.operation())
+          && reached.add(step.node())) {
+        senders.put(step.event(), step.peer());
+        episode.events.addAll(List.of(step.cause(), step.event()));
+      }
+    }
+    episode.followsValue |= reached.size() > 1;
+    return reached.size() > 1;
+  }
+
+  /**
+   * Returns until when an operation's subjects changed, if they had begun to before an event; else
+   * 0.
+   */
+  long interruptedUntil(Operation operation, long event) {
+    long begins = recording.beginning(operation.id());
+    long ends = lastEventOf(operation);
+    return subjectsOf(requests(operation, begins, Math.min(ends, event))).stream()
+        .map(subject -> subjects.changes(subject, begins, ends))
+        .filter(changes -> !changes.isEmpty())
+        .mapToLong(changes -> recording.timeOf(changes.last()))
+        .max()
+        .orElse(0);
+  }
+
+  /** Of many attempts, a story has the first and the last. */
+  private List<Object> subjectsOf(SortedSet<Long> requests) {
+    List<Object> all =
+        requests.stream()
+            .flatMap(event -> subjects.at(event).stream().limit(1))
+            .distinct()
+            .toList();
+    return all.size() <= 2 ? all : List.of(all.getFirst(), all.getLast());
+  }
+
+  private long lastEventOf(Operation operation) {
+    List<Step> later = BinarySearch.since(operation.completed() + 1, recording.steps(), Step::time);
+    long ends = recording.ending(operation.id());
+    return ends > 0 ? ends : recording.events() - later.size();
+  }
+
+  /** Returns the events in which a client sent an operation's requests, and those that got them. */
+  private SortedSet<Long> requests(Operation operation, long begins, long ends) {
+    SortedSet<Long> found = new TreeSet<>(List.of(begins));
+    Set<Long> ofClient = new HashSet<>(found);
+    for (Step step : steps(begins + 1, Math.min(ends, begins + MAX_SEARCHED))) {
+      if (!step.node().equals(operation.client())) {
+        if (step.kind() == EventKind.MESSAGE && ofClient.contains(step.cause())) {
+          found.add(step.event());
+        }
+      } else if (step.kind() != EventKind.OPERATION
+          && step.event() < ends
+          && isEffectOf(step, ofClient, found)) {
+        ofClient.add(step.event());
+        if (!sent.of(step.event()).isEmpty()) {
+          found.add(step.event());
+        }
+      }
+    }
+    return found;
+  }
+
+  /** A client reacts to its own timers, and to replies, which may have waited for a sync. */
+  private boolean isEffectOf(Step step, Set<Long> ofClient, SortedSet<Long> requests) {
+    return ofClient.contains(step.cause())
+        || (step.kind() == EventKind.MESSAGE
+            && CausalChainWalker.of(recording, step.cause()).tailSet(requests.first()).stream()
+                .anyMatch(requests::contains));
+  }
+
+  private List<Step> steps(long first, long last) {
+    long dropped = recording.events() - recording.steps().size();
+    int from = Math.clamp(first - dropped - 1, 0, recording.steps().size());
+    return recording
+        .steps()
+        .subList(from, Math.clamp(last - dropped, from, recording.steps().size()));
+  }
+
+  /** Adds a fact with the operation that it belongs to, or else with its causes. */
+  void addFact(Episode episode, Reported fact) {
+    episode.keyFacts.add(fact);
+    Optional<Object> subject = subjects.of(fact);
+    if (subject.isEmpty()) {
+      addEvent(episode, fact.event(), fact.fact() instanceof Detection);
+      return;
+    }
+    episode.subjects.add(subject.get());
+    Optional<Step> request = subjects.requestOf(subject.get(), fact.event());
+    request.flatMap(this::operationOf).ifPresent(operation -> addOperation(episode, operation));
+    long from = request.map(Step::event).orElseGet(() -> subjects.changesOf(subject.get()).first());
+    episode.events.addAll(subjects.events(subject.get(), from, fact.event()));
+  }
+
+  /** Returns the operation that a client had begun last when it sent a request. */
+  private Optional<Operation> operationOf(Step request) {
+    return CausalChainWalker.of(recording, request.event()).reversed().stream()
+        .flatMap(event -> operations.begunIn(event).stream())
+        .filter(operation -> operation.client().equals(request.peer()))
+        .findFirst();
+  }
+
+  /**
+   * Adds an event with its causes back to the last timer, and the rest of the rounds among them.
+   *
+   * @param isSuspicion whether to go back one timer further, to the request that failed
+   */
+  void addEvent(Episode episode, long event, boolean isSuspicion) {
+    List<Step> chain = new ArrayList<>();
+    int timers = isSuspicion ? 1 : 0;
+    Optional<Step> step = recording.step(event);
+    while (step.isPresent() && chain.size() < MAX_CAUSES) {
+      chain.add(step.get());
+      EventKind kind = step.get().kind();
+      boolean goesOn =
+          kind == EventKind.MESSAGE
+              || kind == EventKind.SYNC
+              || (kind == EventKind.TIMER && timers-- > 0);
+      step = goesOn ? recording.step(step.get().cause()) : Optional.empty();
+    }
+    chain.forEach(each -> episode.events.add(each.event()));
+    if (!chain.isEmpty()) {
+      addRounds(episode, chain);
+    }
+  }
+
+  /** Adds an election that may have failed: its candidate's requests, and their deliveries. */
+  void addCandidacy(Episode episode, Reported candidacy) {
+    episode.keyFacts.add(candidacy);
+    Set<Long> ofCandidate = new HashSet<>(List.of(candidacy.event()));
+    Set<Long> ofVoters = new HashSet<>();
+    for (Step step : steps(candidacy.event() + 1, candidacy.event() + MAX_ROUND_EVENTS)) {
+      boolean isSync = step.kind() == EventKind.SYNC;
+      if (ofCandidate.contains(step.cause()) && step.kind() != EventKind.TIMER) {
+        (isSync ? ofCandidate : ofVoters).add(step.event());
+      } else if (isSync && ofVoters.contains(step.cause())) {
+        ofVoters.add(step.event());
+      }
+    }
+    episode.events.addAll(ofCandidate);
+    episode.events.addAll(ofVoters);
+  }
+
+  /** Adds the other deliveries of a chain's broadcasts, and the replies up to its last event. */
+  private void addRounds(Episode episode, List<Step> chain) {
+    Set<String> types =
+        chain.stream()
+            .filter(step -> step.kind() == EventKind.MESSAGE)
+            .map(Step::type)
+            .collect(Collectors.toSet());
+    long first = chain.getLast().event();
+    Set<Long> caused = new HashSet<>(List.of(first));
+    for (Step step : steps(first + 1, Math.min(chain.getFirst().event(), first + MAX_SEARCHED))) {
+      if (caused.contains(step.cause())
+          && (step.kind() == EventKind.SYNC
+              || (step.kind() == EventKind.MESSAGE && types.contains(step.type())))) {
+        caused.add(step.event());
+      }
+    }
+    episode.events.addAll(caused);
+  }
+}

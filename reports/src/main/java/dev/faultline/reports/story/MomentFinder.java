@@ -1,0 +1,285 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Operation;
+import dev.faultline.metrics.FaultImpactAnalysis;
+import dev.faultline.recording.Happening.Step;
+import dev.faultline.recording.Happening.Told;
+import dev.faultline.recording.Recording;
+import dev.faultline.servicelevel.LatencyObjective;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.stateview.StateDrawing.KeyFact;
+import dev.faultline.trace.Leadership;
+import dev.faultline.trace.Level;
+import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Finds the key moments of a run, and tells the story of any operation, fault or event. */
+public final class MomentFinder {
+  private static final int MAX_FAULTS = 4;
+  private static final int MAX_KEY_FACTS = 4;
+
+  /** So many of the operations before a fault are searched for one that it interrupted. */
+  private static final int MAX_INTERRUPTED = 30;
+
+  /** The slowest operation is a key moment if it took this many times as long as a typical one. */
+  private static final int SLOW_FACTOR = 2;
+
+  private final Account account;
+  private final Recording recording;
+  private final SentMessageIndex sent;
+
+  private final RecordedOperations operations;
+  private final EpisodeSelector selector;
+  private final KeyFacts facts;
+
+  public MomentFinder(Account account, DrawnState state) {
+    this.account = account;
+    this.recording = account.recording();
+    this.sent = new SentMessageIndex(recording, 0, Long.MAX_VALUE);
+    SubjectIndex subjects = new SubjectIndex(account, state.drawing().changes());
+    this.operations = new RecordedOperations(account);
+    this.selector = new EpisodeSelector(account, sent, subjects, operations);
+    this.facts = new KeyFacts(recording, state.drawing().keyFacts(), subjects);
+  }
+
+  /** Returns a few moments that do not repeat each other, the most telling first. */
+  public List<Moment> keyMoments() {
+    List<Moment> moments = new ArrayList<>();
+    keyFaults().forEach(fault -> moments.add(ofFault(fault)));
+    int most = moments.size() + MAX_KEY_FACTS;
+    // The longest stories show the most, and may include the facts of shorter ones.
+    Map<Moment, Reported> candidates = new LinkedHashMap<>();
+    facts
+        .firstOfEachKind()
+        .forEach(each -> candidates.put(ofFact(each.kind(), each.fact()), each.fact()));
+    for (Moment moment :
+        candidates.keySet().stream()
+            .sorted(
+                Comparator.comparingInt((Moment each) -> each.story().steps().size())
+                    .thenComparingLong(Moment::time)
+                    .reversed())
+            .toList()) {
+      Reported fact = Objects.requireNonNull(candidates.get(moment));
+      // A node that merely starts as the leader has no story.
+      boolean isAppointed =
+          fact.fact() instanceof Leadership && moment.story().picture().nodes().size() == 1;
+      if (moments.size() < most
+          && !isAppointed
+          && moments.stream().noneMatch(each -> shows(each, fact))) {
+        moments.add(moment);
+      }
+    }
+    if (!account.hasOpaqueTraffic()) {
+      addOperations(moments);
+    }
+    return moments;
+  }
+
+  /** Of many faults, returns the first of each rule. */
+  private List<FaultSpan> keyFaults() {
+    List<FaultSpan> all = account.faults().stream().filter(FaultSpan::hasActed).toList();
+    Set<String> rules = new HashSet<>();
+    return all.size() <= MAX_FAULTS
+        ? all
+        : all.stream()
+            .filter(fault -> rules.add(FaultRule.idOf(fault.id())))
+            .limit(MAX_FAULTS)
+            .toList();
+  }
+
+  private static boolean shows(Moment moment, Reported fact) {
+    return moment.story().steps().stream()
+        .anyMatch(step ->
+            step.events().isEmpty()
+                ? step.time() == fact.time()
+                : step.events().contains(fact.event()));
+  }
+
+  private void addOperations(List<Moment> moments) {
+    List<Operation> byLength =
+        operations
+            .measured()
+            .filter(each -> !operations.isLost(each))
+            .sorted(Comparator.comparingLong(RecordedOperations::length))
+            .toList();
+    // Of a run that kept only its last events, these are no sample of the whole.
+    String among = recording.forgotten() > 0 ? " of those kept" : "";
+    if (!byLength.isEmpty()) {
+      Operation typical = byLength.get(byLength.size() / 2);
+      Operation slowest = byLength.getLast();
+      if (moments.stream()
+          .allMatch(each -> each.fault().isPresent() || each.subjects().isEmpty())) {
+        addOperation(moments, "typical operation" + among, typical);
+      }
+      if (RecordedOperations.length(slowest) > SLOW_FACTOR * RecordedOperations.length(typical)) {
+        addOperation(
+            moments,
+            (account.result().hasHistory() ? "slowest success" : "slowest operation") + among,
+            slowest);
+      }
+    }
+    operations
+        .measured()
+        .filter(operations::isLost)
+        .filter(each -> each.completed() < account.result().duration())
+        .findFirst()
+        .ifPresent(first -> addOperation(moments, "first loss" + among, first));
+  }
+
+  private void addOperation(List<Moment> moments, String kind, Operation operation) {
+    long begins = recording.beginning(operation.id());
+    if (moments.stream().noneMatch(each -> each.story().picture().events().contains(begins))) {
+      moments.add(ofOperation(kind, operation));
+    }
+  }
+
+  /** Returns the operations whose beginning was kept. */
+  public List<Operation> operations() {
+    return operations.all();
+  }
+
+  public Moment ofOperation(Operation operation) {
+    return ofOperation("operation", operation);
+  }
+
+  private Moment ofOperation(String kind, Operation operation) {
+    Episode episode = new Episode();
+    selector.addOperation(episode, operation);
+    String title =
+        operation.client()
+            + ", "
+            + account.request(operation)
+            + ": "
+            + NumberFormats.duration(RecordedOperations.length(operation));
+    return moment(kind, operation.invoked(), "--operation " + operation.id(), episode, title);
+  }
+
+  /** Returns the story of a kept event, which is that of its key fact if it has one. */
+  public Moment ofEvent(Step step) {
+    Optional<KeyFact> key = facts.in(step.event());
+    if (key.isPresent()) {
+      return ofFact(key.get().kind(), key.get().fact());
+    }
+    Episode episode = new Episode();
+    recording
+        .after(step.event())
+        .forEach(each -> {
+          if (each instanceof Told(Reported fact)
+              && !(fact.fact() instanceof Level)
+              && episode.keyFacts.isEmpty()) {
+            selector.addFact(episode, fact);
+          }
+        });
+    selector.addEvent(episode, step.event(), /* isSuspicion= */ false);
+    return moment(
+        "event",
+        step.time(),
+        "--event " + step.event(),
+        episode,
+        (step.isFault() ? "" : step.node() + " ") + NodeEventDescriber.of(step));
+  }
+
+  private Moment ofFact(String kind, Reported fact) {
+    Episode episode = new Episode();
+    selector.addFact(episode, fact);
+    String words = new ContentFormatter(any -> false).fact(fact.fact());
+    return moment(kind, fact.time(), "--event " + fact.event(), episode, fact.node() + " " + words);
+  }
+
+  /** Returns the faults that were injected, which {@code explain} numbers from 1. */
+  public List<FaultSpan> faults() {
+    return account.faults();
+  }
+
+  /** Shows how the system reacted to a fault and to its end, and an operation that it held up. */
+  public Moment ofFault(FaultSpan fault) {
+    Episode episode = new Episode();
+    episode.fault = fault;
+    List<Reported> reactions = facts.reactionsTo(fault, account.faults());
+    List<Reported> candidacies = facts.candidaciesAfter(fault, account.faults());
+    if (!account.hasOpaqueTraffic()) {
+      interruptedBy(fault)
+          .or(() ->
+              reactions.isEmpty() && candidacies.isEmpty()
+                  ? operationDuring(fault)
+                  : Optional.empty())
+          .ifPresent(operation -> selector.addOperation(episode, operation));
+    }
+    candidacies.stream().limit(1).forEach(first -> selector.addCandidacy(episode, first));
+    candidacies.forEach(each -> episode.events.add(each.event()));
+    reactions.forEach(fact -> selector.addFact(episode, fact));
+    if (fault.takesNodesDown() && !episode.events.isEmpty()) {
+      long last = recording.timeOf(episode.events.last());
+      recording.starts().stream()
+          .filter(start ->
+              fault.nodes().contains(start.node())
+                  && start.time() > fault.from()
+                  && start.time() <= Math.min(last, fault.to()))
+          .forEach(start -> episode.events.add(start.event()));
+    }
+    return moment(
+        "fault",
+        fault.from(),
+        "--fault " + (account.faults().indexOf(fault) + 1),
+        episode,
+        fault.title());
+  }
+
+  /** Returns a recent operation whose subject, such as a transaction, the fault kept unfinished. */
+  private Optional<Operation> interruptedBy(FaultSpan fault) {
+    long begins = FaultStartEventFinder.of(recording, fault);
+    long half = fault.from() + Math.max(1, (fault.spent() - fault.from()) / 2);
+    return operations.all().reversed().stream()
+        .filter(each -> begins > 0 && recording.beginning(each.id()) < begins)
+        .limit(MAX_INTERRUPTED)
+        .filter(each -> selector.interruptedUntil(each, begins) >= half)
+        .reduce((later, earlier) -> earlier);
+  }
+
+  /**
+   * Returns the first operation during a fault that was slow or lost, if the fault had such
+   * effects. Otherwise it returns the first that went well, which shows how the system tolerates
+   * the fault.
+   */
+  private Optional<Operation> operationDuring(FaultSpan fault) {
+    RunResult result = account.result();
+    LatencyObjective objective = result.traffic().serviceLevels().objective();
+    Predicate<Operation> isBad =
+        each -> operations.isLost(each) || objective.isMissedBy(RecordedOperations.length(each));
+    List<Operation> during =
+        operations.all().stream()
+            .filter(each -> each.completed() > fault.from() && each.invoked() <= fault.spent())
+            .toList();
+    return during.stream()
+        .filter(isBad)
+        .findFirst()
+        .filter(any -> FaultImpactAnalysis.affectedClients(fault, result.ending()))
+        .or(() ->
+            during.stream()
+                .filter(each -> each.invoked() > fault.from() && !isBad.test(each))
+                .findFirst());
+  }
+
+  private Moment moment(String kind, long time, String option, Episode episode, String title) {
+    Story story = new EpisodeDescriber(account, sent, operations, episode).story(title);
+    return new Moment(
+        kind,
+        time,
+        option,
+        Optional.ofNullable(episode.fault),
+        List.copyOf(episode.subjects),
+        story);
+  }
+}

@@ -1,0 +1,104 @@
+package dev.faultline.reports.story;
+
+import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
+import dev.faultline.recording.Recording;
+import dev.faultline.values.NumberFormats;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The operations that began in a recording, also where the run kept no history. */
+final class RecordedOperations {
+  private final Account account;
+  private final List<Operation> all;
+  private final Map<Long, Operation> byBeginning = new HashMap<>();
+
+  RecordedOperations(Account account) {
+    this.account = account;
+    Recording recording = account.recording();
+    all =
+        account.result().hasHistory()
+            ? account.result().history().stream()
+                .filter(each -> recording.step(recording.beginning(each.id())).isPresent())
+                .toList()
+            : recording.operations().stream()
+                .sorted()
+                .flatMap(id -> fromEvents(id, recording).stream())
+                .toList();
+  }
+
+  /** The events show when an operation ended, but not how. */
+  private static Optional<Operation> fromEvents(long id, Recording recording) {
+    return recording
+        .step(recording.beginning(id))
+        .filter(step -> step.content() instanceof Record && recording.ending(id) > 0)
+        .map(step ->
+            new Operation(
+                id,
+                step.node(),
+                0,
+                (Record) Objects.requireNonNull(step.content()),
+                new Outcome.Unknown<>(),
+                step.time(),
+                step.time(),
+                recording.timeOf(recording.ending(id))));
+  }
+
+  /** Returns them in the order in which they began. */
+  List<Operation> all() {
+    return all;
+  }
+
+  /** Returns those of the fault phase after the start-up. */
+  Stream<Operation> measured() {
+    long from = account.result().traffic().serviceLevels().startUpEnd();
+    List<Operation> inPhase =
+        all.stream().filter(each -> each.invoked() < account.result().duration()).toList();
+    return inPhase.stream().anyMatch(each -> each.invoked() >= from)
+        ? inPhase.stream().filter(each -> each.invoked() >= from)
+        : inPhase.stream();
+  }
+
+  Optional<Operation> begunIn(long event) {
+    if (byBeginning.isEmpty()) {
+      all.forEach(each -> byBeginning.putIfAbsent(account.recording().beginning(each.id()), each));
+    }
+    return Optional.ofNullable(byBeginning.get(event));
+  }
+
+  /** Returns whether an operation is known not to have succeeded. */
+  boolean isLost(Operation operation) {
+    return account.result().hasHistory() && !(operation.outcome() instanceof Outcome.Ok<?>);
+  }
+
+  /** Like the latencies of a run, this includes the wait for a busy client. */
+  static long length(Operation operation) {
+    return operation.completed() - operation.intended();
+  }
+
+  /** Says how an operation ended, as a phrase that follows its client's name. */
+  String ending(Operation operation) {
+    long queued = operation.invoked() - operation.intended();
+    String after =
+        " after "
+            + NumberFormats.duration(length(operation))
+            + (queued == 0 ? "" : " (" + NumberFormats.duration(queued) + " queued at the client)");
+    if (!account.result().hasHistory()) {
+      return "ends the operation " + NumberFormats.duration(length(operation)) + " after it began";
+    }
+    return switch (operation.outcome()) {
+      case Outcome.Ok<?> ok ->
+          (account.isDescribed(operation)
+                  ? account.briefWords(operation)
+                  : "has the result " + new ContentFormatter(any -> false).of(ok.result()))
+              + ","
+              + after;
+      case Outcome.Failed<?> failed -> "fails" + after + ": " + failed.why();
+      case Outcome.Unknown<?> unknown -> "gives up" + after + ", with the outcome unknown";
+    };
+  }
+}

@@ -1,0 +1,92 @@
+package dev.faultline.cli.command.inspect;
+
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Operation;
+import dev.faultline.recording.Recording;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.Moment;
+import dev.faultline.reports.story.MomentFinder;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The options that select one part of a run for {@code explain}. */
+final class MomentOptions {
+  @Option(
+      names = "--fault",
+      paramLabel = "N",
+      description = "Explain the Nth fault of the run, counted from 1.")
+  private @Nullable Integer fault;
+
+  @Option(
+      names = "--operation",
+      paramLabel = "ID",
+      description = "Explain an operation; ids count from 0 in the order of invocation.")
+  private @Nullable Long operation;
+
+  @Option(
+      names = "--event",
+      paramLabel = "N",
+      description = "Explain what led to an event, such as an election.")
+  private @Nullable Long event;
+
+  /** Returns whether a part is selected; throws if several are. */
+  boolean selectsOne(CommandLine command) {
+    long count = Stream.of(fault, operation, event).filter(Objects::nonNull).count();
+    if (count > 1) {
+      throw new ParameterException(command, "give only one of --fault, --operation and --event");
+    }
+    return count == 1;
+  }
+
+  /** Returns the story of the selected part; throws if the run has no such part. */
+  Moment find(Account account, CommandLine command) {
+    MomentFinder finder = new MomentFinder(account, DrawnState.of(account));
+    if (fault != null) {
+      List<FaultSpan> faults = finder.faults();
+      if (fault < 1 || fault > faults.size()) {
+        throw outOfRange(command, "--fault " + fault, 1, faults.size());
+      }
+      return finder.ofFault(faults.get(fault - 1));
+    }
+    if (operation != null) {
+      return finder.ofOperation(operation(operation, account, finder.operations(), command));
+    }
+    Recording recording = account.recording();
+    long first = recording.events() - recording.steps().size() + 1;
+    return finder.ofEvent(
+        recording
+            .step(Objects.requireNonNull(event))
+            .orElseThrow(() -> outOfRange(command, "--event " + event, first, recording.events())));
+  }
+
+  private static Operation operation(
+      long id, Account account, List<Operation> kept, CommandLine command) {
+    if (account.result().history().stream()
+        .anyMatch(each -> each.id() == id && each.isClientsOwn())) {
+      throw new ParameterException(
+          command, "--operation " + id + ": it never started, because its client was busy or down");
+    }
+    LongSummaryStatistics ids = kept.stream().mapToLong(Operation::id).summaryStatistics();
+    return kept.stream()
+        .filter(each -> each.id() == id)
+        .findFirst()
+        .orElseThrow(() -> outOfRange(command, "--operation " + id, ids.getMin(), ids.getMax()));
+  }
+
+  private static ParameterException outOfRange(
+      CommandLine command, String option, long first, long last) {
+    return new ParameterException(
+        command,
+        option
+            + (last < first
+                ? ": the run has none"
+                : ": expected a number from " + first + " to " + last));
+  }
+}
