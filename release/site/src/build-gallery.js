@@ -58,7 +58,7 @@ const reports = gallery.map((entry) => {
   const folder = workFolder(entry);
   for (const command of entry.commands.slice(0, -1)) run(command, folder, 0);
   const output = run(entry.commands.at(-1), folder, entry.exit);
-  const wanted = entry.chart ?? 'report.html';
+  const wanted = 'report.html';
   const [result] = readdirSync(join(folder, 'faultline-out'), { recursive: true })
     .filter((path) => basename(path) === wanted)
     .sort();

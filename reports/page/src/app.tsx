@@ -1,38 +1,48 @@
 import type { PageData } from './data.ts';
 import { Header, Problems } from './header.tsx';
 import { forgetSelections, keptValue, useKept } from './kept.ts';
+import { ManyRuns } from './many-runs/index.tsx';
 import { loadRun, RunPage } from './run-page.tsx';
 
 const RUN = 'run';
 
-function indexOfRun({ runs }: PageData, label: string | undefined): number {
-  return Math.max(
-    0,
-    runs.findIndex((run) => run.label === label),
-  );
+/** Stands for the overview in place of the index of a run. */
+const OVERVIEW = -1;
+
+function indexOfRun({ runs, overview }: PageData, label: string | undefined): number {
+  const index = runs.findIndex((run) => run.label === label);
+  return index >= 0 ? index : overview ? OVERVIEW : 0;
 }
 
 /** Decompresses the run that the page will open with, so that all of it appears at once. */
 export async function preload(page: PageData): Promise<void> {
-  await loadRun(page.runs[indexOfRun(page, keptValue(RUN))]);
+  const index = indexOfRun(page, keptValue(RUN));
+  if (index !== OVERVIEW) await loadRun(page.runs[index]);
 }
 
 export function App({ page }: { page: PageData }) {
+  const { overview, runs, title, program } = page;
   const [chosen, setChosen] = useKept<number, string>(
     RUN,
     (label) => indexOfRun(page, label),
-    (index) => page.runs[index].label,
+    (index) => runs[index]?.label,
   );
   const choose = (index: number) => {
     forgetSelections();
     setChosen(index);
+    scrollTo(0, 0);
   };
-  const problems = page.runs[chosen].problems;
+  if (overview && chosen === OVERVIEW) {
+    const labels = runs.map(({ label }) => label);
+    const open = (label: string) => choose(labels.indexOf(label));
+    return <ManyRuns of={overview} runs={labels} {...{ title, program, open }} />;
+  }
+  const problems = runs[chosen].problems;
   return (
     <>
-      <Header runs={page.runs} chosen={chosen} choose={choose} />
+      <Header {...{ runs, chosen, choose }} back={overview ? () => choose(OVERVIEW) : undefined} />
       {problems && <Problems problems={problems} />}
-      <RunPage key={chosen} data={page.runs[chosen]} program={page.program} />
+      <RunPage key={chosen} data={runs[chosen]} program={program} />
     </>
   );
 }

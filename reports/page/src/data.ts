@@ -1,5 +1,6 @@
 import type { ReportData } from './anomalies/data.ts';
 import type { LikelihoodData } from './likelihood/data.ts';
+import type { OverviewData } from './many-runs/data.ts';
 import type { MeasurementsData } from './measurements/data.ts';
 import type { ImpactData, ServiceLevelData } from './service-levels/data.ts';
 import type { CallGraphData } from './services/data.ts';
@@ -14,7 +15,9 @@ export interface PageData {
   /** Name and version of the program that wrote the page. */
   program: string;
   title: string;
-  /** One run; several when systems were compared or a campaign found several failures. */
+  /** Present for a comparison, a sweep or a campaign. */
+  overview?: OverviewData | null;
+  /** One run; none for a sweep or a passing campaign; several when systems were compared or a campaign found several failures. */
   runs: RunData[];
 }
 

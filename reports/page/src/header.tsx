@@ -11,12 +11,23 @@ export const VERDICTS: Record<Verdict, string> = {
 };
 
 /** Shows the run's verdict and the command that replays it. */
-export function Header(props: { runs: RunData[]; chosen: number; choose: (run: number) => void }) {
-  const { runs, chosen, choose } = props;
+export function Header(props: {
+  runs: RunData[];
+  chosen: number;
+  choose: (run: number) => void;
+  /** Returns to the overview, if the page has one. */
+  back?: () => void;
+}) {
+  const { runs, chosen, choose, back } = props;
   const run = runs[chosen];
   const expected = expectation(run);
   return (
     <header class="top">
+      {back && (
+        <button type="button" class="whole" onClick={back}>
+          ‹ Overview
+        </button>
+      )}
       {(run.problems || hasError(run)) && run.verdict === 'pass' ? (
         <span class="verdict doubtful">! Passed with problems</span>
       ) : (
@@ -67,13 +78,13 @@ export function Problems({ problems }: { problems: ProblemsData }) {
 /** Copies the command, or selects it if the page may not write to the clipboard. */
 export function Copy({ text }: { text: string }) {
   const [copied, setCopied] = useState(false);
-  const copy = async () => {
+  const copy = async ({ currentTarget }: { currentTarget: HTMLElement }) => {
     try {
       await navigator.clipboard.writeText(text);
       setCopied(true);
       setTimeout(() => setCopied(false), 2_000);
     } catch {
-      const command = document.querySelector('.replay');
+      const command = currentTarget.previousElementSibling;
       if (command) getSelection()?.selectAllChildren(command);
     }
   };

@@ -75,6 +75,6 @@ export async function open(
     if (message.type() === 'error' || message.type() === 'warning') errors.push(message.text());
   });
   await page.goto(url);
-  await page.locator('.seen canvas, .seen .anomalies, .history').first().waitFor();
+  await page.locator('.seen canvas, .seen .anomalies, .history, .campaign').first().waitFor();
   return { page, errors };
 }

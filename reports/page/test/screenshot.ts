@@ -1,5 +1,5 @@
 // Takes a screenshot for the manual. Arguments: a report.html; the height of its first screen in
-// pixels, or the selector of one element; the PNG file to write.
+// pixels, as in 760 or with a moment 760:fault+1, or the selector of one element; the PNG file to write.
 import { pathToFileURL } from 'node:url';
 import { DESK, launch, open } from './browser.ts';
 
@@ -7,9 +7,11 @@ const WIDTH = 1200;
 const MARGIN = 12;
 
 const [report, part, path] = process.argv.slice(2);
-const height = Number(part);
+const [pixels, moment] = part.split(':');
+const height = Number(pixels);
+const address = pathToFileURL(report).href + (height && moment ? `#moment=${moment}` : '');
 const browser = await launch();
-const { page, errors } = await open(browser, pathToFileURL(report).href, {
+const { page, errors } = await open(browser, address, {
   width: WIDTH,
   height: height || DESK.height,
 });

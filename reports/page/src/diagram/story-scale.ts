@@ -62,10 +62,7 @@ export function storyScale(
   for (const [level, { mark: labelled, bar }] of levels.entries()) {
     for (const close of level === levels.length - 1
       ? [...SPACING_FACTORS, ...FALLBACK_FACTORS]
-      : [
-          ...(story.marks.length === 0 && !measure.vertical ? WIDER_FACTORS : []),
-          ...SPACING_FACTORS,
-        ]) {
+      : [...(story.marks.length === 0 ? WIDER_FACTORS : []), ...SPACING_FACTORS]) {
       const sizeOf = (spot: LanePoint) =>
         spotSize(spot, measure, labelled) * (spot.marks.some(labelled) ? 1 : Math.min(1, close));
       const halves = new Map(moments.map((moment) => [moment, EDGE]));

@@ -19,7 +19,7 @@ export function chainOfOperation(run: Run, index: number, option: string): Momen
   const status = STATUSES[operations.state[index]];
   const told = rows.filter((row) => KINDS[steps.kind[row]] !== 'sync');
   const lanes = [...new Set(rows.map((row) => steps.node[row]))];
-  const lacks = rows.length === 0 ? 'its events' : 'more than its chain of causes';
+  const kept = rows.length === 0 ? 'does not keep its events' : 'keeps only its chain of causes';
   const command = data.explain ? ` For all its steps: ${data.explain} ${option}` : '';
   return {
     kind: 'operation',
@@ -30,7 +30,7 @@ export function chainOfOperation(run: Run, index: number, option: string): Momen
     note:
       operations.begins[index] === 0 && rows.length === 0 && operations.took[index] === 0
         ? 'It never started.'
-        : `This page does not keep ${lacks}.${command}`,
+        : `This page ${kept}.${command}`,
     story: {
       ...{ subject: '', values: [], marks: [], contradiction: '', gaps: [], bars: [] },
       steps: told.map((row) => ({

@@ -8,7 +8,7 @@ export function Summary({ text = '' }: { text?: string }) {
     <section aria-labelledby="summary">
       <h2 id="summary">Summary</h2>
       <details {...disclosure}>
-        <summary>As the terminal prints it</summary>
+        <summary class="disclosure">As the terminal prints it</summary>
         <pre class="summary-text">{text}</pre>
       </details>
     </section>

@@ -45,7 +45,9 @@ export function CellTable(props: Props) {
             {shape.labels.map((_, column) => {
               const cell = cells.get(node)?.[column];
               return (
-                <td key={column}>{cell && <bdi class={classOf(cell, event)}>{cell.text}</bdi>}</td>
+                <td key={column}>
+                  {cell?.text && <bdi class={classOf(cell, event)}>{cell.text}</bdi>}
+                </td>
               );
             })}
             {shape.fields.map((field) => (

@@ -80,14 +80,11 @@ async function load(result: WatchResult): Promise<Shown> {
   return { result, report };
 }
 
-/** The result of a command that has no report: its summary, and the charts of a sweep. */
+/** The result of a command that has no report. */
 function Output({ result }: { result: WatchResult }) {
   return (
     <main class="watch-output">
       <pre>{result.output}</pre>
-      {result.files.map((name) => (
-        <img key={name} src={`${name}?${result.id}`} alt={`The chart ${name}`} />
-      ))}
     </main>
   );
 }

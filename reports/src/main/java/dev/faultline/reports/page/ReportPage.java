@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes {@code report.html}, a self-contained file that needs no network. */
@@ -19,16 +20,33 @@ public final class ReportPage {
 
   /** Writes the page for one run, or for several that the reader can switch between. */
   public static void write(Path file, String title, List<PackedRun> runs) throws IOException {
-    String about =
-        JsonValues.text(
-            new ReportPageData(ReportPageData.FORMAT, runs.getFirst().program(), title));
+    write(
+        file,
+        new ReportPageData(
+            ReportPageData.FORMAT, runs.getFirst().program(), title, Optional.empty()),
+        runs);
+  }
+
+  /** Writes a page that opens with an overview, whose rows may lead to these runs. */
+  public static void write(
+      Path file, String title, String program, Overview overview, List<PackedRun> runs)
+      throws IOException {
+    write(
+        file,
+        new ReportPageData(ReportPageData.FORMAT, program, title, Optional.of(overview)),
+        runs);
+  }
+
+  private static void write(Path file, ReportPageData head, List<PackedRun> runs)
+      throws IOException {
+    String about = JsonValues.text(head);
     String data =
         runs.stream()
             .map(PackedRun::json)
             .collect(
                 Collectors.joining(
                     ",", about.substring(0, about.length() - 1) + ",\"runs\":[", "]}"));
-    Files.writeString(file, page(title, data), StandardCharsets.UTF_8);
+    Files.writeString(file, page(head.title(), data), StandardCharsets.UTF_8);
   }
 
   /** Returns the page for a history file. It has the findings' operations and no others. */

@@ -11,7 +11,8 @@ import java.util.Optional;
  * The page's data model; {@code reports/page/src/data.ts} documents each field. Times are virtual
  * microseconds, nodes are indexes into {@code nodes}, and events are numbered as in traces.
  */
-public record ReportPageData(int format, String program, String title) {
+public record ReportPageData(
+    int format, String program, String title, Optional<Overview> overview) {
   static final int FORMAT = 1;
 
   public static long micros(long nanos) {

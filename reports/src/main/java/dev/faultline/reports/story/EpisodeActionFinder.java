@@ -69,7 +69,7 @@ final class EpisodeActionFinder {
       Step first = action.first();
       List<?> key = List.of(first.node(), first.type());
       if (action.hasEffect()
-          || episode.required.contains(first.event())
+          || action.steps.stream().map(Step::event).anyMatch(episode.required::contains)
           || first.kind() == EventKind.START
           || startedTimers.contains(first.event())) {
         action.earlier.addAll(Objects.requireNonNullElse(silent.remove(key), List.of()));

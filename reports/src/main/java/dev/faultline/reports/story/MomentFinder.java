@@ -10,6 +10,7 @@ import dev.faultline.recording.Recording;
 import dev.faultline.servicelevel.LatencyObjective;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.stateview.StateDrawing.KeyFact;
+import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.Level;
 import dev.faultline.trace.TraceEntry.Reported;
@@ -168,6 +169,14 @@ public final class MomentFinder {
 
   /** Returns the story of a kept event, which is that of its key fact if it has one. */
   public Moment ofEvent(Step step) {
+    long begins = step.kind() == EventKind.FAULT_END ? step.cause() : step.event();
+    Optional<FaultSpan> fault =
+        account.faults().stream()
+            .filter(each -> step.isFault() && FaultStartEventFinder.of(recording, each) == begins)
+            .findFirst();
+    if (fault.isPresent()) {
+      return ofFault(fault.get());
+    }
     Optional<KeyFact> key = facts.in(step.event());
     if (key.isPresent()) {
       return ofFact(key.get().kind(), key.get().fact());
@@ -183,6 +192,7 @@ public final class MomentFinder {
           }
         });
     selector.addEvent(episode, step.event(), /* isSuspicion= */ false);
+    episode.required.add(step.event());
     return moment(
         "event",
         step.time(),

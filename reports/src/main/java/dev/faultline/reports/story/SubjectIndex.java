@@ -39,7 +39,8 @@ final class SubjectIndex {
     this.clients = account.clients();
     for (ShapeChange change : all) {
       Object subject = change.subject();
-      if (subject != null) {
+      // What a crash removes from a drawing is no step of a subject.
+      if (subject != null && recording.step(change.event()).filter(Step::isFault).isEmpty()) {
         changes.computeIfAbsent(subject, first -> new TreeSet<>()).add(change.event());
         byEvent.computeIfAbsent(change.event(), first -> new LinkedHashSet<>()).add(subject);
       }

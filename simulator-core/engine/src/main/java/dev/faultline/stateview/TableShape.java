@@ -3,7 +3,7 @@ package dev.faultline.stateview;
 import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
-/** A table with a row for each node that has a cell. Cells keep their text until they are set. */
+/** A table with a row for each node that has a cell. A cell keeps its text, also across a crash. */
 @API(status = API.Status.STABLE)
 public final class TableShape {
   private final StateDrawing drawing;

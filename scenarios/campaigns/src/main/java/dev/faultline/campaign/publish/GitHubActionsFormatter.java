@@ -3,6 +3,7 @@ package dev.faultline.campaign.publish;
 import dev.faultline.campaign.SeedCounts;
 import dev.faultline.check.Verdict;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -47,13 +48,21 @@ public class GitHubActionsFormatter {
   }
 
   public static String summary(List<CampaignReport> reports) {
+    return summary(reports, Collections.nCopies(reports.size(), ""));
+  }
+
+  /** Returns the summary with each campaign's conclusion, as the terminal and the page have it. */
+  public static String summary(List<CampaignReport> reports, List<String> conclusions) {
     StringBuilder text = new StringBuilder();
-    reports.forEach(report -> summarize(report, text));
+    for (int i = 0; i < reports.size(); i++) {
+      summarize(reports.get(i), conclusions.get(i), text);
+    }
     return text.toString();
   }
 
-  private static void summarize(CampaignReport report, StringBuilder text) {
+  private static void summarize(CampaignReport report, String conclusion, StringBuilder text) {
     text.append("### ").append(verdictLabel(report)).append(": ").append(report.scenario());
+    text.append(conclusion.isEmpty() ? "" : "\n\n" + escapeCell(conclusion));
     text.append("\n\n").append(seeds(report.result().counts())).append("\n\n");
     report.verdict().doubts().forEach(doubt -> text.append("- ").append(doubt).append('\n'));
     report

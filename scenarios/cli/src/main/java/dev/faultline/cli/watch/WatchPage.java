@@ -1,17 +1,14 @@
 package dev.faultline.cli.watch;
 
 import dev.faultline.cli.record.JsonHelpers;
-import dev.faultline.reports.SweepCharts;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /**
  * What the page of {@code --watch} shows. Its JSON is defined in {@code reports/page/src/watch}.
@@ -28,7 +25,7 @@ record WatchPage(Optional<Result> result, Optional<String> running, Optional<Str
    * The result of a run.
    *
    * @param id differs from that of any other result, even of another process on the same port
-   * @param files the report or the charts by name; the next run replaces them on the disk
+   * @param files the report by name, if there is one; the next run replaces it on the disk
    */
   record Result(
       String id, String output, Optional<FigureChanges> changes, Map<String, byte[]> files) {}
@@ -41,9 +38,7 @@ record WatchPage(Optional<Result> result, Optional<String> running, Optional<Str
     return new WatchPage(result, Optional.empty(), Optional.of(output));
   }
 
-  /**
-   * Returns the page of a new result, with the report or the charts of the first folder with any.
-   */
+  /** Returns the page of a new result, with the report of the first folder that has one. */
   WatchPage withResult(String output, Optional<FigureChanges> changes, List<Path> folders) {
     Map<String, byte[]> files =
         folders.stream()
@@ -56,19 +51,11 @@ record WatchPage(Optional<Result> result, Optional<String> running, Optional<Str
   }
 
   private static Map<String, byte[]> read(Path folder) {
-    Stream<String> names =
-        Files.exists(folder.resolve(ReportPage.FILE))
-            ? Stream.of(ReportPage.FILE)
-            : SweepCharts.NAMES.stream().map(name -> name + ".png");
-    Map<String, byte[]> files = new LinkedHashMap<>();
-    for (String name : names.toList()) {
-      try {
-        files.put(name, Files.readAllBytes(folder.resolve(name)));
-      } catch (IOException e) {
-        // A sweep has only some of the charts.
-      }
+    try {
+      return Map.of(ReportPage.FILE, Files.readAllBytes(folder.resolve(ReportPage.FILE)));
+    } catch (IOException none) {
+      return Map.of();
     }
-    return files;
   }
 
   Optional<byte[]> file(String name) {

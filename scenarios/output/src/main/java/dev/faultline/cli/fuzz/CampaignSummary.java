@@ -12,7 +12,6 @@ import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.RecoveryPhaseDurationFormatter;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.ClientLoadDiagnostics;
-import dev.faultline.reports.page.ReportPage;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.nio.file.Files;
@@ -31,10 +30,13 @@ public final class CampaignSummary {
 
   private final CampaignReport report;
   private final CorpusAdvice advice;
+  private final Optional<Path> page;
   private final Ink ink;
   private final Rows rows;
 
-  private CampaignSummary(CampaignReport report, CorpusAdvice advice, Ink ink) {
+  private CampaignSummary(
+      CampaignReport report, CorpusAdvice advice, Optional<Path> page, Ink ink) {
+    this.page = page;
     this.advice = advice;
     this.report = report;
     this.ink = ink;
@@ -42,11 +44,12 @@ public final class CampaignSummary {
   }
 
   public static String of(CampaignReport report, Ink ink) {
-    return of(report, CorpusAdvice.NONE, ink);
+    return of(report, CorpusAdvice.NONE, Optional.empty(), ink);
   }
 
-  public static String of(CampaignReport report, CorpusAdvice advice, Ink ink) {
-    CampaignSummary summary = new CampaignSummary(report, advice, ink);
+  public static String of(
+      CampaignReport report, CorpusAdvice advice, Optional<Path> page, Ink ink) {
+    CampaignSummary summary = new CampaignSummary(report, advice, page, ink);
     summary.write();
     return summary.rows.toString();
   }
@@ -110,7 +113,7 @@ public final class CampaignSummary {
     shown.removeIf(finding -> finding.kind() == Finding.Kind.GRAVEYARD);
     shown.subList(Math.min(shown.size(), SHOWN_FINDINGS), shown.size()).clear();
     shown.forEach(this::finding);
-    page(report).ifPresent(page -> rows.gap().whole("report", page.toString()));
+    page.ifPresent(path -> rows.gap().whole("report", path.toString()));
     List<Finding> others = new ArrayList<>(report.findings());
     others.removeAll(shown);
     if (!others.isEmpty()) {
@@ -120,15 +123,6 @@ public final class CampaignSummary {
     if (others.size() > SHOWN_BRIEFLY) {
       rows.row("", "and " + NumberFormats.count(others.size() - SHOWN_BRIEFLY) + " more");
     }
-  }
-
-  /** Returns the page of the campaign's failures, if it has written one. */
-  public static Optional<Path> page(CampaignReport report) {
-    return report.findings().stream()
-        .filter(finding -> finding.kind() != Finding.Kind.GRAVEYARD && finding.hasFolder())
-        .map(finding -> finding.folder().resolveSibling(ReportPage.FILE))
-        .filter(Files::exists)
-        .findFirst();
   }
 
   private void finding(Finding finding) {

@@ -43,17 +43,29 @@ public record ConciseCampaignSummary(
     return layout;
   }
 
+  /** A page lists the failures in a table, and has the coverage of a failing campaign too. */
+  SummaryLayout forPage() {
+    Optional<Finding> first = report.findings().stream().findFirst();
+    return first
+        .map(finding ->
+            head(finding)
+                .evidence(rows -> new CampaignCoveragePrinter(rows, report, scenario).write()))
+        .orElseGet(this::withoutFailure)
+        .evidence(this::remarks);
+  }
+
+  /** Returns the sentence that follows the verdict. */
+  public String conclusion() {
+    return report.findings().stream()
+        .findFirst()
+        .map(ConciseCampaignSummary::answer)
+        .orElseGet(this::answerWithoutFailure);
+  }
+
   private SummaryLayout withoutFailure() {
     SeedCounts counts = report.result().counts();
-    String answer =
-        report.scenario()
-            + ": no violation in "
-            + NumberFormats.count(counts.total(), "seed")
-            + DiagnosticPrinter.withErrors(report.diagnostics().with(Severity.ERROR))
-                .map(", but "::concat)
-                .orElse("")
-            + report.verdict().doubts().stream().findFirst().map(", but "::concat).orElse("");
-    SummaryLayout layout = new SummaryLayout(ink, CampaignSummary.verdict(report, ink), answer);
+    SummaryLayout layout =
+        new SummaryLayout(ink, CampaignSummary.verdict(report, ink), answerWithoutFailure());
     if (counts.passed() < counts.total()
         || !(report.result().end() instanceof CampaignEnd.AllSeeds)) {
       layout.context(CampaignSummary.seeds(report));
@@ -66,15 +78,19 @@ public record ConciseCampaignSummary(
         : layout.evidence(rows -> new CampaignCoveragePrinter(rows, report, scenario).write());
   }
 
+  private String answerWithoutFailure() {
+    return report.scenario()
+        + ": no violation in "
+        + NumberFormats.count(report.result().counts().total(), "seed")
+        + DiagnosticPrinter.withErrors(report.diagnostics().with(Severity.ERROR))
+            .map(", but "::concat)
+            .orElse("")
+        + report.verdict().doubts().stream().findFirst().map(", but "::concat).orElse("");
+  }
+
   private SummaryLayout withFailure(Finding finding) {
     Optional<ExplainedFinding> more = Optional.ofNullable(explained.get(finding.name()));
-    SummaryLayout layout =
-        new SummaryLayout(ink, CampaignSummary.verdict(report, ink), answer(finding))
-            .context(report.scenario() + ": " + origin(finding))
-            .context(
-                more.flatMap(ExplainedFinding::shrunk)
-                    .map(size -> "Shrunk to " + inWords(size))
-                    .orElse(""));
+    SummaryLayout layout = head(finding);
     if (more.isEmpty()) {
       return layout.evidence(rows -> finding.details().lines().forEach(line -> rows.line(0, line)));
     }
@@ -83,6 +99,16 @@ public record ConciseCampaignSummary(
       more.get().excess().ifPresent(excess -> rows.row("budget", excess.describe()));
       rows.row(ChangedSettings.LABEL, more.get().settings().lines());
     });
+  }
+
+  private SummaryLayout head(Finding finding) {
+    return new SummaryLayout(ink, CampaignSummary.verdict(report, ink), answer(finding))
+        .context(report.scenario() + ": " + origin(finding))
+        .context(
+            Optional.ofNullable(explained.get(finding.name()))
+                .flatMap(ExplainedFinding::shrunk)
+                .map(size -> "Shrunk to " + inWords(size))
+                .orElse(""));
   }
 
   private static String answer(Finding finding) {
@@ -142,6 +168,5 @@ public record ConciseCampaignSummary(
   private void nextSteps(SummaryLayout layout, Finding first) {
     layout.next("Reproduce", first.replay());
     first.goOn().ifPresent(command -> layout.next("Shrink more", command));
-    CampaignSummary.page(report).ifPresent(page -> layout.next("Report", page.toString()));
   }
 }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +64,26 @@ final class ConciseSweepTable {
 
   SweepSummaryTable table() {
     return table;
+  }
+
+  /** Returns whether the table has a row for each line and a column for each value. */
+  boolean isMatrix() {
+    return grid.along().isPresent() && !result.sweep().isOneLine();
+  }
+
+  /** Returns a table that ends with a row for each of these points, whatever its width. */
+  SweepSummaryTable ofPoints(List<PointResult> points) {
+    shown.clear();
+    chooseColumns(points);
+    String heading = grid.axes().stream().map(grid::name).collect(Collectors.joining(", "));
+    return rows(
+        heading,
+        points,
+        point ->
+            grid.axes().isEmpty()
+                ? result.sweep().name()
+                : String.join(", ", point.point().values()),
+        check -> true);
   }
 
   /** Returns whether the table shows the value and the limit of a gate. */
@@ -172,8 +193,8 @@ final class ConciseSweepTable {
     return result.rows().filter(row -> row.run().failed().contains(column.check())).count();
   }
 
-  private SweepSummaryTable byPoint(
-      String heading, List<PointResult> points, Function<PointResult, String> name) {
+  /** Adds the columns that have values, and returns those that may be left out, in that order. */
+  private List<Column> chooseColumns(List<PointResult> points) {
     List<Column> spans = spans().toList();
     Column median = latency(50);
     Column spread = new Column("p99 by seed", "", "", point -> range(point.latency(99)));
@@ -187,7 +208,12 @@ final class ConciseSweepTable {
       shown.remove(spread);
     }
     shown.removeIf(column -> points.stream().map(column::of).allMatch(NONE::equals));
-    for (Column optional : List.of(outages, median, spread)) {
+    return List.of(outages, median, spread);
+  }
+
+  private SweepSummaryTable byPoint(
+      String heading, List<PointResult> points, Function<PointResult, String> name) {
+    for (Column optional : chooseColumns(points)) {
       if (optional.limit().isEmpty() && !fits(rows(heading, points, name, check -> true))) {
         shown.remove(optional);
       }

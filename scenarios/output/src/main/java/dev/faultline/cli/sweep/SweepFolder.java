@@ -6,6 +6,8 @@ import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.SweepCharts;
+import dev.faultline.reports.page.Overview;
+import dev.faultline.reports.page.ReportPage;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Sweep;
@@ -169,8 +171,30 @@ public final class SweepFolder implements SweepStore {
     return charts.stream().findFirst().map(name -> path.resolve(name + ".png"));
   }
 
-  /** Returns the page with all tables and charts, which {@link #write} writes. */
-  public Path markdown() {
+  /** Writes the report page, with the charts that {@link #write} has drawn, and returns it. */
+  public Path writePage(SweepReport report, boolean failsOnMiss) throws IOException {
+    List<Path> drawn =
+        SweepCharts.NAMES.stream()
+            .map(name -> path.resolve(name + ".svg"))
+            .filter(Files::exists)
+            .toList();
+    Overview overview =
+        SweepOverview.of(report, failsOnMiss).withCharts(Overview.Chart.readAll(drawn));
+    String title = "sweep " + report.result().sweep().name();
+    files.update(
+        path,
+        fresh ->
+            ReportPage.write(
+                fresh.resolve(ReportPage.FILE),
+                title,
+                "Faultline " + report.version(),
+                overview,
+                List.of()));
+    return path.resolve(ReportPage.FILE);
+  }
+
+  /** Returns the Markdown file with all tables and charts, which {@link #write} writes. */
+  Path markdown() {
     return path.resolve("sweep.md");
   }
 

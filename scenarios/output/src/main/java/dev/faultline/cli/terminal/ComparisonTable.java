@@ -9,6 +9,7 @@ import dev.faultline.execution.FaultTime;
 import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.Latency;
+import dev.faultline.reports.page.Overview;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -60,8 +62,7 @@ public final class ComparisonTable {
   static void writeConcise(Rows rows, List<Side> sides, Ink ink) {
     ComparisonTable table = withAllColumns(sides, ink);
     table.removeColumns(column -> column.get(1).equals("max"));
-    table.removeColumns(column ->
-        column.stream().skip(2).allMatch(cell -> cell.equals(NONE) || cell.equals("0.0")));
+    table.removeColumns(ComparisonTable::isBlank);
     table.addLimits();
     for (String cost : List.of("syncs", "messages")) {
       if (table.width() > Rows.WIDTH) {
@@ -74,6 +75,37 @@ public final class ComparisonTable {
         .lines()
         .forEach(line -> rows.line(0, line.stripTrailing()));
     legend(sides).ifPresent(legend -> rows.line(GAP, ink.faint(legend)));
+  }
+
+  /**
+   * Returns the table for a page, with all its columns.
+   *
+   * @param link makes the row of a side from its cells
+   */
+  public static Overview.Table forPage(
+      List<Side> sides, BiFunction<Integer, List<String>, Overview.Row> link) {
+    ComparisonTable table = withAllColumns(sides, Ink.PAGE);
+    table.removeColumns(ComparisonTable::isBlank);
+    table.addLimits();
+    List<List<String>> cells = table.cells;
+    List<String> headings =
+        new ArrayList<>(
+            IntStream.range(0, cells.getFirst().size())
+                .mapToObj(i -> (cells.get(0).get(i) + " " + cells.get(1).get(i)).strip())
+                .toList());
+    headings.set(0, "run");
+    headings.set(headings.size() - 1, "verdict");
+    List<Overview.Row> rows = new ArrayList<>();
+    Optional.of(cells.get(2))
+        .filter(limits -> !limits.getFirst().isEmpty())
+        .map(Overview.Row::of)
+        .ifPresent(rows::add);
+    IntStream.range(0, sides.size()).forEach(i -> rows.add(link.apply(i, cells.get(3 + i))));
+    return new Overview.Table("Runs", headings, rows, legend(sides).stream().toList(), true);
+  }
+
+  private static boolean isBlank(List<String> column) {
+    return column.stream().skip(2).allMatch(cell -> cell.equals(NONE) || cell.equals("0.0"));
   }
 
   private static Optional<String> legend(List<Side> sides) {

@@ -10,6 +10,9 @@ public record Ink(boolean colours, boolean unicode) {
   /** No colours and only ASCII, as for a file or a pipe in a non-UTF-8 locale. */
   public static final Ink PLAIN = new Ink(false, false);
 
+  /** For texts that go to a page. */
+  public static final Ink PAGE = new Ink(false, true);
+
   private static final String RESET = "\u001b[0m";
 
   /** Styles a success in green. */

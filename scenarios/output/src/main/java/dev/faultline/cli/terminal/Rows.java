@@ -1,5 +1,6 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.reports.page.Overview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
@@ -19,6 +20,7 @@ public final class Rows {
 
   private final Ink ink;
   private final StringBuilder text = new StringBuilder();
+  private final List<Overview.Note> notes = new ArrayList<>();
 
   public Rows(Ink ink) {
     this.ink = ink;
@@ -26,7 +28,7 @@ public final class Rows {
 
   /** Adds a row, wrapping the value within its column. */
   public Rows row(String name, String value) {
-    return row(name, wrap(value, VALUE_WIDTH));
+    return note(name, List.of(value)).row(name, NAME, wrap(value, VALUE_WIDTH));
   }
 
   /** Adds a row of items, wrapping only between them. */
@@ -41,12 +43,24 @@ public final class Rows {
       line.append(line.isEmpty() ? "" : SEPARATOR).append(item.replace('\n', ' '));
     }
     lines.add(line.toString());
-    return row(name, lines);
+    return note(name, List.of(String.join(SEPARATOR, items))).row(name, NAME, lines);
   }
 
   /** Adds a row with several lines, or nothing if there are none. */
   public Rows row(String name, List<String> lines) {
-    return row(name, NAME, lines);
+    return note(name, lines).row(name, NAME, lines);
+  }
+
+  /** Keeps a row unwrapped, for a page. One without a label continues the previous. */
+  private Rows note(String name, List<String> texts) {
+    if (!texts.isEmpty()) {
+      notes.add(new Overview.Note(name, texts));
+    }
+    return this;
+  }
+
+  List<Overview.Note> notes() {
+    return List.copyOf(notes);
   }
 
   private Rows row(String name, int width, List<String> lines) {
@@ -65,7 +79,8 @@ public final class Rows {
 
   /** Adds a row of sentences, whose continuation lines are indented so that each stands out. */
   public Rows sentences(String name, List<String> sentences) {
-    return row(name, sentences.stream().flatMap(Rows::hanging).toList());
+    return note(name, sentences)
+        .row(name, NAME, sentences.stream().flatMap(Rows::hanging).toList());
   }
 
   private static Stream<String> hanging(String sentence) {

@@ -1,8 +1,10 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.reports.page.Overview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -31,6 +33,7 @@ public final class SummaryLayout {
   private final List<String> context = new ArrayList<>();
   private final List<String> blocks = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
+  private final List<Overview.Note> notes = new ArrayList<>();
 
   /**
    * Starts a summary.
@@ -46,7 +49,7 @@ public final class SummaryLayout {
   /** Adds a sentence below the answer, unless it is empty. */
   public SummaryLayout context(String sentence) {
     if (!sentence.isBlank()) {
-      context.addAll(Rows.wrap(sentence.strip(), Rows.WIDTH));
+      context.add(sentence.strip());
     }
     return this;
   }
@@ -55,6 +58,7 @@ public final class SummaryLayout {
   public SummaryLayout evidence(Consumer<Rows> writer) {
     Rows rows = new Rows(ink);
     writer.accept(rows);
+    notes.addAll(rows.notes());
     String block = rows.toString().replaceFirst("^\n+", "").stripTrailing();
     if (!block.isEmpty()) {
       blocks.add(block + "\n");
@@ -66,6 +70,25 @@ public final class SummaryLayout {
   public SummaryLayout next(String label, String text) {
     steps.add(new Step(label, text));
     return this;
+  }
+
+  /**
+   * Returns the same answer and labelled rows for a page, with tables in place of the terminal's.
+   * The layout must have {@link Ink#PAGE}.
+   */
+  public Overview overview(
+      String command, List<Overview.Table> tables, UnaryOperator<String> filter) {
+    return new Overview(
+        verdict,
+        filter.apply(answer),
+        context.stream().map(filter).toList(),
+        command,
+        tables,
+        notes.stream()
+            .map(
+                note -> new Overview.Note(note.label(), note.texts().stream().map(filter).toList()))
+            .toList(),
+        List.of());
   }
 
   /** Returns the answer in one line if it is {@link Verbosity#QUIET}, and otherwise everything. */
@@ -89,7 +112,8 @@ public final class SummaryLayout {
     List<String> lines = Rows.wrap(answer, Rows.WIDTH - indent);
     rows.line(0, verdict + GAP + ink.strong(lines.getFirst()));
     lines.stream().skip(1).forEach(line -> rows.line(indent, ink.strong(line)));
-    context.forEach(line -> rows.line(0, line));
+    context.forEach(
+        sentence -> Rows.wrap(sentence, Rows.WIDTH).forEach(line -> rows.line(0, line)));
     return rows.toString();
   }
 

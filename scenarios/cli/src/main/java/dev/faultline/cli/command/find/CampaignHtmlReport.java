@@ -12,12 +12,10 @@ import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
-import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +35,7 @@ final class CampaignHtmlReport {
   private final List<PackedRun> runs = new ArrayList<>();
   private final List<String> diverged = new ArrayList<>();
   private final Map<String, FailureSummary> summaries = new HashMap<>();
+  private final Map<String, String> labels = new HashMap<>();
   private boolean isCutShort;
 
   /** Creates an empty report; {@code failures} is the number that will be added. */
@@ -70,7 +69,9 @@ final class CampaignHtmlReport {
           || isSame(failure.result(), run.result())) {
         PageRun page = ReportPageDataAssembler.of(recorded, version, replay);
         summaries.put(name, FailureSummary.of(page.account(), run.names()));
-        PackedRun packed = PackedRun.ofFinding(page.labelled(name + mark(failure)), shown);
+        String label = name + mark(failure);
+        labels.put(name, label);
+        PackedRun packed = PackedRun.ofFinding(page.labelled(label), shown);
         runs.addAll(
             OutOfMemoryReserve.isNeededAfter(failure.result())
                 ? List.of(packed)
@@ -124,10 +125,12 @@ final class CampaignHtmlReport {
     return isCutShort;
   }
 
-  /** Writes the report, unless no failure was added. */
-  void write(Path folder, String title) throws IOException {
-    if (!runs.isEmpty()) {
-      ReportPage.write(folder.resolve(ReportPage.FILE), title, runs);
-    }
+  /** Returns the label of each failure's run, by the name of its finding. */
+  Map<String, String> labels() {
+    return labels;
+  }
+
+  List<PackedRun> runs() {
+    return runs;
   }
 }

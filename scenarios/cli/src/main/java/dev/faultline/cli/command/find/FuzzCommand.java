@@ -43,6 +43,7 @@ import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.TranslatedScenario;
 import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.cli.terminal.FlawDescription;
+import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.cli.terminal.Verbosity;
@@ -97,6 +98,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
   private final CliEnvironment environment;
   private final Optional<RemoteExecutionCluster> cluster;
   private final List<CampaignReport> reports = new ArrayList<>();
+  private final List<String> conclusions = new ArrayList<>();
   private final Map<String, List<Diagnostic>> inputDiagnostics = new HashMap<>();
   private final List<Integer> codes = new ArrayList<>();
 
@@ -411,10 +413,14 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       CampaignReport report =
           new FatalSeedReportMerger(writer).addTo(reporter.report(done.result()), done.fatal());
       budget.spend(report.result().counts().failed() + done.fatal().size());
-      codes.add(reporter.exitCode(report));
       done.fatal().forEach(fatal -> codes.add(fatal.exitCode()));
       CorpusAdvice advice = advice(moved, stored, plan, report);
-      report(report, summary(report, scenario, reporter, advice));
+      Function<Ink, ConciseCampaignSummary> summary =
+          ink -> new ConciseCampaignSummary(report, scenario, reporter.explained(), advice, ink);
+      Optional<Path> page = reporter.writePage(summary.apply(Ink.PAGE));
+      codes.add(reporter.exitCode(report));
+      conclusions.add(protocols.secrets().redacted(summary.apply(Ink.PAGE).conclusion()));
+      report(report, text(summary.apply(environment.ink()), page), page);
       String prefix = scenarios.size() == 1 ? "" : scenario.name() + ": ";
       environment.listener().onFigures(() -> MainFigures.of(report, prefix));
       if (!options.noFiles) {
@@ -504,23 +510,23 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     }
   }
 
-  private String summary(
-      CampaignReport report, Scenario scenario, FuzzReporter reporter, CorpusAdvice advice) {
+  private String text(ConciseCampaignSummary summary, Optional<Path> page) {
     Verbosity verbosity = options.verbosity.in(environment);
     if (verbosity == Verbosity.VERBOSE) {
-      return CampaignSummary.of(report, advice, environment.ink());
+      return CampaignSummary.of(summary.report(), summary.advice(), page, environment.ink());
     }
     SummaryLayout layout =
-        new ConciseCampaignSummary(
-                report, scenario, reporter.explained(), advice, environment.ink())
+        summary
             .layout()
-            .context(FlawDescription.of(scenario, options.classPath.protocols()));
+            .context(FlawDescription.of(summary.scenario(), options.classPath.protocols()));
+    page.ifPresent(path -> layout.next("Report", path.toString()));
     boolean followsAnother = !reports.isEmpty() && verbosity == Verbosity.NORMAL;
     return (followsAnother ? "\n" : "")
         + options.classPath.protocols().secrets().redacted(layout.format(verbosity));
   }
 
-  private void report(CampaignReport report, String summary) throws IOException {
+  private void report(CampaignReport report, String summary, Optional<Path> page)
+      throws IOException {
     reports.add(report);
     if (options.junitXml != null) {
       new JUnitXmlFile(options.junitXml, environment.files()).write(JUnitXml.of(reports));
@@ -529,7 +535,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       environment.print(summary);
     }
     if (options.open && !options.watch.isSet()) {
-      CampaignSummary.page(report).ifPresent(page -> BrowserLauncher.show(page, environment));
+      page.ifPresent(path -> BrowserLauncher.show(path, environment));
     }
     if (report.result().end() instanceof CampaignEnd.Broke broke
         && report.result().hasInternalError()) {
@@ -569,7 +575,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     if (file != null && !file.isEmpty()) {
       Files.write(
           Path.of(file),
-          GitHubActionsFormatter.summary(reports).getBytes(StandardCharsets.UTF_8),
+          GitHubActionsFormatter.summary(reports, conclusions).getBytes(StandardCharsets.UTF_8),
           StandardOpenOption.CREATE,
           StandardOpenOption.APPEND);
     }

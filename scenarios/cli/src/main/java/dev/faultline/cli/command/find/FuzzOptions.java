@@ -151,7 +151,7 @@ final class FuzzOptions {
   @Option(names = "--json", description = "prints the results as one JSON object")
   boolean json;
 
-  @Option(names = "--open", description = "opens the report of the failures in the browser")
+  @Option(names = "--open", description = "opens the report in the browser")
   boolean open;
 
   @Mixin VerbosityOptions verbosity;

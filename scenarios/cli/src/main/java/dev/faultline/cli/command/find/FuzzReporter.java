@@ -18,6 +18,8 @@ import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.swarm.CodeCoverage;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.fuzz.CampaignFolder;
+import dev.faultline.cli.fuzz.CampaignOverview;
+import dev.faultline.cli.fuzz.ConciseCampaignSummary;
 import dev.faultline.cli.fuzz.ExplainedFinding;
 import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.support.CliEnvironment;
@@ -28,6 +30,8 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.ModelScopes;
 import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.reports.page.Overview;
+import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,6 +64,7 @@ final class FuzzReporter extends TerminalFuzzListener {
   private final Map<String, ExplainedFinding> explained = new HashMap<>();
   private Optional<String> firstFailure = Optional.empty();
   private boolean hasOwnSeedFailed;
+  private Optional<CampaignHtmlReport> recorded = Optional.empty();
 
   FuzzReporter(
       CliEnvironment environment,
@@ -241,13 +246,13 @@ final class FuzzReporter extends TerminalFuzzListener {
         Comparator.comparingInt(each -> each.finding().steps().orElse(Integer.MAX_VALUE)));
     findings.addAll(0, reported.stream().map(Reported::finding).toList());
     if (search.endedNormally()) {
-      writePage(reported);
+      record(reported);
     }
     reportEnd(search);
   }
 
-  private void explain(FuzzFailure failure, Optional<FailureSummary> recorded) {
-    explained.put(failure.group().fileName(), writer.explain(failure, recorded));
+  private void explain(FuzzFailure failure, Optional<FailureSummary> summary) {
+    explained.put(failure.group().fileName(), writer.explain(failure, summary));
   }
 
   /** Returns what the default summary says about each failure, by the name of its finding. */
@@ -280,7 +285,8 @@ final class FuzzReporter extends TerminalFuzzListener {
 
   private record Reported(Finding finding, FuzzFailure failure) {}
 
-  private void writePage(List<Reported> reported) {
+  /** Reruns the failures for the page. */
+  private void record(List<Reported> reported) {
     CampaignHtmlReport page =
         new CampaignHtmlReport(
             plan.protocols(),
@@ -300,13 +306,45 @@ final class FuzzReporter extends TerminalFuzzListener {
             "interrupted before all failures were replayed: their commands may be unverified, and they are not in "
                 + ReportPage.FILE);
       }
-      environment
-          .files()
-          .update(folder.path(), fresh -> page.write(fresh, "fuzz " + plan.scenario().name()));
+      recorded = Optional.of(page);
     } catch (HangException stuck) {
-      notes.add("no report.html: " + FuzzFailureFormatter.of(stuck.hang()).strip());
+      notes.add("no failures in report.html: " + FuzzFailureFormatter.of(stuck.hang()).strip());
     } catch (IOException e) {
       cannotWrite(e);
+    }
+  }
+
+  /** Writes the campaign's page and returns it, unless there are no files or no room for them. */
+  Optional<Path> writePage(ConciseCampaignSummary summary) {
+    CampaignEnd end = summary.report().result().end();
+    if (options.noFiles
+        || end instanceof CampaignEnd.CannotWrite
+        || end instanceof CampaignEnd.Broke) {
+      return Optional.empty();
+    }
+    Overview overview =
+        CampaignOverview.of(
+            summary,
+            recorded.map(CampaignHtmlReport::labels).orElse(Map.of()),
+            plan.protocols().secrets()::redacted);
+    List<PackedRun> runs = recorded.map(CampaignHtmlReport::runs).orElse(List.of());
+    String title = "fuzz " + plan.scenario().name();
+    try {
+      environment
+          .files()
+          .update(
+              folder.path(),
+              fresh ->
+                  ReportPage.write(
+                      fresh.resolve(ReportPage.FILE),
+                      title,
+                      "Faultline " + environment.version(),
+                      overview,
+                      runs));
+      return Optional.of(folder.path().resolve(ReportPage.FILE));
+    } catch (IOException e) {
+      cannotWrite(e);
+      return Optional.empty();
     }
   }
 

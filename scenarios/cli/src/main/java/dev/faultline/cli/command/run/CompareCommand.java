@@ -15,6 +15,7 @@ import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.ComparisonSummary;
 import dev.faultline.cli.terminal.ConciseComparisonSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.MainFigures;
 import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.SummaryLayout;
@@ -164,7 +165,7 @@ public final class CompareCommand implements Callable<Integer> {
       environment.complain("faultline: interrupted before anything could be compared");
       return ExitCode.UNDECIDED;
     }
-    String command = ShellCommand.of(environment.command(), classPath, words(seed(sides)));
+    String command = command(sides);
     String result = ComparisonJson.of(sides, Optional.empty(), environment.version(), command);
     environment.listener().onFigures(() -> MainFigures.of(sides));
     ResultPrinter printer = new ResultPrinter(environment, verbosity.in(environment));
@@ -173,7 +174,8 @@ public final class CompareCommand implements Callable<Integer> {
       return finish(sides, result, protocols, printer.next());
     }
     printer.summary(
-        () -> conciseSummary(sides), () -> ComparisonSummary.of(sides, notes, environment.ink()));
+        () -> conciseSummary(sides, environment.ink()),
+        () -> ComparisonSummary.of(sides, notes, environment.ink()));
     int code = finish(sides, result, protocols, printer.next());
     printer.next().replay(command, false);
     if (sides.size() == count && verbosity.in(environment) == Verbosity.NORMAL) {
@@ -181,6 +183,10 @@ public final class CompareCommand implements Callable<Integer> {
     }
     printer.finish();
     return code;
+  }
+
+  private String command(List<Side> sides) {
+    return ShellCommand.of(environment.command(), classPath, words(seed(sides)));
   }
 
   private void printJson(List<Side> sides, String result) {
@@ -193,15 +199,14 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  private SummaryLayout conciseSummary(List<Side> sides) {
+  private SummaryLayout conciseSummary(List<Side> sides, Ink ink) {
     // The name of a variant already says how it differs.
     List<String> notes =
         sides.stream()
             .limit(scenarios.size())
             .flatMap(side -> ownSections(sides.getFirst(), side).stream())
             .toList();
-    return ConciseComparisonSummary.of(
-        sides, scenarios.size() + variants.size(), notes, environment.ink());
+    return ConciseComparisonSummary.of(sides, scenarios.size() + variants.size(), notes, ink);
   }
 
   /** Adds a sweep of the same scenarios, or else this comparison under another seed. */
@@ -302,6 +307,8 @@ public final class CompareCommand implements Callable<Integer> {
                   environment,
                   classPath,
                   protocols,
+                  conciseSummary(sides, Ink.PAGE),
+                  command(sides),
                   steps.verbose(),
                   written -> announce(written, steps))
               .write(

@@ -7,9 +7,11 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.terminal.ComparisonTable;
 import dev.faultline.cli.terminal.ConditionsFormatter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
@@ -20,6 +22,7 @@ import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.Subject;
+import dev.faultline.reports.page.Overview;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
@@ -35,6 +38,8 @@ import java.util.function.Consumer;
 /**
  * Writes and lists the files of a comparison. Errors here do not change a verdict.
  *
+ * @param summary the answer, for the page
+ * @param command repeats the comparison
  * @param rows receives the list of files
  * @param onWritten receives the folder, which is not the one asked for if that holds an input
  */
@@ -42,6 +47,8 @@ record ComparisonOutputFiles(
     CliEnvironment environment,
     ClassPathOption classPath,
     Protocols protocols,
+    SummaryLayout summary,
+    String command,
     Rows rows,
     Consumer<Path> onWritten) {
 
@@ -88,11 +95,13 @@ record ComparisonOutputFiles(
     SequencedMap<Path, RunFolder.Contents> runs = new LinkedHashMap<>();
     List<PackedRun> pages = new ArrayList<>();
     List<String> divergences = new ArrayList<>();
+    List<String> replays = new ArrayList<>();
     try (DelayedProgressBar bar = environment.startTask("recording")) {
       for (int i = 0; i < sides.size(); i++) {
         Side side = sides.get(i);
         Path place = ComparisonFolder.ofRun(folder, i + 1, folderNames.get(i));
-        RunFolder.Contents contents = contents(firstRuns.get(i), place, bar);
+        replays.add(environment.commandLine(classPath, "replay", place));
+        RunFolder.Contents contents = contents(firstRuns.get(i), replays.getLast(), bar);
         contents
             .page()
             .ifPresent(page -> pages.add(PackedRun.of(page.labelled(label(side)), sides.size())));
@@ -107,10 +116,21 @@ record ComparisonOutputFiles(
           json,
           runs,
           fresh -> {
-            if (!pages.isEmpty()) {
-              ReportPage.write(fresh.resolve(ReportPage.FILE), title, pages);
-            }
-            RunOutputFiles.writeCharts(charts, fresh, environment);
+            List<Path> drawn = RunOutputFiles.writeCharts(charts, fresh, environment);
+            Overview.Table table =
+                ComparisonTable.forPage(
+                    sides,
+                    (i, cells) -> new Overview.Row(cells, label(sides.get(i)), replays.get(i)));
+            Overview overview =
+                summary
+                    .overview(command, List.of(table), protocols.secrets()::redacted)
+                    .withCharts(Overview.Chart.readAll(drawn));
+            ReportPage.write(
+                fresh.resolve(ReportPage.FILE),
+                title,
+                "Faultline " + environment.version(),
+                overview,
+                pages);
           },
           environment.files());
     } catch (IOException e) {
@@ -127,10 +147,9 @@ record ComparisonOutputFiles(
     return side.doesDifferentWork() ? side.name() + " (different work)" : side.name();
   }
 
-  private RunFolder.Contents contents(FirstRun first, Path place, DelayedProgressBar bar) {
+  private RunFolder.Contents contents(FirstRun first, String replay, DelayedProgressBar bar) {
     CompletedRun run = first.run();
 
-    String replay = environment.commandLine(classPath, "replay", place);
     Execution execution = new Execution(run.scenario(), protocols, run.keepGoing());
     return RunRecorder.record(first, execution, false, environment.version(), replay, bar);
   }

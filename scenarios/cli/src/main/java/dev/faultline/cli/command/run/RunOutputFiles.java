@@ -122,16 +122,17 @@ public record RunOutputFiles(CliEnvironment environment, NextSteps next, boolean
     return diverged ? ExitCode.NONDETERMINISM : ExitCode.AS_EXPECTED;
   }
 
-  /** Writes charts into a folder. A rendering failure is printed, but is not fatal. */
-  static void writeCharts(ChartFiles charts, Path folder, CliEnvironment environment)
+  /** Writes charts into a folder, and returns their files. A rendering failure is only printed. */
+  static List<Path> writeCharts(ChartFiles charts, Path folder, CliEnvironment environment)
       throws IOException {
     try {
-      charts.write(folder);
+      return charts.write(folder);
     } catch (ReportException e) {
       if (e.getCause() instanceof IOException full) {
         throw full;
       }
       environment.complain("faultline: " + e.getMessage());
+      return List.of();
     }
   }
 }

@@ -115,7 +115,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
 
   @Option(
       names = "--open",
-      description = "opens the main chart, or the page of --watch, in the browser")
+      description = "opens the report, or the page of --watch, in the browser")
   private boolean open;
 
   @Option(names = "--json", description = "prints the result as one JSON object")
@@ -357,8 +357,9 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
       steps.addToConcise("resume", "repeat the command");
     }
     Optional<Path> chart = folder.write(report, environment::complain);
+    Path page = folder.writePage(report, failOnMiss);
     if (open && !watch.isSet()) {
-      BrowserLauncher.show(chart.orElseGet(folder::markdown), environment);
+      BrowserLauncher.show(page, environment);
     }
     chart
         .map(Path::toString)
@@ -369,7 +370,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     folder.goodput().ifPresent(picture -> rows.whole("over time", picture.toString()));
     rows.row("own figures", folder.figures().stream().map(Path::toString).toList());
     rows.whole("files", folder.path().toString());
-    steps.addToConcise("report", folder.markdown().toString());
+    steps.addToConcise("report", page.toString());
   }
 
   private String replay(Sweep.Run run) {

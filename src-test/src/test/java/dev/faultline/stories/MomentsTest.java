@@ -1,0 +1,183 @@
+package dev.faultline.stories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.faultline.history.Operation;
+import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.Moment;
+import dev.faultline.reports.story.MomentFinder;
+import dev.faultline.reports.story.Story;
+import dev.faultline.service.KvOperation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The stories of passing runs say what happened, and why. */
+@Tag("system")
+class MomentsTest {
+  private static MomentFinder finder(Account run) {
+    return new MomentFinder(run, DrawnState.of(run));
+  }
+
+  private static List<Moment> keyMoments(String scenario) {
+    Account run = Recorded.library(scenario);
+    return finder(run).keyMoments();
+  }
+
+  private static Moment ofKind(List<Moment> moments, String kind) {
+    return moments.stream().filter(each -> each.kind().equals(kind)).findFirst().orElseThrow();
+  }
+
+  private static String text(Moment moment) {
+    return moment.story().steps().stream().map(Story.Step::brief).collect(Collectors.joining("\n"));
+  }
+
+  @Test
+  void aBlockedTransactionIsToldFromItsVoteToItsAbort() {
+    assertThat(text(ofKind(keyMoments("two-phase-commit/coordinator-dies"), "fault")))
+        .containsSubsequence(
+            "voted to commit",
+            "n1 crashes",
+            "sends Inquiry to n1 (lost: down); 48 more times",
+            "n1 restarts",
+            "gets Decision from n1: aborted");
+  }
+
+  @Test
+  void aFaultsStoryHasATransactionThatItLeftInDoubtAlthoughItsClientSawNothing() {
+    assertThat(text(ofKind(keyMoments("two-phase-commit/participant-dies-prepared"), "fault")))
+        .containsSubsequence(
+            "voted to commit",
+            "n3 crashes",
+            "n3 restarts: came back and does not know",
+            "n3 gets Decision from n1: committed");
+  }
+
+  @Test
+  void aDuelIsToldAsTheWinnersAttempts() {
+    List<Moment> moments = keyMoments("paxos/duelling");
+
+    assertThat(text(ofKind(moments, "decision")))
+        .containsSubsequence(
+            "began ballot 1.n4",
+            "likewise",
+            "send Refused to n4",
+            "began ballot 2.n4",
+            "is decided");
+    assertThat(moments).extracting(Moment::kind).doesNotContain("higher ballot", "election");
+  }
+
+  @Test
+  void aCompensationFollowsTheRefusalThatCausedIt() {
+    assertThat(text(ofKind(keyMoments("saga/book-a-trip"), "compensation")))
+        .containsSubsequence("did book-flight", "refused to book-hotel", "undid book-flight")
+        .doesNotContain("T1.1");
+  }
+
+  @Test
+  void aPartitionShowsTheFailedElectionsOfTheMinorityAndAHarmlessPauseNoSlowOperation() {
+    Account run = Recorded.library("raft/minority-partition");
+    MomentFinder finder = finder(run);
+
+    assertThat(text(finder.ofFault(finder.faults().getFirst())))
+        .containsSubsequence(
+            "The network splits",
+            "(lost: cut off)",
+            "more times until",
+            "became leader of term 77");
+    Operation shown =
+        finder
+            .ofFault(finder.faults().getLast())
+            .story()
+            .picture()
+            .operations()
+            .getFirst()
+            .operation();
+    assertThat(shown.completed() - shown.intended()).isLessThan(50_000_000);
+    Operation slowest =
+        ofKind(finder.keyMoments(), "slowest success")
+            .story()
+            .picture()
+            .operations()
+            .getFirst()
+            .operation();
+    assertThat((double) (slowest.completed() - slowest.intended()))
+        .isCloseTo((double) run.result().latency().orElseThrow().max(), withinPercentage(1));
+  }
+
+  @Test
+  void aWriteIsToldByItsOwnEntryAlthoughItTravelsInBatches() {
+    MomentFinder finder = finder(Recorded.library("raft/calm", "duration=2s"));
+    List<Operation> writes =
+        finder.operations().stream()
+            .filter(each ->
+                each.operation() instanceof KvOperation.Put && each.invoked() > 1_000_000_000)
+            .limit(20)
+            .toList();
+
+    assertThat(writes)
+        .hasSize(20)
+        .allSatisfy(write -> {
+          String value = ((KvOperation.Put) write.operation()).value();
+          List<String> appends =
+              text(finder.ofOperation(write))
+                  .lines()
+                  .filter(line -> line.contains("appended entry"))
+                  .toList();
+          assertThat(appends).hasSizeGreaterThan(1).allMatch(line -> line.contains(value));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "raft",
+        "multi-paxos",
+        "paxos",
+        "two-phase-commit",
+        "saga",
+        "balancer",
+        "services",
+        "kafka"
+      })
+  void everyStoryOfAGeneratedRunIsShortInOrderAndDrawable(String protocol) {
+    for (long seed = 1; seed <= Integer.getInteger("faultline.moments.seeds", 2); seed++) {
+      Account run = Recorded.generated(protocol, seed);
+      MomentFinder finder = finder(run);
+      Random random = new Random(seed);
+      List<Moment> moments = new ArrayList<>(finder.keyMoments());
+      for (int i = 0; i < 10 && !finder.operations().isEmpty(); i++) {
+        moments.add(
+            finder.ofOperation(
+                finder.operations().get(random.nextInt(finder.operations().size()))));
+        moments.add(
+            finder.ofEvent(
+                run.recording().steps().get(random.nextInt(run.recording().steps().size()))));
+      }
+      assertThat(moments)
+          .isNotEmpty()
+          .allSatisfy(moment -> {
+            Story story = moment.story();
+            assertThat(story.steps())
+                .as(moment.option())
+                .hasSizeBetween(1, Story.MAX_TOTAL_STEPS)
+                .isSortedAccordingTo(Comparator.comparingLong(Story.Step::time));
+            assertThat(story.picture().events())
+                .allMatch(event ->
+                    run.recording()
+                        .step(event)
+                        .filter(
+                            step -> step.isFault() || story.picture().nodes().contains(step.node()))
+                        .isPresent());
+          });
+    }
+  }
+}
