@@ -67,6 +67,7 @@ export async function open(
   { width, height, dark = false }: Look,
 ): Promise<{ page: Page; errors: string[] }> {
   const page = await (await sharedContext(browser)).newPage();
+  page.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT ?? 30_000));
   await page.setViewportSize({ width, height });
   await page.emulateMedia({ colorScheme: dark ? 'dark' : 'light' });
   const errors: string[] = [];

@@ -33,12 +33,12 @@ const url = write(samplePage(20, { likelihood, runPassing: 'faultline run passin
 const browser = await launch();
 after(() => browser.close());
 
-test('the curve is above the diagram, rises at the jump, and a click selects the event', async () => {
+test('the curve is among the details, rises at the jump, and a click selects the event', async () => {
   const { page, errors } = await open(browser, url, DESK);
-  await page.locator('.likelihood').getByText('20 % (9–38) → 100 % (88–100)').waitFor();
+  await page.locator('.jumps').getByText('20 % (9–38) → 100 % (88–100)').waitFor();
   const plot = await page.locator('.likelihood-plot svg').boundingBox();
-  const choice = await page.locator('.choice').boundingBox();
-  assert.ok(plot && choice && plot.y + plot.height <= choice.y);
+
+  assert.ok(plot && plot.y > DESK.height - 40);
   const before = page.getByRole('button', { name: /of 30 forks .* event 11$/ });
   const low = await before.boundingBox();
   const high = await page.locator('.likelihood-plot .jump').boundingBox();
@@ -53,7 +53,7 @@ test('the curve is above the diagram, rises at the jump, and a click selects the
 
 test('the two runs are side by side, and a step of the failing one selects its event', async () => {
   const { page, errors } = await open(browser, url, PHONE);
-  await page.locator('.likelihood').getByText('without crash n3').waitFor();
+  await page.locator('.story').getByText('without crash n3').waitFor();
   await page.getByText('faultline run passing.yaml').waitFor();
   await page.getByText('All forks have the settings.').waitFor();
   const column = (number: number) =>
@@ -70,7 +70,7 @@ test('the two runs are side by side, and a step of the failing one selects its e
 test('a curve without a jump says so, as does a failure without a passing run', async () => {
   const flat = { ...likelihood, curve: [curve[0]], jumps: [], passing: null, remarks: ['No jump'] };
   const { page, errors } = await open(browser, write(samplePage(20, { likelihood: flat })), DESK);
-  await page.locator('.likelihood').getByText('No jump').waitFor();
+  await page.getByText('No jump').waitFor();
   await page.getByText('None of the runs that were tried passes').waitFor();
   assert.equal(await page.locator('.likelihood-plot').count(), 0);
   assert.deepEqual(errors, []);

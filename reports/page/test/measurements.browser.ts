@@ -55,13 +55,14 @@ test("a system's own figures are listed, and their charts describe what is point
     await page.locator('.measured').innerText(),
     />= 2 s \(unfinished\)\s+Not measured: skew \(one shard\)/,
   );
+  await page.getByRole('button', { name: 'What clients saw' }).click();
   for (const [title, readout] of [
     ['copy rate', 'n1 5 MB/s'],
     ['moves', 'shard 1: fence for 3 s'],
     ['fresh reads', '1 ms: 99 %'],
     ['by node', 'n1: 70'],
   ]) {
-    const chart = page.locator('.charts .chart', { hasText: title });
+    const chart = page.locator('.chart', { hasText: title });
     await chart.locator('.u-over, svg').hover();
     await chart.getByText(readout).waitFor();
   }

@@ -231,10 +231,10 @@ test('dragging moves through time', () =>
     const start = await shown(page);
     await page.mouse.move(800, 300);
     await page.mouse.down();
-    await page.mouse.move(700, 300, { steps: 3 });
+    await page.mouse.move(900, 300, { steps: 3 });
     await page.mouse.up();
     const [from, to] = await shown(page);
-    assert(from > start[0] && to > start[1]);
+    assert(from < start[0] && to < start[1]);
   }));
 
 test('a passing run lists its faults, and a click zooms to one', () =>

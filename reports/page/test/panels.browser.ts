@@ -23,7 +23,7 @@ async function on(look: Look, act: (page: Page) => Promise<void>, from = url) {
   await page.close();
 }
 
-const heading = (page: Page) => page.locator('.chosen h3').innerText();
+const heading = (page: Page) => page.locator('.chosen h2').innerText();
 
 const hits = (page: Page) => page.locator('.count').innerText();
 
@@ -184,7 +184,7 @@ test('a mark of the latency chart tells its operation, and a click goes there', 
     const told = await page.locator('.chart output').first().innerText();
     assert.match(told, /^c\d Put\[.*\]: ok after [\d.]+ ms$/);
     await page.mouse.click(x + width * 0.2, y + height * 0.8);
-    await page.locator('.chosen h3', { hasText: 'Answer from n1' }).waitFor();
+    await page.locator('.chosen h2', { hasText: 'Answer from n1' }).waitFor();
     assert.match(await page.locator('.chosen').innerText(), /ok after/);
   }));
 
@@ -296,7 +296,7 @@ test('parts with nothing to show are left out', () =>
   on(
     DESK,
     async (page) => {
-      const titles = await page.locator('.panels h2').allInnerTexts();
+      const titles = await page.locator('.panels h2:not(.event-title)').allInnerTexts();
       assert.deepEqual(titles, ['Scenario Copy']);
     },
     write(samplePage(0, { faults: [], leaders: [], levels: [], checks: [], coverage: [] })),

@@ -154,12 +154,18 @@ const COMPARISON = [
   '--set=duration=5s',
   '--with=system.config.health={}',
 ];
-const SWEEP = ['sweep', ...RAFT, '--set=duration=2s', '--vary=system.nodes=3,5'];
+const SWEEP = [
+  'sweep',
+  'raft/calm',
+  '--set=duration=2s',
+  '--set=checks=[raft]',
+  '--vary=system.nodes=3,5',
+];
 const CAMPAIGN = ['fuzz', 'paxos/calm', '--seeds=3', '--no-canary'];
 
 test('a comparison opens with all its runs, and a row leads to one and back', async () => {
   await on(COMPARISON, DESK, async (page) => {
-    assert.match(await page.locator('h1').innerText(), /health=\{\} violates availability/);
+    assert.match(await page.locator('h1').innerText(), /^All runs violate availability/);
     assert.ok(
       await page
         .locator('img')

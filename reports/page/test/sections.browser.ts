@@ -69,13 +69,14 @@ test('a section has its rows, and charts that describe what is pointed at', asyn
     await page.locator('.measured-rows').innerText(),
     /Records lost\s+3 of 100.*with acks=1/s,
   );
+  await page.getByRole('button', { name: 'What clients saw' }).click();
   for (const [title, readout] of [
     ['lag of 2 groups', 'billing 40 · audit 7'],
     ['rebalances', 'group billing: r2 left'],
     ['most affected of 90', 'orders-0: n1 · ISR n1 n2'],
     ['Leaders and faults', 'leads the first partition in epoch 0'],
   ]) {
-    const chart = page.locator('.charts .chart', { hasText: title });
+    const chart = page.locator('.chart', { hasText: title });
     await chart.locator('.u-over').hover();
     await chart.getByText(readout).waitFor();
   }

@@ -36,8 +36,9 @@ test('service levels and phases are shown as text, and fit a phone', async (t) =
 
   assert.match(await text('.story .levels'), /Latency\s+p50 3.1 ms · p99 12.7 ms/);
   assert.match(await text('.story .levels'), /Saturated\s+s1 is 100.% busy/);
+  await page.getByText('As the terminal prints it').click();
   assert.match(await text('.summary-text'), /^impact {2}<img> wide/);
-  assert.match(await text('.story .faults'), /latency did not return/);
+  assert.match(await text('.fault-list'), /latency did not return/);
   assert.match(await text('.panels .levels'), /Losses\s+2 failed: <img>\n1 timed out/);
   assert.match(
     await text('.phases'),

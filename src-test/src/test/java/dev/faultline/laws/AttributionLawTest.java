@@ -87,7 +87,14 @@ class AttributionLawTest {
                 CoreScenario.fault(random, scenario.setup(), first + random.nextInt(300, 5_000))));
 
     CoreScenario alone = both.withFaults(both.faults().subList(0, 1));
-    assertThatLossesAddUp(both, run -> unexplained(Scenarios.run(alone.load("network.loss=0%"))));
+    RunResult withFirst = Scenarios.run(alone.load("network.loss=0%"));
+    // The first fault may cause an overload, to which the next law's exception applies.
+    boolean overloads = !withFirst.traffic().serviceLevels().growingBacklogs().isEmpty();
+    assertThatLossesAddUp(
+        both,
+        run ->
+            unexplained(withFirst)
+                + (overloads ? run.traffic().classes().of(OperationClass.OPEN_AT_END) : 0));
   }
 
   /**
