@@ -43,7 +43,9 @@ export class Run {
   /** Returns the same run with the story of a moment. */
   telling(story: Story): Run {
     const { steps, lost, operations, states, details, logs, shapes } = this;
-    const data: RunData = { ...this.data, story, opening: 'moment' };
+    // A story of one key or transaction has no use for the leaders of others.
+    const leaders = story.subjects?.length ? [] : this.data.leaders;
+    const data: RunData = { ...this.data, story, leaders, opening: 'moment' };
     return new Run(data, steps, lost, operations, states, details, logs, shapes);
   }
 

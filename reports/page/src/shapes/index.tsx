@@ -24,6 +24,7 @@ export function Shapes({ run, event, ofStory }: { run: Run; event: number; ofSto
         if (shape.kind === 'log') return <Logs key={index} {...props} width={width} />;
         const isSingle = history.isSingle(index);
         const among = ofStory ? subjectsOfStory(run, history, index) : [];
+        if (ofStory && !isSingle && among.length === 0) return null;
         const subject = isSingle ? 0 : history.subjectAt(index, event, among);
         if (subject === 0 && !isSingle) return null;
         const Kind = shape.kind === 'table' ? CellTable : StepRow;

@@ -180,4 +180,34 @@ class MomentsTest {
           });
     }
   }
+
+  @Test
+  void aRepetitionHasTheSameSenderAndARefusedVoteIsNoPartOfAQuorum() {
+    assertThat(
+            text(ofKind(keyMoments("primary-backup/asynchronous"), "fault"))
+                .lines()
+                .filter(line -> line.contains("Heartbeat from n1")))
+        .isNotEmpty()
+        .noneMatch(line -> line.contains("more"));
+    assertThat(text(ofKind(keyMoments("raft/majority-lost"), "fault")))
+        .contains("n2 gets Vote from n1 and n5: became leader");
+  }
+
+  @Test
+  void aFaultOnMessagesIsToldByTheFirstThatItDrops() {
+    assertThat(text(keyMoments("two-phase-commit/coordinator-dies-late").getFirst()))
+        .containsSubsequence(
+            "voted to commit T1.1", "to n3 (lost)", "n3 gets Decision from n2: committed T1.1");
+  }
+
+  @Test
+  void aLateSyncIsAStepOfItsOwn() {
+    assertThat(text(ofKind(keyMoments("saga/nobody-can-undo"), "resumption")))
+        .containsSubsequence(
+            "gets Stuck from n2: set",
+            "has the result SetAside",
+            "completes a sync: resumed",
+            "undid charge")
+        .doesNotContain("likewise");
+  }
 }

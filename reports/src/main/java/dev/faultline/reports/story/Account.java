@@ -207,10 +207,7 @@ public record Account(
   /** Describes an operation's request: {@code "put k4 v17"}. */
   public String request(Operation operation) {
     Record asked = operation.operation();
-    return service
-            .map(used ->
-                (used.kindOf(asked) + " " + String.join(" ", used.fields(asked).values())).strip())
-            .orElseGet(asked::toString)
+    return service.map(used -> RequestFormatter.of(used, asked)).orElseGet(asked::toString)
         + label(operation);
   }
 

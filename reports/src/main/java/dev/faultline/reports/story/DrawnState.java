@@ -4,10 +4,12 @@ import dev.faultline.network.Envelope;
 import dev.faultline.recording.Happening;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Recording;
+import dev.faultline.stateview.ShapeChange;
 import dev.faultline.stateview.StateDrawing;
 import dev.faultline.trace.TraceEntry.Reported;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -23,7 +25,10 @@ public record DrawnState(StateDrawing drawing, Optional<String> note) {
           .map(StateDrawing::new)
           .map(drawing -> draw(drawing, account.recording()))
           .orElseGet(() -> new DrawnState(StateDrawing.empty(), Optional.empty()));
-    } catch (RuntimeException | AssertionError | StackOverflowError thrown) { // Protocol code.
+    } catch (RuntimeException
+        | AssertionError
+        | LinkageError
+        | StackOverflowError thrown) { // Protocol code.
       return without(
           "The system's state is not drawn, because its StateView threw " + thrown + ".");
     }
@@ -53,6 +58,12 @@ public record DrawnState(StateDrawing drawing, Optional<String> note) {
       }
     }
     passOn(facts, silent, Long.MAX_VALUE, drawing);
+    // A subject's methods are protocol code too, so they must fail here if at all.
+    drawing.changes().stream()
+        .map(ShapeChange::subject)
+        .filter(Objects::nonNull)
+        .distinct()
+        .forEach(subject -> Objects.requireNonNull(subject.toString()));
     return new DrawnState(drawing, Optional.empty());
   }
 

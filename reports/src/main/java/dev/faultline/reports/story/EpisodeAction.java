@@ -7,6 +7,8 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +16,9 @@ import java.util.stream.Stream;
  * facts and messages that belong to the story.
  */
 final class EpisodeAction {
+  /** A sentence has one time, so it has nothing that happened much later than this. */
+  static final long SAME_STEP_NANOS = 50_000_000;
+
   final List<Step> steps = new ArrayList<>();
   final List<Reported> facts = new ArrayList<>();
   final List<Sending> sent = new ArrayList<>();
@@ -39,6 +44,13 @@ final class EpisodeAction {
 
   Stream<Step> allSteps() {
     return Stream.concat(earlier.stream(), steps.stream());
+  }
+
+  /** Returns the sender of its message, and the receivers of those that it sent. */
+  List<?> partners() {
+    return List.of(
+        Optional.ofNullable(first().peer()),
+        sent.stream().map(Sending::to).collect(Collectors.toSet()));
   }
 
   /** Returns the subjects that its messages are about. */

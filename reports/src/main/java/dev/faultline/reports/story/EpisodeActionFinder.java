@@ -32,12 +32,14 @@ final class EpisodeActionFinder {
   /** The events that set a timer of the story, as a server does when it begins to work. */
   private final Set<Long> startedTimers = new HashSet<>();
 
+  private final Set<NodeId> clients;
   private final Set<NodeId> otherClients;
   private final boolean isElection;
 
   EpisodeActionFinder(Account account, Episode episode) {
     this.recording = account.recording();
-    this.otherClients = account.clients();
+    this.clients = account.clients();
+    this.otherClients = new HashSet<>(clients);
     this.isElection =
         episode.keyFacts.stream()
             .map(Reported::fact)
@@ -72,13 +74,24 @@ final class EpisodeActionFinder {
           || action.steps.stream().map(Step::event).anyMatch(episode.required::contains)
           || first.kind() == EventKind.START
           || startedTimers.contains(first.event())) {
-        action.earlier.addAll(Objects.requireNonNullElse(silent.remove(key), List.of()));
+        List<Step> before = Objects.requireNonNullElse(silent.remove(key), List.of());
+        // A vote that was refused is no part of a quorum.
+        before.stream()
+            .filter(each -> flags(each).equals(flags(first)))
+            .forEach(action.earlier::add);
         actions.add(action);
       } else if (first.kind() == EventKind.MESSAGE) {
         silent.computeIfAbsent(key, any -> new ArrayList<>()).add(first);
       }
     }
     return actions;
+  }
+
+  private static List<Object> flags(Step step) {
+    List<Object> flags = new ArrayList<>();
+    ContentWalker.walk(
+        step.content(), (name, part) -> !(part instanceof Boolean && flags.add(part)));
+    return flags;
   }
 
   private List<EpisodeAction> withSyncs() {
@@ -90,7 +103,7 @@ final class EpisodeActionFinder {
           step.kind() == EventKind.SYNC
               ? byEvent.getOrDefault(step.cause(), latest.get(step.node()))
               : null;
-      if (action == null) {
+      if (action == null || step.time() - action.first().time() > EpisodeAction.SAME_STEP_NANOS) {
         action = new EpisodeAction(step);
         actions.add(action);
       } else {
@@ -118,7 +131,9 @@ final class EpisodeActionFinder {
     }
     List<Reported> own = facts.stream().filter(this::belongs).toList();
     action.facts.addAll(
-        own.isEmpty() && !facts.isEmpty() ? representative(facts).stream().toList() : own);
+        own.isEmpty() && !facts.isEmpty() && !clients.contains(step.node())
+            ? representative(facts).stream().toList()
+            : own);
   }
 
   /** Returns one of a handler's facts, unless the story could tell that they are about others. */

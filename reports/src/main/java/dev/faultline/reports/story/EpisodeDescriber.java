@@ -1,5 +1,6 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
@@ -104,8 +105,8 @@ final class EpisodeDescriber {
   }
 
   /**
-   * Groups the receivers of one broadcast that reacted alike. A coarse grouping also joins nodes
-   * that did the same kind of thing, until one of them acts so again.
+   * Groups the receivers of one broadcast that reacted alike. A coarse grouping also joins those
+   * whose facts differ only in their values.
    */
   private List<Group> groups(boolean isCoarse) {
     List<Group> groups = new ArrayList<>();
@@ -115,6 +116,7 @@ final class EpisodeDescriber {
       List<?> repeated =
           List.of(
               action.node(),
+              action.partners(),
               action.behaviour(),
               action.subjectsAmong(episode.subjects),
               sentences.fates(action));
@@ -125,15 +127,10 @@ final class EpisodeDescriber {
         original.repetitions().add(action);
         continue;
       }
-      List<?> key =
-          sentences.isOfOperation(action)
-              ? List.of(action.first().event())
-              : isCoarse || episode.context.contains(action.first().event())
-                  ? List.of(action.behaviour(), episode.context.contains(action.first().event()))
-                  : List.of(
-                      action.behaviour(), sentences.factWords(action), sentences.origin(action));
+      List<?> key = keyOf(action, isCoarse);
       Group group = open.get(key);
       if (group == null
+          || isLate(action, group.first())
           || group.actions().stream().anyMatch(each -> each.node().equals(action.node()))) {
         group = new Group(new ArrayList<>(), new ArrayList<>());
         open.put(key, group);
@@ -143,6 +140,29 @@ final class EpisodeDescriber {
       repeatable.put(repeated, group);
     }
     return groups;
+  }
+
+  private List<?> keyOf(EpisodeAction action, boolean isCoarse) {
+    if (sentences.isOfOperation(action)) {
+      return List.of(action.first().event());
+    }
+    if (episode.context.contains(action.first().event())) {
+      return action.behaviour();
+    }
+    return List.of(
+        action.behaviour(),
+        sentences.origin(action),
+        isCoarse ? List.of() : sentences.factWords(action));
+  }
+
+  /** A node that acts much later, as after a pause, gets a sentence of its own. */
+  private boolean isLate(EpisodeAction action, EpisodeAction first) {
+    long transit =
+        first.first().kind() == EventKind.MESSAGE
+            ? first.first().time() - recording.timeOf(first.first().cause())
+            : 0;
+    return action.first().time() - first.first().time()
+        > EpisodeAction.SAME_STEP_NANOS + 3 * transit;
   }
 
   private boolean isKey(EpisodeAction action) {
@@ -178,9 +198,13 @@ final class EpisodeDescriber {
                     && fault.from() <= times.getMax()
                     && fault.spent() >= times.getMin())
             .filter(fault ->
-                fault.nodes().isEmpty() || fault.nodes().stream().anyMatch(nodes::contains));
+                fault.nodes().isEmpty() || fault.nodes().stream().anyMatch(nodes::contains))
+            .filter(fault ->
+                fault.effectKind() != EffectKind.DROP
+                    || !sentences.receiversOfLostMessages().isEmpty());
+    Set<String> titles = new HashSet<>();
     return Stream.concat(Stream.ofNullable(episode.fault), others)
-        .distinct()
+        .filter(fault -> titles.add(fault.title()))
         .limit(MAX_FAULTS)
         .toList();
   }

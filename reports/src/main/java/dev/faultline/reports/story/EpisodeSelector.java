@@ -1,10 +1,13 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.history.Operation;
+import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
 import dev.faultline.trace.Detection;
 import dev.faultline.trace.EventKind;
+import dev.faultline.trace.Leadership;
+import dev.faultline.trace.TraceEntry.Lost;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
@@ -30,7 +33,14 @@ final class EpisodeSelector {
   /** The deliveries of a broadcast are looked for among so many events. */
   private static final int MAX_ROUND_EVENTS = 2_000;
 
+  /** So many lost messages are searched for one of a subject or an operation. */
+  private static final int MAX_LOSSES = 100;
+
+  /** A message belongs to an operation that began at most so many events up its chain of causes. */
+  private static final int MAX_HOPS = 3;
+
   private final Recording recording;
+  private final Set<NodeId> clients;
   private final SentMessageIndex sent;
   private final SubjectIndex subjects;
   private final RecordedOperations operations;
@@ -41,6 +51,7 @@ final class EpisodeSelector {
       SubjectIndex subjects,
       RecordedOperations operations) {
     this.recording = account.recording();
+    this.clients = account.clients();
     this.sent = sent;
     this.subjects = subjects;
     this.operations = operations;
@@ -59,7 +70,7 @@ final class EpisodeSelector {
     List<Object> own = subjectsOf(requests);
     episode.subjects.addAll(own);
     own.forEach(subject -> episode.events.addAll(subjects.events(subject, begins, ends)));
-    List<Step> trace = new OperationTrace(recording, sent, operation, recording.events()).steps();
+    List<Step> trace = traceOf(operation, begins);
     for (Step step : trace) {
       if (step.node().equals(operation.client())) {
         episode.events.addAll(
@@ -75,6 +86,34 @@ final class EpisodeSelector {
       trace.stream()
           .filter(step -> step.event() >= since)
           .forEach(step -> episode.events.add(step.event()));
+      addForwarded(episode, requests.last(), ends);
+    }
+  }
+
+  /** A client with several open operations also gets the replies to the others. */
+  private List<Step> traceOf(Operation operation, long begins) {
+    List<Step> trace = new OperationTrace(recording, sent, operation, recording.events()).steps();
+    long ending = recording.ending(operation.id());
+    if (trace.stream()
+        .noneMatch(step ->
+            step.event() != ending && step.event() != begins && operations.endsIn(step.event()))) {
+      return trace;
+    }
+    Set<Long> causes = CausalChainWalker.of(recording, ending);
+    return trace.stream()
+        .filter(step -> step.event() == begins || causes.contains(step.event()))
+        .toList();
+  }
+
+  /** Adds where a proxy sent a request, which need not be a cause if it then waited in a queue. */
+  private void addForwarded(Episode episode, long request, long ends) {
+    if (sent.of(request).size() == 1) {
+      for (Step step : steps(request + 1, Math.min(ends, request + MAX_SEARCHED))) {
+        if (step.cause() == request && step.kind() == EventKind.MESSAGE) {
+          episode.events.add(step.event());
+          episode.required.add(step.event());
+        }
+      }
     }
   }
 
@@ -188,14 +227,50 @@ final class EpisodeSelector {
     episode.keyFacts.add(fact);
     Optional<Object> subject = subjects.of(fact);
     if (subject.isEmpty()) {
-      addEvent(episode, fact.event(), fact.fact() instanceof Detection);
+      List<Step> chain = addCauses(episode, fact.event(), fact.fact() instanceof Detection);
+      if (fact.fact() instanceof Leadership) {
+        addRounds(episode, chain);
+      }
       return;
     }
-    episode.subjects.add(subject.get());
-    Optional<Step> request = subjects.requestOf(subject.get(), fact.event());
+    addSubject(episode, subject.get(), fact.event());
+  }
+
+  private void addSubject(Episode episode, Object subject, long event) {
+    episode.subjects.add(subject);
+    Optional<Step> request = subjects.requestOf(subject, event);
     request.flatMap(this::operationOf).ifPresent(operation -> addOperation(episode, operation));
-    long from = request.map(Step::event).orElseGet(() -> subjects.changesOf(subject.get()).first());
-    episode.events.addAll(subjects.events(subject.get(), from, fact.event()));
+    long from = request.map(Step::event).orElseGet(() -> subjects.changesOf(subject).first());
+    episode.events.addAll(subjects.events(subject, from, event));
+  }
+
+  /**
+   * Adds the subject or the operation of the first message between servers that was lost in a
+   * period and has one. Returns whether there is such a message.
+   */
+  boolean addFirstLoss(Episode episode, long from, long to) {
+    List<Lost> losses =
+        BinarySearch.since(from, recording.lost(), Lost::time).stream()
+            .takeWhile(each -> each.time() <= to)
+            .limit(MAX_LOSSES)
+            .filter(each -> !clients.contains(each.from()) && !clients.contains(each.to()))
+            .toList();
+    for (Sending sending : losses.stream().flatMap(loss -> sent.sending(loss).stream()).toList()) {
+      Optional<Object> subject = subjects.in(sending.content());
+      Optional<Operation> operation =
+          CausalChainWalker.of(recording, sending.event()).reversed().stream()
+              .limit(MAX_HOPS)
+              .flatMap(event -> operations.begunIn(event).stream())
+              .findFirst();
+      if (subject.isPresent() || operation.isPresent()) {
+        subject.ifPresentOrElse(
+            each -> addSubject(episode, each, sending.event()),
+            () -> addOperation(episode, operation.orElseThrow()));
+        episode.events.add(sending.event());
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the operation that a client had begun last when it sent a request. */
@@ -206,12 +281,17 @@ final class EpisodeSelector {
         .findFirst();
   }
 
+  /** Adds an event with its causes, and the rest of the rounds of messages among them. */
+  void addEvent(Episode episode, long event) {
+    addRounds(episode, addCauses(episode, event, /* isSuspicion= */ false));
+  }
+
   /**
-   * Adds an event with its causes back to the last timer, and the rest of the rounds among them.
+   * Adds and returns an event with its causes back to the last timer, the latest first.
    *
    * @param isSuspicion whether to go back one timer further, to the request that failed
    */
-  void addEvent(Episode episode, long event, boolean isSuspicion) {
+  private List<Step> addCauses(Episode episode, long event, boolean isSuspicion) {
     List<Step> chain = new ArrayList<>();
     int timers = isSuspicion ? 1 : 0;
     Optional<Step> step = recording.step(event);
@@ -225,9 +305,7 @@ final class EpisodeSelector {
       step = goesOn ? recording.step(step.get().cause()) : Optional.empty();
     }
     chain.forEach(each -> episode.events.add(each.event()));
-    if (!chain.isEmpty()) {
-      addRounds(episode, chain);
-    }
+    return chain;
   }
 
   /** Adds an election that may have failed: its candidate's requests, and their deliveries. */
@@ -249,6 +327,9 @@ final class EpisodeSelector {
 
   /** Adds the other deliveries of a chain's broadcasts, and the replies up to its last event. */
   private void addRounds(Episode episode, List<Step> chain) {
+    if (chain.isEmpty()) {
+      return;
+    }
     Set<String> types =
         chain.stream()
             .filter(step -> step.kind() == EventKind.MESSAGE)

@@ -9,6 +9,8 @@ import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -74,14 +76,21 @@ final class EpisodeSentences {
         0);
   }
 
+  /** Counts the repetitions of the node that has the most. */
   private static String repeated(List<EpisodeAction> repetitions) {
-    return repetitions.isEmpty()
-        ? ""
-        : "; "
-            + (repetitions.size() == 1
-                ? "once more at "
-                : NumberFormats.count(repetitions.size()) + " more times until ")
-            + NumberFormats.moment(repetitions.getLast().first().time());
+    Collection<Long> counts =
+        repetitions.stream()
+            .collect(Collectors.groupingBy(EpisodeAction::node, Collectors.counting()))
+            .values();
+    if (counts.isEmpty()) {
+      return "";
+    }
+    long most = Collections.max(counts);
+    String times =
+        (counts.size() > 1 ? "up to " : "") + NumberFormats.count(most) + " more times until ";
+    return "; "
+        + (most == 1 ? "once more at " : times)
+        + NumberFormats.moment(repetitions.getLast().first().time());
   }
 
   private String sentence(List<EpisodeAction> actions, boolean isBrief) {
@@ -163,7 +172,7 @@ final class EpisodeSentences {
               + ofType.stream()
                   .collect(
                       Collectors.groupingBy(
-                          this::fate,
+                          each -> fateAt(each.to(), ofType),
                           TreeMap::new,
                           Collectors.mapping(Sending::to, Collectors.toCollection(TreeSet::new))))
                   .entrySet()
@@ -171,6 +180,17 @@ final class EpisodeSentences {
                   .map(each -> " to " + NodeListFormatter.joined(each.getValue()) + each.getKey())
                   .collect(Collectors.joining(", and"));
         });
+  }
+
+  /** Says what became of the messages to one node, which several senders may have sent. */
+  private String fateAt(NodeId receiver, List<Sending> messages) {
+    List<String> fates =
+        messages.stream()
+            .filter(each -> each.to().equals(receiver))
+            .map(this::fate)
+            .distinct()
+            .toList();
+    return fates.size() == 1 ? fates.getFirst() : " (some lost)";
   }
 
   private String fate(Sending sending) {

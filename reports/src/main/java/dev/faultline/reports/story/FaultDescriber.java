@@ -28,7 +28,7 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
     if (fault.takesNodesDown() && fault.effectKind() != EffectKind.UPGRADE && wereAlreadyDown()) {
       return names + whileDown() + lostWrites() + restart();
     }
-    String length = " for " + Durations.format(fault.to() - fault.from());
+    String length = " for " + Durations.format(rounded(fault.to() - fault.from()));
     return switch (fault.effectKind()) {
       case PARTITION -> partition(NodeListFormatter.joined(fault.nodes())) + end();
       case CRASH -> names + verb(" crashes", " crash") + site() + lostWrites() + restart();

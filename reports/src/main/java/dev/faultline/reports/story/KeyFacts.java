@@ -50,10 +50,13 @@ final class KeyFacts {
     all.sort(Comparator.comparingLong(each -> each.fact().event()));
   }
 
-  /** Returns the first fact of each of the first kinds. */
-  List<KeyFact> firstOfEachKind() {
+  /** Returns the first fact of each of the first kinds, up to the end of the fault phase. */
+  List<KeyFact> firstOfEachKind(long until) {
     Set<String> kinds = new HashSet<>();
-    return all.stream().filter(each -> kinds.add(each.kind())).limit(MAX_KINDS).toList();
+    return all.stream()
+        .filter(each -> each.fact().time() < until && kinds.add(each.kind()))
+        .limit(MAX_KINDS)
+        .toList();
   }
 
   Optional<KeyFact> in(long event) {
@@ -100,6 +103,6 @@ final class KeyFacts {
             .min()
             .orElse(Long.MAX_VALUE);
     long until = Math.min(next, fault.spent() + REACTION_NANOS);
-    return fact -> fact.time() >= fault.from() && fact.time() < until;
+    return fact -> fact.time() >= Math.max(1, fault.from()) && fact.time() < until;
   }
 }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Finds the key moments of a run, and tells the story of any operation, fault or event. */
@@ -63,7 +64,7 @@ public final class MomentFinder {
     // The longest stories show the most, and may include the facts of shorter ones.
     Map<Moment, Reported> candidates = new LinkedHashMap<>();
     facts
-        .firstOfEachKind()
+        .firstOfEachKind(account.result().duration())
         .forEach(each -> candidates.put(ofFact(each.kind(), each.fact()), each.fact()));
     for (Moment moment :
         candidates.keySet().stream()
@@ -112,7 +113,7 @@ public final class MomentFinder {
     List<Operation> byLength =
         operations
             .measured()
-            .filter(each -> !operations.isLost(each))
+            .filter(operations::mayBeSuccess)
             .sorted(Comparator.comparingLong(RecordedOperations::length))
             .toList();
     // Of a run that kept only its last events, these are no sample of the whole.
@@ -191,7 +192,7 @@ public final class MomentFinder {
             selector.addFact(episode, fact);
           }
         });
-    selector.addEvent(episode, step.event(), /* isSuspicion= */ false);
+    selector.addEvent(episode, step.event());
     episode.required.add(step.event());
     return moment(
         "event",
@@ -215,17 +216,38 @@ public final class MomentFinder {
 
   /** Shows how the system reacted to a fault and to its end, and an operation that it held up. */
   public Moment ofFault(FaultSpan fault) {
+    String option = "--fault " + (account.faults().indexOf(fault) + 1);
+    if (!fault.hasActed()) {
+      String why =
+          account.result().idleFaults().stream()
+              .filter(idle -> idle.includes(fault))
+              .map(idle -> ": " + idle.why())
+              .findFirst()
+              .orElse("");
+      Story.Step step = new Story.Step(fault.from(), List.of(), "It never acted" + why, false);
+      Story.Picture none = Story.Picture.of(new TreeSet<>(), List.of(), List.of());
+      return new Moment(
+          "fault",
+          fault.from(),
+          option,
+          Optional.of(fault),
+          List.of(),
+          new Story(Story.Opening.MOMENT, fault.title(), "", "", List.of(step), none));
+    }
     Episode episode = new Episode();
     episode.fault = fault;
     List<Reported> reactions = facts.reactionsTo(fault, account.faults());
     List<Reported> candidacies = facts.candidaciesAfter(fault, account.faults());
-    if (!account.hasOpaqueTraffic()) {
-      interruptedBy(fault)
-          .or(() ->
-              reactions.isEmpty() && candidacies.isEmpty()
-                  ? operationDuring(fault)
-                  : Optional.empty())
-          .ifPresent(operation -> selector.addOperation(episode, operation));
+    Optional<Operation> interrupted =
+        account.hasOpaqueTraffic() ? Optional.empty() : interruptedBy(fault);
+    interrupted.ifPresent(operation -> selector.addOperation(episode, operation));
+    // An election is a story by itself.
+    if (interrupted.isEmpty()
+        && candidacies.isEmpty()
+        && !account.hasOpaqueTraffic()
+        && !selector.addFirstLoss(episode, fault.from(), fault.spent())
+        && reactions.isEmpty()) {
+      operationDuring(fault).ifPresent(operation -> selector.addOperation(episode, operation));
     }
     candidacies.stream().limit(1).forEach(first -> selector.addCandidacy(episode, first));
     candidacies.forEach(each -> episode.events.add(each.event()));
@@ -239,12 +261,7 @@ public final class MomentFinder {
                   && start.time() <= Math.min(last, fault.to()))
           .forEach(start -> episode.events.add(start.event()));
     }
-    return moment(
-        "fault",
-        fault.from(),
-        "--fault " + (account.faults().indexOf(fault) + 1),
-        episode,
-        fault.title());
+    return moment("fault", fault.from(), option, episode, fault.title());
   }
 
   /** Returns a recent operation whose subject, such as a transaction, the fault kept unfinished. */

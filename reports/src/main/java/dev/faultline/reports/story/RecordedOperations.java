@@ -5,10 +5,12 @@ import dev.faultline.history.Outcome;
 import dev.faultline.recording.Recording;
 import dev.faultline.values.NumberFormats;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The operations that began in a recording, also where the run kept no history. */
@@ -16,6 +18,7 @@ final class RecordedOperations {
   private final Account account;
   private final List<Operation> all;
   private final Map<Long, Operation> byBeginning = new HashMap<>();
+  private final Set<Long> endings = new HashSet<>();
 
   RecordedOperations(Account account) {
     this.account = account;
@@ -53,9 +56,9 @@ final class RecordedOperations {
     return all;
   }
 
-  /** Returns those of the fault phase after the start-up. */
+  /** Returns those of the fault phase after its warm-up and start-up, as the figures count them. */
   Stream<Operation> measured() {
-    long from = account.result().traffic().serviceLevels().startUpEnd();
+    long from = account.result().traffic().serviceLevels().measuredFrom();
     List<Operation> inPhase =
         all.stream().filter(each -> each.invoked() < account.result().duration()).toList();
     return inPhase.stream().anyMatch(each -> each.invoked() >= from)
@@ -70,9 +73,21 @@ final class RecordedOperations {
     return Optional.ofNullable(byBeginning.get(event));
   }
 
+  boolean endsIn(long event) {
+    if (endings.isEmpty()) {
+      all.forEach(each -> endings.add(account.recording().ending(each.id())));
+    }
+    return endings.contains(event);
+  }
+
   /** Returns whether an operation is known not to have succeeded. */
   boolean isLost(Operation operation) {
     return account.result().hasHistory() && !(operation.outcome() instanceof Outcome.Ok<?>);
+  }
+
+  /** Returns whether an operation counts for the latency; without a history, any may. */
+  boolean mayBeSuccess(Operation operation) {
+    return !account.result().hasHistory() || operation.succeeded();
   }
 
   /** Like the latencies of a run, this includes the wait for a busy client. */

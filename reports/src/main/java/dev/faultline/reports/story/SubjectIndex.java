@@ -10,6 +10,7 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,8 @@ final class SubjectIndex {
   private final Recording recording;
   private final Set<NodeId> clients;
 
-  // Neither map is iterated.
+  // None of these is iterated.
+  private final Set<Class<?>> types = new HashSet<>();
   private final Map<Object, NavigableSet<Long>> changes = new HashMap<>();
   private final Map<Long, Set<Object>> byEvent = new HashMap<>();
 
@@ -41,6 +43,7 @@ final class SubjectIndex {
       Object subject = change.subject();
       // What a crash removes from a drawing is no step of a subject.
       if (subject != null && recording.step(change.event()).filter(Step::isFault).isEmpty()) {
+        types.add(subject.getClass());
         changes.computeIfAbsent(subject, first -> new TreeSet<>()).add(change.event());
         byEvent.computeIfAbsent(change.event(), first -> new LinkedHashSet<>()).add(subject);
       }
@@ -55,6 +58,20 @@ final class SubjectIndex {
   /** Returns the subject that a fact is about, if the view drew it. */
   Optional<Object> of(Reported fact) {
     return at(fact.event()).stream().filter(subject -> isAbout(fact.fact(), subject)).findFirst();
+  }
+
+  /** Returns the subject that a message is about. */
+  Optional<Object> in(Object content) {
+    List<Object> found = new ArrayList<>();
+    ContentWalker.walk(
+        content,
+        (name, part) -> {
+          if (found.isEmpty() && types.contains(part.getClass()) && changes.containsKey(part)) {
+            found.add(part);
+          }
+          return found.isEmpty();
+        });
+    return found.stream().findFirst();
   }
 
   /** Returns the events that changed a subject's shape, in order. */

@@ -191,6 +191,13 @@ public final class Execution {
     return record(recording, recording, true, progress);
   }
 
+  /** Runs the scenario up to its first violation, and records only a part of it. */
+  public RunRecording record(Recording.Window window, Progress progress) {
+    Recording recording = new Recording();
+    recording.keepOnly(window);
+    return record(recording, recording, true, progress);
+  }
+
   /** Records a run through a tape that fills the recording. */
   RunRecording record(Recording recording, Tape tape, boolean stopsAtViolation, Progress progress) {
     recording.filterLogs(protocols.secrets()::redacted);

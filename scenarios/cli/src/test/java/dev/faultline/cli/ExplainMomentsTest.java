@@ -16,20 +16,44 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code faultline explain} on a run without a violation, and on a part of a run. */
 class ExplainMomentsTest {
+  private static final String TRIP =
+      """
+      duration: 1s
+      system:
+        protocol: saga
+        nodes: 3
+        config:
+          services: [flights, hotels]
+          steps:
+            - { do: book-flight, undo: cancel-flight, at: flights }
+            - { do: book-hotel, undo: cancel-hotel, at: hotels, refuses: 10% }
+      workload: { service: orders, clients: 10, rate: 50/s }
+      faults: [{ at: 500ms, for: 100ms, crash: { target: hotels } }]
+      """;
+
+  private static final String POOL =
+      """
+      duration: 12s
+      system:
+        protocol: balancer
+        nodes: 5
+        config: { health: { check: { interval: 250ms, timeout: 100ms } } }
+      workload: { clients: 4, rate: 250/s, work: 10ms, timeout: 1s }
+      faults: [{ at: 3s, for: 6s, crash: { target: s1 } }]
+      """;
+
   @TempDir private Path folder;
 
   private Answer explain(String... options) {
-    return Shell.in(folder)
-        .run(
-            Stream.concat(
-                    Stream.of(
-                        "explain",
-                        "saga/book-a-trip",
-                        "--set=duration=1s",
-                        "--set=checks=[saga]",
-                        "--set=faults=[{ at: 500ms, for: 100ms, crash: { target: hotels } }]"),
-                    Stream.of(options))
-                .toArray());
+    return explainScenario(TRIP, options);
+  }
+
+  private Answer explainScenario(String scenario, String... options) {
+    Shell shell = Shell.in(folder);
+    Path file = shell.write("scenario.yaml", scenario);
+    return shell.run(
+        Stream.concat(Stream.of("explain", file.toString()), Stream.of(options))
+            .toArray(String[]::new));
   }
 
   @Test
@@ -53,6 +77,25 @@ class ExplainMomentsTest {
     assertThat(explain("--operation", "0").out())
         .startsWith("OPERATION")
         .containsSubsequence("begins order", "did book-hotel", "gets Answer");
+  }
+
+  @Test
+  void anEarlyPartOfALongRunIsRecordedByItself() {
+    assertThat(explainScenario(POOL, "--set=duration=200s", "--fault=1").out())
+        .contains("(lost: down)", "gets ProbeReply", "found s1 healthy");
+    assertThat(explainScenario(POOL, "--set=duration=200s", "--operation=7").out())
+        .startsWith("OPERATION")
+        .isEqualTo(explainScenario(POOL, "--operation=7").out());
+  }
+
+  @Test
+  void aFaultThatNeverActedIsNotToldAsIfItHad() {
+    String faults =
+        "--set=faults=[{ at: 0s, crash: { target: s1 } }, { at: 1s, for: 1s, pause: { target: s1 } }]";
+
+    assertThat(explainScenario(POOL, "--set=duration=3s", faults, "--fault=2").out())
+        .contains("never acted: the target was down")
+        .doesNotContain("pauses");
   }
 
   @ParameterizedTest

@@ -3,7 +3,7 @@ package dev.faultline.stateview;
 import dev.faultline.values.NodeId;
 import org.apiguardian.api.API;
 
-/** The logs of the servers. Indexes start at 1, and a log may have gaps. */
+/** The logs of the servers. Indexes range from 1 to 2<sup>31</sup> - 1, and a log may have gaps. */
 @API(status = API.Status.STABLE)
 public final class LogShape {
   private final StateDrawing drawing;
@@ -35,9 +35,12 @@ public final class LogShape {
   }
 
   private void change(ShapeChange.Kind kind, NodeId node, long index, long epoch) {
-    if (index < 0 || epoch < 0) {
+    if (index < 0 || index > Integer.MAX_VALUE || epoch < 0) {
       throw new IllegalArgumentException(
-          "a log's index and epoch must not be negative, got " + index + " and " + epoch);
+          "expected a log index from 0 to 2^31 - 1 and an epoch of at least 0, got "
+              + index
+              + " and "
+              + epoch);
     }
     drawing.change(shape, kind, null, node, index, epoch, "");
   }

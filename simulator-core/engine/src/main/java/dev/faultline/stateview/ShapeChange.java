@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shape an index into {@link StateDrawing#shapes}
  * @param position the index in a log, or that of a column or step
- * @param number the epoch of an entry, or the ordinal of a cell's {@link Tone}
+ * @param number the epoch of an entry, or the page's code of a cell's {@link Tone}
  */
 public record ShapeChange(
     long event,

@@ -16,6 +16,9 @@ public final class StateDrawing {
   /** A fact that the view has marked as a key moment. */
   public record KeyFact(String kind, Reported fact) {}
 
+  /** In the order of {@code TONES} in the page's {@code shapes/data.ts}. */
+  private static final List<Tone> TONES = List.of(Tone.NEUTRAL, Tone.PENDING, Tone.GOOD, Tone.BAD);
+
   private final List<Shape> shapes = new ArrayList<>();
   private final List<ShapeChange> changes = new ArrayList<>();
   private final List<KeyFact> keyFacts = new ArrayList<>();
@@ -96,7 +99,7 @@ public final class StateDrawing {
         subject,
         node,
         position,
-        tone.ordinal(),
+        TONES.indexOf(tone),
         Objects.requireNonNull(text));
   }
 

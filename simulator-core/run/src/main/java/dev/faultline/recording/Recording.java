@@ -67,6 +67,8 @@ public class Recording implements NodeLogListener {
   private final SortedMap<NodeId, NodeLog> logs = new TreeMap<>();
   private UnaryOperator<String> logFilter = UnaryOperator.identity();
   private Consumer<NodeLog.Line> logListener = line -> {};
+  private @Nullable Window window;
+  private long latestOperation = -1;
   private long skipped;
   private long limit = Long.MAX_VALUE;
   private long droppedSteps;
@@ -111,6 +113,25 @@ public class Recording implements NodeLogListener {
     skipped = Math.max(0, events - tailLength(servers));
   }
 
+  /** A part of a run. It begins with the first event that has reached one of these. */
+  public record Window(long event, long time, long operation) {
+    /** The number of its events. */
+    public static final int LENGTH = 150_000;
+  }
+
+  /**
+   * Keeps only a part of the run, plus the earlier starts and stops of nodes. Call it before the
+   * run.
+   */
+  public void keepOnly(Window part) {
+    window = part;
+    skipped = Long.MAX_VALUE;
+  }
+
+  private boolean isPastWindow() {
+    return window != null && steps.size() == Window.LENGTH;
+  }
+
   /** Returns how many events {@link #keepOnlyEndOf} keeps. */
   static int tailLength(int servers) {
     return Math.clamp(TAIL_EVENTS * MANY_SERVERS / servers, MIN_TAIL_EVENTS, TAIL_EVENTS);
@@ -141,7 +162,7 @@ public class Recording implements NodeLogListener {
   }
 
   private boolean isSkipping() {
-    return skipped > 0 && steps.isEmpty();
+    return (skipped > 0 && steps.isEmpty()) || isPastWindow();
   }
 
   // Tape callbacks.
@@ -157,6 +178,16 @@ public class Recording implements NodeLogListener {
       @Nullable Object content,
       long cause,
       long message) {
+    if (isPastWindow()) {
+      return;
+    }
+    if (window != null
+        && steps.isEmpty()
+        && (event >= window.event()
+            || time >= window.time()
+            || latestOperation >= window.operation())) {
+      skipped = event - 1;
+    }
     if (event > limit && !isSkipping()) {
       abandon();
     }
@@ -198,6 +229,9 @@ public class Recording implements NodeLogListener {
 
   @Override
   public void reported(TraceEntry.Reported fact) {
+    if (isPastWindow()) {
+      return;
+    }
     if (isSkipping()) {
       skippedFacts.add(fact);
       droppedEntries++;
@@ -212,9 +246,9 @@ public class Recording implements NodeLogListener {
     // A fact between two events has no number of its own.
     TraceEntry.Reported reported =
         new TraceEntry.Reported(event == 0 ? events() : event, time, node, fact);
-    if (isSkipping()) {
+    if (isSkipping() && !isPastWindow()) {
       skippedFacts.add(reported);
-    } else {
+    } else if (!isSkipping()) {
       silentFacts.add(reported);
     }
   }
@@ -276,6 +310,7 @@ public class Recording implements NodeLogListener {
 
   @Override
   public void began(long event, long operation) {
+    latestOperation = operation;
     if (!isSkipping()) {
       operationStarts.put(operation, event);
     }

@@ -20,12 +20,10 @@ import dev.faultline.stateview.StepsShape;
 import dev.faultline.stateview.Tone;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** Draws, for each order, its steps and their compensations. */
@@ -45,12 +43,13 @@ final class WorkflowStateView implements StateView {
 
   private record OrderStep(Txid id, String step) {}
 
+  private record Status(Stage stage, String text) {}
+
   private final Shapes shapes;
   private final StepsShape orders;
   private final Set<OrderStep> executed = new HashSet<>();
 
-  /** A repeated request must not hide that its service has already answered it. */
-  private final Map<OrderStep, Stage> progress = new HashMap<>();
+  private final Map<OrderStep, Status> statuses = new HashMap<>();
 
   WorkflowStateView(Shapes shapes, Plan plan) {
     this.shapes = shapes;
@@ -67,6 +66,8 @@ final class WorkflowStateView implements StateView {
       case Recorded(Txid id) -> advance(id, OUTCOME, Stage.REQUESTED, "in progress", Tone.PENDING);
       case Asked(Txid id, String step) ->
           advance(id, step, Stage.REQUESTED, "requested", Tone.PENDING);
+      case StepTimedOut late ->
+          advance(late.id(), late.step(), Stage.REQUESTED, "timed out", Tone.BAD);
       case CarriedOut done -> {
         executed.add(new OrderStep(done.id(), done.step()));
         advance(done.id(), done.step(), Stage.DONE, "done", Tone.GOOD);
@@ -111,7 +112,10 @@ final class WorkflowStateView implements StateView {
         advance(aside.id(), OUTCOME, Stage.REQUESTED, "set aside", Tone.BAD);
         shapes.keyMoment("dead letter");
       }
-      case Resumed(Txid id) -> advance(id, OUTCOME, Stage.REQUESTED, "compensating", Tone.PENDING);
+      case Resumed(Txid id) -> {
+        advance(id, OUTCOME, Stage.REQUESTED, "compensating", Tone.PENDING);
+        shapes.keyMoment("resumption");
+      }
       case Ended(Txid id, boolean completed) -> {
         advance(
             id,
@@ -127,12 +131,14 @@ final class WorkflowStateView implements StateView {
     }
   }
 
-  /** Sets the status of a step, unless the step has come further. */
-  private void advance(Txid id, String step, Stage stage, String status, Tone tone) {
-    if (progress.merge(
-            new OrderStep(id, step), stage, BinaryOperator.maxBy(Comparator.<Stage>naturalOrder()))
-        == stage) {
-      orders.set(id, step, status, tone);
+  /** Requests and, after a restart, ledger entries are repeated; neither sets a step back. */
+  private void advance(Txid id, String step, Stage stage, String text, Tone tone) {
+    OrderStep key = new OrderStep(id, step);
+    Status status = new Status(stage, text);
+    Status before = statuses.get(key);
+    if (before == null || (stage.compareTo(before.stage()) >= 0 && !status.equals(before))) {
+      statuses.put(key, status);
+      orders.set(id, step, text, tone);
     }
   }
 }

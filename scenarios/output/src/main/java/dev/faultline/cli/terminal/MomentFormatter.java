@@ -15,6 +15,7 @@ import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Formats the key moments of a run without a violation, and the steps of one moment. */
@@ -57,9 +58,17 @@ public final class MomentFormatter {
           + layout.evidence()
           + new Rows(ink).gap().whole("replay", replay);
     }
-    moments.stream()
-        .skip(1)
-        .findFirst()
+    Optional<Moment> unkept =
+        moments.stream()
+            .findFirst()
+            .filter(first ->
+                first.story().picture().events().isEmpty() && account.recording().forgotten() > 0);
+    unkept.ifPresent(first ->
+        layout.evidence(rows ->
+            rows.line(
+                2, "This run is too long to keep all events; the next command records these.")));
+    unkept
+        .or(() -> moments.stream().skip(1).findFirst())
         .ifPresent(
             next -> layout.next("Explain", ExplainCommandLine.of(replay) + " " + next.option()));
     return layout.next("Reproduce", replay).format(detail);

@@ -21,10 +21,12 @@ final class MultiPaxosStateView implements StateView {
   /** The epoch of a value that a server has only learned. */
   private static final long LEARNED = 0;
 
+  private final Shapes shapes;
   private final LogShape logs;
   private final Map<NodeId, NavigableMap<Long, Command>> values = new HashMap<>();
 
   MultiPaxosStateView(Shapes shapes) {
+    this.shapes = shapes;
     logs = shapes.log("Accepted slots", "round", "role", "promised");
   }
 
@@ -43,6 +45,7 @@ final class MultiPaxosStateView implements StateView {
       }
       case TookSnapshot snapshot -> logs.snapshot(node, snapshot.slot());
       case InstalledSnapshot snapshot -> {
+        shapes.keyMoment("snapshot transfer");
         logs.snapshot(node, snapshot.slot());
         logs.commit(node, snapshot.slot());
       }

@@ -21,6 +21,7 @@ import java.util.Objects;
 final class RaftStateView implements StateView {
   private record Position(long index, long term) {}
 
+  private final Shapes shapes;
   private final LogShape logs;
 
   /** The term of the entry before each one. By Log Matching, the last entry determines a log. */
@@ -30,6 +31,7 @@ final class RaftStateView implements StateView {
   private final Map<NodeId, Long> neverTruncated = new HashMap<>();
 
   RaftStateView(Shapes shapes) {
+    this.shapes = shapes;
     logs = shapes.log("Logs", "term", "role", "term");
   }
 
@@ -46,12 +48,16 @@ final class RaftStateView implements StateView {
         logs.set(node, entry.index(), entry.term());
         previousTerms.put(new Position(entry.index(), entry.term()), entry.previousTerm());
       }
-      case Truncated(long from) -> truncate(node, from - 1);
+      case Truncated(long from) -> {
+        truncate(node, from - 1);
+        shapes.keyMoment("truncation");
+      }
       case Committed committed -> logs.commit(node, committed.index());
       case SnapshotTaken snapshot -> logs.snapshot(node, snapshot.index());
       case OfSnapshot snapshot -> {
         if (snapshot instanceof SnapshotInstalled) {
           truncate(node, 0);
+          shapes.keyMoment("snapshot transfer");
         }
         logs.snapshot(node, snapshot.index());
         logs.commit(node, snapshot.index());

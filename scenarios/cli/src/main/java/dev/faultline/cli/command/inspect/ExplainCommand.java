@@ -17,11 +17,11 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRecording;
+import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.ExplanationBuilder;
-import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Retention;
 import dev.faultline.values.NodeNames;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -79,13 +79,17 @@ public final class ExplainCommand implements Callable<Integer> {
     Account account;
     NodeNames names = NodeNames.NONE;
     try {
-      // Without a history, only the last events are recorded.
-      Scenario scenario =
-          isOfMoment ? selected.scenario().keeping(Retention.FULL) : selected.scenario();
-      Execution execution = new Execution(scenario, selected.protocols(), false);
+      Execution execution = new Execution(selected.scenario(), selected.protocols(), false);
       RunRecording recorded =
           new ForegroundRunner(environment).record(execution, hangTimeout.duration());
       account = recorded.account();
+      if (isOfMoment && account.recording().forgotten() > 0) {
+        Recording.Window window = moment.window(account, spec.commandLine());
+        account =
+            new Execution(selected.scenario(), selected.protocols(), false)
+                .record(window, Progress.NONE)
+                .account();
+      }
       names = recorded.run().names();
     } catch (HangException hung) {
       account =

@@ -7,6 +7,8 @@ import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.MomentFinder;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
@@ -18,6 +20,10 @@ import picocli.CommandLine.ParameterException;
 
 /** The options that select one part of a run for {@code explain}. */
 final class MomentOptions {
+  // A window begins this far before a selected event or fault, to include its causes.
+  private static final long EVENTS_BEFORE = 20_000;
+  private static final long NANOS_BEFORE = 200_000_000;
+
   @Option(
       names = "--fault",
       paramLabel = "N",
@@ -45,15 +51,32 @@ final class MomentOptions {
     return count == 1;
   }
 
+  /** Returns the part to record of a run that is too long to keep whole. */
+  Recording.Window window(Account account, CommandLine command) {
+    long never = Long.MAX_VALUE;
+    if (event != null && (event < 1 || event > account.recording().events())) {
+      throw outOfRange(command, "--event " + event, 1, account.recording().events());
+    }
+    return new Recording.Window(
+        event == null ? never : event - EVENTS_BEFORE,
+        fault == null ? never : fault(fault, account.result(), command).from() - NANOS_BEFORE,
+        operation == null ? never : operation - 1);
+  }
+
+  private static FaultSpan fault(int number, RunResult result, CommandLine command) {
+    List<FaultSpan> faults =
+        result.faults().stream().filter(each -> each.skipped().isEmpty()).toList();
+    if (number < 1 || number > faults.size()) {
+      throw outOfRange(command, "--fault " + number, 1, faults.size());
+    }
+    return faults.get(number - 1);
+  }
+
   /** Returns the story of the selected part; throws if the run has no such part. */
   Moment find(Account account, CommandLine command) {
     MomentFinder finder = new MomentFinder(account, DrawnState.of(account));
     if (fault != null) {
-      List<FaultSpan> faults = finder.faults();
-      if (fault < 1 || fault > faults.size()) {
-        throw outOfRange(command, "--fault " + fault, 1, faults.size());
-      }
-      return finder.ofFault(faults.get(fault - 1));
+      return finder.ofFault(fault(fault, account.result(), command));
     }
     if (operation != null) {
       return finder.ofOperation(operation(operation, account, finder.operations(), command));
@@ -77,7 +100,15 @@ final class MomentOptions {
     return kept.stream()
         .filter(each -> each.id() == id)
         .findFirst()
-        .orElseThrow(() -> outOfRange(command, "--operation " + id, ids.getMin(), ids.getMax()));
+        .orElseThrow(() ->
+            account.recording().forgotten() > 0
+                ? new ParameterException(
+                    command,
+                    "--operation "
+                        + id
+                        + ": no such operation started and ended within "
+                        + NumberFormats.count(Recording.Window.LENGTH, "event"))
+                : outOfRange(command, "--operation " + id, ids.getMin(), ids.getMax()));
   }
 
   private static ParameterException outOfRange(
