@@ -65,7 +65,7 @@ class PageEventSelectorTest {
   void whole() {
     Recording recording = recording(2_000, 50);
     PageEventSelector selection =
-        new PageEventSelector(recording, story(7L), List.of(crash(50)), 1);
+        new PageEventSelector(recording, List.of(story(7L)), List.of(crash(50)), 1);
 
     assertThat(kept(recording, selection)).hasSize(2_000);
     assertThat(selection.details(1)).isTrue();
@@ -78,7 +78,7 @@ class PageEventSelectorTest {
   void cut() {
     Recording recording = recording(260_000, 1_000);
     PageEventSelector selection =
-        new PageEventSelector(recording, story(7L), List.of(crash(1_000)), 1);
+        new PageEventSelector(recording, List.of(story(7L)), List.of(crash(1_000)), 1);
 
     List<Long> kept = kept(recording, selection);
     assertThat(kept).hasSize(1 + 100 + 250_000);
@@ -108,10 +108,10 @@ class PageEventSelectorTest {
         faults.add(crash(event));
       }
     }
-    PageEventSelector selection = new PageEventSelector(recording, story(), faults, 1);
+    PageEventSelector selection = new PageEventSelector(recording, List.of(story()), faults, 1);
 
     assertThat(recording.steps().stream().filter(step -> selection.details(step.event())))
-        .hasSize(50 * 100 + 20_000);
+        .hasSize(50 * 100 + 8_000);
     assertThat(selection.notes()).singleElement().asString().contains("50 of the faults");
   }
 
@@ -119,8 +119,8 @@ class PageEventSelectorTest {
   @DisplayName("runs that share a page share its room")
   void shared() {
     Recording recording = recording(60_000, 1_000);
-    PageEventSelector alone = new PageEventSelector(recording, story(), List.of(), 1);
-    PageEventSelector oneOfFive = new PageEventSelector(recording, story(), List.of(), 5);
+    PageEventSelector alone = new PageEventSelector(recording, List.of(story()), List.of(), 1);
+    PageEventSelector oneOfFive = new PageEventSelector(recording, List.of(story()), List.of(), 5);
 
     assertThat(kept(recording, alone)).hasSize(60_000);
     assertThat(kept(recording, oneOfFive)).hasSize(50_000);

@@ -12,7 +12,10 @@ import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.CounterfactualSummary;
 import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.FailureSummary;
+import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.NextSteps;
+import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.terminal.WorkloadMismatchFormatter;
 import dev.faultline.comparison.LeaderDifferenceFinder;
@@ -29,12 +32,15 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScheduleSupport;
+import dev.faultline.values.Lazy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reruns a recorded run with changed settings. The operations and faults stay the same, as do the
@@ -94,20 +100,19 @@ record WhatIfReplay(
             new Side(CounterfactualSummary.RECORDED, recorded),
             new Side(CounterfactualSummary.MODIFIED, modified).comparedWith(recorded, protocols));
     List<String> mismatches = WorkloadMismatchFormatter.of(labelled);
+    Supplier<FailureSummary> failure =
+        new Lazy<>(() -> RunRecorder.failure(withChange, execution, environment));
+    Function<Ink, SummaryLayout> concise =
+        ink ->
+            CounterfactualSummary.concise(recorded, modified, whatIf.settings, failure, ink)
+                .evidence(rows -> rows.sentences(MISMATCH, mismatches));
     ResultPrinter printer = new ResultPrinter(environment, verbosity);
     if (whatIf.json) {
       environment.print(json);
       environment.report(modified.diagnosticsBesideJson());
     } else {
       printer.summary(
-          () ->
-              CounterfactualSummary.concise(
-                      recorded,
-                      modified,
-                      whatIf.settings,
-                      () -> RunRecorder.failure(withChange, execution, environment),
-                      environment.ink())
-                  .evidence(rows -> rows.sentences(MISMATCH, mismatches)),
+          () -> concise.apply(environment.ink()),
           () ->
               CounterfactualSummary.of(
                   recorded, modified, whatIf.settings, firstDifference, environment.ink()));
@@ -117,7 +122,13 @@ record WhatIfReplay(
     int written =
         whatIf.noFiles
             ? ExitCode.AS_EXPECTED
-            : write(labelled, List.of(unchanged, withChange), json, next);
+            : write(
+                labelled,
+                List.of(unchanged, withChange),
+                json,
+                concise.apply(Ink.PAGE),
+                command,
+                next);
     if (!whatIf.json) {
       next.replay(command, /* isNeeded= */ !modified.asExpected());
       printer.finish();
@@ -132,7 +143,13 @@ record WhatIfReplay(
     }
   }
 
-  private int write(List<Side> labelled, List<FirstRun> runs, String json, NextSteps next) {
+  private int write(
+      List<Side> labelled,
+      List<FirstRun> runs,
+      String json,
+      SummaryLayout summary,
+      String command,
+      NextSteps next) {
     CompletedRun recorded = labelled.getFirst().run();
     List<String> folderNames = List.of(CounterfactualSummary.WAS, CounterfactualSummary.WOULD);
     Path folder =
@@ -143,6 +160,8 @@ record WhatIfReplay(
             environment,
             classPath,
             protocols,
+            summary,
+            command,
             next.verbose(),
             written -> present(written.resolve(ReportPage.FILE), next))
         .write(folder, title, labelled, runs, folderNames, json);
