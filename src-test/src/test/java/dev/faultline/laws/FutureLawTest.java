@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The future does not change the past. A fault that loses operations again late in the longer run,
- * as when nginx tests a failed server after 10 s, is left out.
+ * The future does not change the past. A fault that loses or delays operations again late in the
+ * longer run, as when nginx tests a failed server after 10 s, is left out.
  *
  * <p>Only a long run shows whether a queue near 100 % load grows. A recovery may then turn into
  * {@code never}, but the gate must have warned in the shorter run.
@@ -39,13 +39,13 @@ class FutureLawTest {
 
   /**
    * In the further ones, a follower suspects the slow leader after its partition has ended, and the
-   * remaining servers have a load of 108 % or 105 %, a slow server crashes, and a saga that is
-   * already slow has a brief outage.
+   * remaining servers have a load of 108 % or 105 %, a slow server crashes, a saga that is already
+   * slow has a brief outage, and a slow server is tried again.
    */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
             CoreScenario.sample(20),
-            LongStream.of(3_000_415, 5_000_029, 6_100_234, 6_200_404, 19_001_408)
+            LongStream.of(3_000_415, 5_000_029, 6_100_234, 6_200_404, 19_001_408, 66_001_534)
                 .mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
@@ -61,10 +61,11 @@ class FutureLawTest {
     CoreScenario longer = scenario.withSeconds(LONGER_SECONDS);
     RunResult longerResult = Scenarios.run(longer.load());
     FaultImpact alone = longerResult.impacts().getFirst();
-    boolean losesAgain = losesLate(longerResult) && !losesLate(result);
+    boolean suffersAgain =
+        (losesLate(longerResult) && !losesLate(result)) || isSlowAgain(longerResult, result);
     if (early.recover().kind() == TimeTo.Kind.MEASURED
         && alone.recover().stayedOut()
-        && !losesAgain) {
+        && !suffersAgain) {
       Threshold limit = Threshold.parse("< " + (early.recover().nanos() + SECOND) + "ns");
       assertThat(new TimeToRecover(limit).warning(result.ending())).as(longer.yaml()).isPresent();
     }
@@ -161,6 +162,15 @@ class FutureLawTest {
   private static boolean losesLate(RunResult result) {
     ServiceLevels levels = result.traffic().serviceLevels();
     return levels.lost(QUIET, Long.MAX_VALUE) > levels.baseline().lost(QUIET, Long.MAX_VALUE);
+  }
+
+  /** Slow operations resume only after two seconds without any, so that no queue grew all along. */
+  private static boolean isSlowAgain(RunResult longer, RunResult shorter) {
+    ServiceLevels levels = longer.traffic().serviceLevels();
+    long end = shorter.duration();
+    return levels.slow(end - SECOND, end + SECOND) == 0
+        && levels.slow(end, Long.MAX_VALUE) > 0
+        && longer.impacts().getFirst().detect().measured().isPresent();
   }
 
   private static boolean hasRecovered(FaultImpact impact) {

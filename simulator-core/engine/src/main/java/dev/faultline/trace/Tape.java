@@ -70,6 +70,7 @@ public interface Tape {
   }
 
   /** Called for a {@link SilentFact}, which is no part of a trace. */
+  @API(status = API.Status.INTERNAL)
   default void reportedSilently(long event, long time, NodeId node, Fact fact) {}
 
   /** Called with a snapshot of a node's state after one of its handlers. */

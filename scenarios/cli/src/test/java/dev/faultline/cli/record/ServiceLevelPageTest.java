@@ -107,7 +107,8 @@ class ServiceLevelPageTest {
             faults: [{ at: 2s, for: 2s, pause: { target: brokers } }]
             """);
 
-    assertThat(details(run, "Operations").getLast()).matches("[1-9]\\d* unserved");
+    assertThat(row(run, "summary", "Operations"))
+        .anyMatch(each -> each.matches("[1-9]\\d* unserved"));
     assertThat(run.at("/measurements/lostOperations").asString()).isEqualTo("unserved");
     assertThat(run.toString()).contains("sends that time out may be written later");
   }
@@ -123,7 +124,8 @@ class ServiceLevelPageTest {
         .satisfiesExactly(
             worst -> assertThat(worst).contains("for clients in west"),
             total -> assertThat(total).startsWith("no operation succeeded from "));
-    assertThat(run.at("/faults/0/impact/lines/0").asString()).contains("outage for a mean of 4");
+    assertThat(run.at("/faults/0/impact/lines/0").asString())
+        .contains("outage for 33 % of the load");
   }
 
   @Test
@@ -136,7 +138,7 @@ class ServiceLevelPageTest {
             workload: { service: txn, clients: 4, rate: 40/s, open: unlimited, keys: { count: 2000 } }
             faults: [{ at: 3s, for: 6s, crash: { target: n3 } }]
             """);
-    String share = details(run, "Outages").getFirst().replaceAll(".*\\((.*)\\)", "$1");
+    String share = row(run, "summary", "Outages").getFirst().replaceAll(".*\\((.*)\\)", "$1");
 
     assertThat(run.at("/faults/0/impact/lines/0").asString()).contains("outage for " + share);
   }
