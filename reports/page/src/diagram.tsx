@@ -10,7 +10,7 @@ import { Legend } from './legend.tsx';
 import { useNarrow } from './narrow.ts';
 import { Overview } from './overview.tsx';
 import { Zoom } from './panels/charts/index.tsx';
-import { count } from './panels/words.ts';
+import { count, counted } from './panels/words.ts';
 import type { Run } from './run.ts';
 import { Shapes } from './shapes/index.tsx';
 import { allEvents, Slider, storyEvents } from './slider.tsx';
@@ -86,7 +86,7 @@ export function Diagram({ run, view }: { run: Run; view: View }) {
             {hasStory && (
               <button type="button" aria-pressed={shown === 'story'} onClick={() => show('story')}>
                 {data.opening === 'moment' ? 'Steps' : 'What led to it'}{' '}
-                <span class="faint">{story.count} events</span>
+                <span class="faint">{counted(story.count, 'event')}</span>
               </button>
             )}
             {hasLoad && (

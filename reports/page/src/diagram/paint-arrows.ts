@@ -43,7 +43,7 @@ function paintArrow(
   const { canvas, colours } = pen;
   const length = Math.hypot(toX - x, toY - y);
   const [alongX, alongY] = [(toX - x) / length, (toY - y) / length];
-  const short = Math.min(length * 0.4, role === 'lost' ? 30 : before);
+  const short = Math.min(length * 0.4, role === 'lost' ? 16 : before);
   const [endX, endY] = [toX - alongX * short, toY - alongY * short];
   const colour = role === 'cause' ? colours.text : colours.faint;
   const width = role === 'cause' ? 2 : 1;

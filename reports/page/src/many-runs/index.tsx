@@ -15,6 +15,9 @@ interface Props {
   open(run: string): void;
 }
 
+/** A longer table would push the charts off the screen, so it starts closed. */
+const MAX_OPEN_ROWS = 12;
+
 /** The page of a comparison, a sweep or a campaign: its conclusion, tables and charts. */
 export function ManyRuns({ of, title, program, runs, open }: Props) {
   const tables = (areMain: boolean) =>
@@ -24,7 +27,7 @@ export function ManyRuns({ of, title, program, runs, open }: Props) {
         <RunTable
           key={table.title}
           {...{ table, runs, open }}
-          isOpen={areMain || of.charts.length === 0}
+          isOpen={areMain || of.charts.length === 0 || table.rows.length <= MAX_OPEN_ROWS}
         />
       ));
   const notes = of.notes.map(({ label, texts }) => ({

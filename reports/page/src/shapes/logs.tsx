@@ -32,6 +32,7 @@ export function Logs(props: ShapeProps & { width: number }) {
       <caption>
         <b>{shape.title + omitted(nodes, all)}</b>
         {` Each entry shows its ${shape.labels[0]}; filled ones are committed.`}
+        {[...logs.values()].some((log) => log.snapshot > 0) && ' S is in a snapshot.'}
       </caption>
       <thead>
         <tr>

@@ -18,12 +18,15 @@ interface Span {
 
 /** With more lanes than this, all become thin and lose their labels. */
 const MAX_LABELLED_LANES = 9;
+/** More leaders, such as a proposer for each key, would only be a grey band. */
+const MAX_LEADERS = 200;
 const HIGH = 19;
 const LOW = 7;
 
 /** Charts the leaders, the active faults, the warm-up and the recovery phase as lanes. */
 export function lanesChart(run: Run): Chart | null {
-  const leaders = run.data.leaders.map(({ node, role, from, to }): Span => {
+  const terms = run.data.leaders.length > MAX_LEADERS ? [] : run.data.leaders;
+  const leaders = terms.map(({ node, role, from, to }): Span => {
     const short = nodeName(run, node);
     const text = `${short} ${role}`;
     return { from, to, text, short, event: 0, light: true };

@@ -64,7 +64,7 @@ final class ComparisonHeadline {
     }
     return fastest(served, 99, Latency::p99)
         .or(() -> fastest(served, 50, Latency::p50))
-        .map(words -> "Similar availability; " + words)
+        .map(words -> "Availability " + shares + "; " + words)
         .orElseGet(() ->
             (subjects.size() > 1 ? "No clear difference: availability " : "Availability ")
                 + shares
@@ -127,10 +127,10 @@ final class ComparisonHeadline {
   private static String names(List<Subject> subjects) {
     List<String> names = subjects.stream().map(Subject::name).toList();
     String setting = names.getFirst().substring(0, names.getFirst().lastIndexOf('=') + 1);
-    return names.stream().allMatch(name -> name.startsWith(setting))
+    return !setting.isEmpty() && names.stream().allMatch(name -> name.startsWith(setting))
         ? setting.replaceFirst("^with ", "")
             + String.join(
                 ", ", names.stream().map(name -> name.substring(setting.length())).toList())
-        : String.join(", ", names);
+        : String.join(" and ", names);
   }
 }

@@ -44,6 +44,11 @@ final class LaneSpans {
       for (Span span : own) {
         spans.add(span.inRun(i));
       }
+      // The band behind the curves is the first run's.
+      long from = runs.get(i).traffic().serviceLevels().measuredFrom();
+      if (from > runs.getFirst().traffic().serviceLevels().measuredFrom() + scale.end() / 50) {
+        spans.add(of(scale, SpanType.WARM_UP, "", "start-up of run " + (i + 1), 0, from));
+      }
     }
     return spans;
   }

@@ -63,9 +63,9 @@ class ComparisonHeadlineTest {
     Subject base = run("a", 2_000, 0, 10, 100);
 
     assertThat(headline(base, run("b", 2_000, 0, 10, 60)))
-        .isEqualTo("Similar availability; lowest p99, 60 ms: b");
+        .isEqualTo("Availability 100 %; lowest p99, 60 ms: b");
     assertThat(headline(base, run("b", 2_000, 0, 5, 90)))
-        .isEqualTo("Similar availability; lowest p50, 5 ms: b");
+        .isEqualTo("Availability 100 %; lowest p50, 5 ms: b");
     assertThat(headline(base, run("b", 2_000, 0, 9, 90)))
         .isEqualTo("No clear difference: availability 100 %, p99 90 ms to 100 ms");
   }

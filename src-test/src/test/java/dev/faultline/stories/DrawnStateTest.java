@@ -186,7 +186,8 @@ class DrawnStateTest {
                 Optional.of(broken)));
 
     assertThat(drawn.drawing().shapes()).isEmpty();
-    assertThat(drawn.note().orElseThrow()).contains("'Keys' has no 'valeu', only [value]");
+    assertThat(drawn.failure().orElseThrow())
+        .contains("'Keys' has no 'valeu', only [value] at DrawnStateTest.java:");
   }
 
   @Test
@@ -201,5 +202,6 @@ class DrawnStateTest {
         .containsSubsequence("in rotation", "unhealthy (b1)", "in rotation");
     assertThat(DrawnState.of(raft).drawing().shapes()).isEmpty();
     assertThat(DrawnState.of(raft).note().orElseThrow()).contains("early events were not kept");
+    assertThat(DrawnState.of(raft).failure()).isEmpty();
   }
 }

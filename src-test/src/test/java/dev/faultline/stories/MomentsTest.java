@@ -48,7 +48,7 @@ class MomentsTest {
             "n1 crashes",
             "sends Inquiry to n1 (lost: down); 48 more times",
             "n1 restarts",
-            "gets Decision from n1: aborted");
+            "gets Decision (not commit) from n1: aborted");
   }
 
   @Test
@@ -58,7 +58,7 @@ class MomentsTest {
             "voted to commit",
             "n3 crashes",
             "n3 restarts: came back and does not know",
-            "n3 gets Decision from n1: committed");
+            "n3 gets Decision (commit) from n1: committed");
   }
 
   @Test
@@ -87,7 +87,7 @@ class MomentsTest {
     Account run = Recorded.library("raft/minority-partition");
     MomentFinder finder = finder(run);
 
-    assertThat(text(finder.ofFault(finder.faults().getFirst())))
+    assertThat(text(finder.ofFault(run.faults().getFirst())))
         .containsSubsequence(
             "The network splits",
             "(lost: cut off)",
@@ -95,7 +95,7 @@ class MomentsTest {
             "became leader of term 77");
     Operation shown =
         finder
-            .ofFault(finder.faults().getLast())
+            .ofFault(run.faults().getLast())
             .story()
             .picture()
             .operations()
@@ -190,14 +190,16 @@ class MomentsTest {
         .isNotEmpty()
         .noneMatch(line -> line.contains("more"));
     assertThat(text(ofKind(keyMoments("raft/majority-lost"), "fault")))
-        .contains("n2 gets Vote from n1 and n5: became leader");
+        .contains("n2 gets Vote (granted) from n1 and n5: became leader");
   }
 
   @Test
   void aFaultOnMessagesIsToldByTheFirstThatItDrops() {
     assertThat(text(keyMoments("two-phase-commit/coordinator-dies-late").getFirst()))
         .containsSubsequence(
-            "voted to commit T1.1", "to n3 (lost)", "n3 gets Decision from n2: committed T1.1");
+            "voted to commit T1.1",
+            "to n3 (lost)",
+            "n3 gets Decision (commit) from n2: committed T1.1");
   }
 
   @Test
@@ -209,5 +211,59 @@ class MomentsTest {
             "completes a sync: resumed",
             "undid charge")
         .doesNotContain("likewise");
+  }
+
+  @Test
+  void aDeposedLeaderStepsDownAndARefusedVoteSaysSo() {
+    assertThat(text(ofKind(keyMoments("raft/install-snapshot"), "fault")))
+        .containsSubsequence(
+            "n3 gets SnapshotWanted from n1: became a follower",
+            "sends Vote (not granted) to n2",
+            "gets Vote (granted) from n1: became leader",
+            "15 more times",
+            "installed a snapshot");
+    assertThat(keyMoments("raft/leader-crashes"))
+        .extracting(Moment::kind)
+        .doesNotContain("step-down");
+  }
+
+  @Test
+  void aRetriedTransactionIsFollowedToItsLastAttempt() {
+    assertThat(
+            text(
+                ofKind(
+                    keyMoments("two-phase-commit/participant-dies-prepared"), "slowest success")))
+        .containsSubsequence(
+            "decided to abort T1.88", "'retry'", "decided to commit T1.120", "gets Done")
+        .doesNotContain("sends Busy to c5; sends Done");
+  }
+
+  @Test
+  void anOrdersStoryDoesNotPassOffAnotherOrdersStepsAsItsOwn() {
+    assertThat(text(ofKind(keyMoments("saga/orchestrator-dies"), "fault")))
+        .contains("restarts: recorded order T1.238; asked to close for T1.238")
+        .doesNotContain("T1.234");
+    assertThat(text(ofKind(keyMoments("saga/behind-the-pivot"), "fault")))
+        .contains("gets Done for T1.115 from n3");
+  }
+
+  @Test
+  void aSlowdownOpensACircuitBreakerAndALossIsKnownWithoutAHistory() {
+    List<Moment> moments = keyMoments("balancer/circuit-breaker");
+
+    assertThat(text(ofKind(moments, "fault")))
+        .containsSubsequence("opened its circuit breaker", "closed its circuit breaker");
+    assertThat(text(ofKind(moments, "first loss")))
+        .contains("gives up after 300 ms")
+        .doesNotContain("once more", "s3");
+  }
+
+  @Test
+  void aReactionIsListedByItselfAndDoesNotDisplaceTheOperationThatAFaultHeldUp() {
+    List<Moment> moments = keyMoments("balancer/health-checks");
+
+    assertThat(moments).extracting(Moment::kind).contains("failed health check", "healthy again");
+    assertThat(text(ofKind(moments, "fault")))
+        .containsSubsequence("sends Call to s1 (lost: down)", "found s1 unhealthy", "gives up");
   }
 }

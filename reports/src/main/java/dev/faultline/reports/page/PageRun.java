@@ -5,7 +5,9 @@ import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.Story;
+import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
 import java.util.Map;
@@ -46,7 +48,8 @@ public record PageRun(
     UncheckedProblems problems,
     Diagnostics diagnostics,
     Optional<ModelScope> scope,
-    Supplier<TerminalSummary> summary) {
+    Supplier<TerminalSummary> summary,
+    Supplier<DrawnState> state) {
   /** Creates a run without threshold lines, display names of nodes, server tiers and summary. */
   public PageRun(
       String label,
@@ -73,7 +76,8 @@ public record PageRun(
         UncheckedProblems.NONE,
         Diagnostics.NONE,
         Optional.empty(),
-        () -> TerminalSummary.NONE);
+        () -> TerminalSummary.NONE,
+        new Lazy<>(() -> DrawnState.of(account)));
   }
 
   /** Returns a copy with another label. */
@@ -94,6 +98,7 @@ public record PageRun(
         problems,
         diagnostics,
         scope,
-        summary);
+        summary,
+        state);
   }
 }

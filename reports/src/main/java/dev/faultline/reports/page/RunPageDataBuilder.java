@@ -85,7 +85,7 @@ final class RunPageDataBuilder {
 
   private ReportPageData.Run data(int share, ParallelTasks tasks) {
     boolean showsFigures = hasServiceLevels && !account.hasSchedule();
-    DrawnState state = DrawnState.of(account);
+    DrawnState state = run.state().get();
     ShapeTable shapes = new ShapeTable(state.drawing(), nodes);
     Task<Packed> shapeChanges = tasks.start(shapes.columns()::packed);
     PageMoments moments = PageMoments.of(run, state);

@@ -3,6 +3,7 @@ package dev.faultline.reports.page;
 import static dev.faultline.reports.page.ColumnWriter.Kind.DELTA;
 import static dev.faultline.reports.page.ColumnWriter.Kind.PLAIN;
 
+import dev.faultline.reports.story.ContentFormatter;
 import dev.faultline.stateview.Shape;
 import dev.faultline.stateview.ShapeChange;
 import dev.faultline.stateview.StateDrawing;
@@ -44,7 +45,9 @@ final class ShapeTable {
           subject == null
               ? 0
               : subjects.computeIfAbsent(
-                  subject, first -> texts.indexOf(EventDetailTables.shortened(first.toString()))),
+                  subject,
+                  first ->
+                      texts.indexOf(EventDetailTables.shortened(ContentFormatter.name(first)))),
           node,
           distance < 0 ? -2 * distance - 1 : 2 * distance,
           change.number(),

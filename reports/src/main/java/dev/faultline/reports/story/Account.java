@@ -122,8 +122,10 @@ public record Account(
     return nodes;
   }
 
-  /** Returns the faults that were not skipped, in time order. */
-  List<FaultSpan> faults() {
+  /**
+   * Returns the faults that were not skipped, in time order; {@code explain} counts them from 1.
+   */
+  public List<FaultSpan> faults() {
     return result.faults().stream().filter(fault -> fault.skipped().isEmpty()).toList();
   }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes an action in about one line: what the node got, and only the most telling of its facts,
@@ -44,7 +45,10 @@ record BriefActionDescriber(HandlerDescriber full) {
     }
     String loss = full.isLostInCrash(first) ? " (not synced before the crash)" : "";
     if (first.step().kind() == EventKind.MESSAGE) {
-      String message = facts.isEmpty() ? message(first.step()) : first.step().type();
+      String message =
+          facts.isEmpty()
+              ? message(first.step())
+              : label(first.step().type(), first.step().content());
       return joined("get" + s + " " + message + full.origin(first), effects) + loss;
     }
     boolean isOwnTimer =
@@ -61,7 +65,11 @@ record BriefActionDescriber(HandlerDescriber full) {
 
   private String message(Step step) {
     String text = full.formatter().message(step.type(), step.content());
-    return text.length() <= MAX_PHRASE_LENGTH ? text : step.type();
+    return text.length() <= MAX_PHRASE_LENGTH ? text : label(step.type(), step.content());
+  }
+
+  private String label(String type, @Nullable Object content) {
+    return new MessageLabeler(full.context().account().recording()).of(type, content);
   }
 
   /** Returns the facts that the violation rests on, or else one about its values, or the first. */
@@ -90,11 +98,14 @@ record BriefActionDescriber(HandlerDescriber full) {
     return all.stream()
         .findFirst()
         .map(first ->
-            first.type()
+            label(first.type(), first.content())
                 + " to "
                 + NodeListFormatter.joined(
                     all.stream()
                         .filter(each -> each.type().equals(first.type()))
+                        .filter(each ->
+                            MessageLabeler.flags(each.content())
+                                .equals(MessageLabeler.flags(first.content())))
                         .filter(each -> full.fate(each).equals(full.fate(first)))
                         .map(Sending::to)
                         .distinct()

@@ -79,6 +79,14 @@ public final class ContentFormatter {
     return RecordShape.of(record.getClass()).read(record, index);
   }
 
+  /** Returns a value's own text, unless that is only the default one of a record. */
+  public static String name(Object value) {
+    String text = value.toString();
+    return value instanceof Record && text.startsWith(value.getClass().getSimpleName() + "[")
+        ? new ContentFormatter(any -> false).of(value)
+        : text;
+  }
+
   /** Says why a message was lost, to follow its description. */
   public static String loss(Lost lost) {
     return switch (lost.why()) {

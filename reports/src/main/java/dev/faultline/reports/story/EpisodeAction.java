@@ -50,6 +50,7 @@ final class EpisodeAction {
   List<?> partners() {
     return List.of(
         Optional.ofNullable(first().peer()),
+        NodeEventDescriber.signal(first()),
         sent.stream().map(Sending::to).collect(Collectors.toSet()));
   }
 
@@ -67,7 +68,11 @@ final class EpisodeAction {
     return List.of(
         first().kind(),
         first().type(),
+        MessageLabeler.flags(first().content()),
         facts.stream().map(fact -> fact.fact().getClass()).distinct().toList(),
-        sent.stream().map(Sending::type).distinct().toList());
+        sent.stream()
+            .map(each -> List.of(each.type(), MessageLabeler.flags(each.content())))
+            .distinct()
+            .toList());
   }
 }

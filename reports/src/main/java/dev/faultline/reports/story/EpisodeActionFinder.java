@@ -77,7 +77,8 @@ final class EpisodeActionFinder {
         List<Step> before = Objects.requireNonNullElse(silent.remove(key), List.of());
         // A vote that was refused is no part of a quorum.
         before.stream()
-            .filter(each -> flags(each).equals(flags(first)))
+            .filter(each ->
+                MessageLabeler.flags(each.content()).equals(MessageLabeler.flags(first.content())))
             .forEach(action.earlier::add);
         actions.add(action);
       } else if (first.kind() == EventKind.MESSAGE) {
@@ -87,21 +88,15 @@ final class EpisodeActionFinder {
     return actions;
   }
 
-  private static List<Object> flags(Step step) {
-    List<Object> flags = new ArrayList<>();
-    ContentWalker.walk(
-        step.content(), (name, part) -> !(part instanceof Boolean && flags.add(part)));
-    return flags;
-  }
-
   private List<EpisodeAction> withSyncs() {
     List<EpisodeAction> actions = new ArrayList<>();
-    Map<NodeId, EpisodeAction> latest = new HashMap<>();
+    // One sync serves several handlers, but has only the first as its cause.
+    Map<NodeId, EpisodeAction> unanswered = new HashMap<>();
     Map<Long, EpisodeAction> byEvent = new HashMap<>();
     for (Step step : steps().toList()) {
       EpisodeAction action =
           step.kind() == EventKind.SYNC
-              ? byEvent.getOrDefault(step.cause(), latest.get(step.node()))
+              ? byEvent.getOrDefault(step.cause(), unanswered.get(step.node()))
               : null;
       if (action == null || step.time() - action.first().time() > EpisodeAction.SAME_STEP_NANOS) {
         action = new EpisodeAction(step);
@@ -110,7 +105,11 @@ final class EpisodeActionFinder {
         action.steps.add(step);
       }
       addEffects(action, step);
-      latest.put(step.node(), action);
+      if (action.sent.isEmpty()) {
+        unanswered.put(step.node(), action);
+      } else {
+        unanswered.remove(step.node());
+      }
       byEvent.put(step.event(), action);
     }
     return actions;
@@ -125,7 +124,7 @@ final class EpisodeActionFinder {
         action.sent.add(sending);
       } else if (happening instanceof Told(Reported fact)
           && fact.event() == step.event()
-          && !(fact.fact() instanceof Level)) {
+          && (!(fact.fact() instanceof Level) || episode.keyFacts.contains(fact))) {
         facts.add(fact);
       }
     }
@@ -145,11 +144,15 @@ final class EpisodeActionFinder {
     return isElection
         ? Optional.of(facts.getLast())
         : Optional.of(facts.getFirst())
-            .filter(fact -> episode.keyFacts.isEmpty() && !hasOperation(fact));
+            .filter(fact -> episode.keyFacts.isEmpty() && !isOfOtherOperation(fact));
   }
 
-  /** Returns whether a fact has an operation of the same service, which is then another one. */
-  private boolean hasOperation(Reported fact) {
+  /** Returns whether a fact names another client, or an operation that is not the story's own. */
+  private boolean isOfOtherOperation(Reported fact) {
+    if (!episode.operations.isEmpty()
+        && ContentWalker.contains(fact.fact(), otherClients::contains)) {
+      return true;
+    }
     return episode.operations.stream()
         .map(each -> each.operation().getClass().getNestHost())
         .anyMatch(service ->

@@ -26,7 +26,7 @@ final class EpisodeDescriber {
   /** More steps are no longer read at a glance, and their arrows hide each other. */
   static final int MAX_STEPS = 16;
 
-  private static final int MAX_FAULTS = 3;
+  private static final int MAX_FAULTS = 4;
 
   /** Actions that share a sentence, and later ones that only repeat them. */
   private record Group(List<EpisodeAction> actions, List<EpisodeAction> repetitions) {
@@ -41,13 +41,12 @@ final class EpisodeDescriber {
   private final Episode episode;
   private final EpisodeSentences sentences;
 
-  EpisodeDescriber(
-      Account account, SentMessageIndex sent, RecordedOperations operations, Episode episode) {
-    this.account = account;
+  EpisodeDescriber(RunIndex run, Episode episode) {
+    this.account = run.account();
     this.recording = account.recording();
-    this.operations = operations;
+    this.operations = run.operations();
     this.episode = episode;
-    this.sentences = new EpisodeSentences(account, sent, operations, episode);
+    this.sentences = new EpisodeSentences(run, episode);
   }
 
   Story story(String headline) {
@@ -80,7 +79,8 @@ final class EpisodeDescriber {
                     List.of(),
                     each.client() + " " + operations.ending(each),
                     false)));
-    List<FaultSpan> faults = faults(events, steps);
+    List<FaultSpan> allFaults = faults(events, steps);
+    List<FaultSpan> faults = allFaults.stream().limit(MAX_FAULTS).toList();
     long until = steps.stream().mapToLong(Story.Step::time).max().orElse(0);
     faults.forEach(
         fault -> steps.add(step(fault, fault.equals(episode.fault) ? Long.MAX_VALUE : until + 1)));
@@ -88,11 +88,25 @@ final class EpisodeDescriber {
         Comparator.comparingLong(Story.Step::time)
             .thenComparingLong(
                 step -> step.events().isEmpty() ? Long.MAX_VALUE : step.events().getFirst()));
-    String omitted =
-        all.size() == shown.size()
-            ? ""
-            : NumberFormats.count(all.size() - shown.size(), "step") + " in between omitted.";
-    return new Story(Story.Opening.MOMENT, headline, omitted, "", steps, picture(events, faults));
+    String note = omissions(all.size() - shown.size(), allFaults.size() - faults.size());
+    return new Story(Story.Opening.MOMENT, headline, note, "", steps, picture(events, faults));
+  }
+
+  private String omissions(int steps, int faults) {
+    List<String> notes = new ArrayList<>();
+    if (steps > 0) {
+      notes.add(NumberFormats.count(steps, "step") + " in between omitted.");
+    }
+    if (faults > 0) {
+      notes.add(NumberFormats.count(faults, "further fault") + " in this period omitted.");
+    }
+    long last = recording.timeOf(recording.events());
+    if (recording.isPastWindow()
+        && ((episode.fault != null && episode.fault.spent() + KeyFacts.REACTION_NANOS > last)
+            || episode.operations.stream().anyMatch(each -> each.completed() > last))) {
+      notes.add("Events after " + NumberFormats.moment(last) + " were not recorded.");
+    }
+    return String.join(" ", notes);
   }
 
   private void addWithSender(SortedSet<Long> events, Step step) {
@@ -176,7 +190,7 @@ final class EpisodeDescriber {
                 all.get(i).actions().stream()
                     .anyMatch(each -> isKey(each) || sentences.isOfOperation(each)))
             .thenComparing(i -> !all.get(i).first().facts.isEmpty())
-            .thenComparing(i -> Math.abs(2 * i - all.size()));
+            .thenComparingInt(i -> Math.abs(2 * i - all.size()));
     return IntStream.range(0, all.size())
         .boxed()
         .sorted(byNeed.reversed())
@@ -202,10 +216,11 @@ final class EpisodeDescriber {
             .filter(fault ->
                 fault.effectKind() != EffectKind.DROP
                     || !sentences.receiversOfLostMessages().isEmpty());
-    Set<String> titles = new HashSet<>();
+    // The occurrences of a rule that drops messages overlap, and would all read the same.
+    Set<String> drops = new HashSet<>();
     return Stream.concat(Stream.ofNullable(episode.fault), others)
-        .filter(fault -> titles.add(fault.title()))
-        .limit(MAX_FAULTS)
+        .distinct()
+        .filter(fault -> fault.effectKind() != EffectKind.DROP || drops.add(fault.title()))
         .toList();
   }
 

@@ -27,6 +27,9 @@ final class EpisodeSelector {
   /** A chain of causes is followed through at most so many events. */
   private static final int MAX_CAUSES = 10;
 
+  /** It goes on while its events repeat, as those of a transfer in chunks do, to count them. */
+  private static final int MAX_REPEATED_CAUSES = 2_000;
+
   /** Only this many events are searched for an operation's requests, or for a round's replies. */
   private static final int MAX_SEARCHED = 50_000;
 
@@ -45,16 +48,12 @@ final class EpisodeSelector {
   private final SubjectIndex subjects;
   private final RecordedOperations operations;
 
-  EpisodeSelector(
-      Account account,
-      SentMessageIndex sent,
-      SubjectIndex subjects,
-      RecordedOperations operations) {
-    this.recording = account.recording();
-    this.clients = account.clients();
-    this.sent = sent;
-    this.subjects = subjects;
-    this.operations = operations;
+  EpisodeSelector(RunIndex run) {
+    this.recording = run.account().recording();
+    this.clients = run.account().clients();
+    this.sent = run.sent();
+    this.subjects = run.subjects();
+    this.operations = run.operations();
   }
 
   /** Adds an operation's requests and replies, and what else happened to their subjects. */
@@ -65,12 +64,12 @@ final class EpisodeSelector {
     }
     episode.operations.add(operation);
     long ends = lastEventOf(operation);
-    SortedSet<Long> requests = requests(operation, begins, ends);
+    List<Step> trace = traceOf(operation, begins);
+    SortedSet<Long> requests = requests(operation, begins, ends, trace);
     episode.events.addAll(requests);
     List<Object> own = subjectsOf(requests);
     episode.subjects.addAll(own);
     own.forEach(subject -> episode.events.addAll(subjects.events(subject, begins, ends)));
-    List<Step> trace = traceOf(operation, begins);
     for (Step step : trace) {
       if (step.node().equals(operation.client())) {
         episode.events.addAll(
@@ -92,7 +91,9 @@ final class EpisodeSelector {
 
   /** A client with several open operations also gets the replies to the others. */
   private List<Step> traceOf(Operation operation, long begins) {
-    List<Step> trace = new OperationTrace(recording, sent, operation, recording.events()).steps();
+    List<Step> trace =
+        withoutSharedTimers(
+            new OperationTrace(recording, sent, operation, recording.events()).steps(), begins);
     long ending = recording.ending(operation.id());
     if (trace.stream()
         .noneMatch(step ->
@@ -102,6 +103,35 @@ final class EpisodeSelector {
     Set<Long> causes = CausalChainWalker.of(recording, ending);
     return trace.stream()
         .filter(step -> step.event() == begins || causes.contains(step.event()))
+        .toList();
+  }
+
+  /**
+   * A server may have one timer for the deadlines of all its requests. The causes of its expiry
+   * then include its earlier expiries, and the requests of other operations.
+   */
+  private List<Step> withoutSharedTimers(List<Step> trace, long begins) {
+    Set<Long> others = new HashSet<>();
+    Set<Long> senders = new HashSet<>();
+    Set<Long> rearming = new HashSet<>();
+    for (Step step : trace) {
+      if (step.kind() == EventKind.OPERATION
+          ? step.event() != begins
+          : step.kind() == EventKind.MESSAGE && others.contains(step.cause())) {
+        others.add(step.event());
+      } else if (step.kind() == EventKind.MESSAGE) {
+        senders.add(step.cause());
+      } else if (!clients.contains(step.node())
+          && recording
+              .step(step.cause())
+              .filter(cause -> cause.kind() == EventKind.TIMER && cause.type().equals(step.type()))
+              .isPresent()) {
+        rearming.add(step.cause());
+      }
+    }
+    rearming.removeAll(senders);
+    return trace.stream()
+        .filter(step -> !others.contains(step.event()) && !rearming.contains(step.event()))
         .toList();
   }
 
@@ -161,7 +191,7 @@ final class EpisodeSelector {
   long interruptedUntil(Operation operation, long event) {
     long begins = recording.beginning(operation.id());
     long ends = lastEventOf(operation);
-    return subjectsOf(requests(operation, begins, Math.min(ends, event))).stream()
+    return subjectsOf(requests(operation, begins, Math.min(ends, event), List.of())).stream()
         .map(subject -> subjects.changes(subject, begins, ends))
         .filter(changes -> !changes.isEmpty())
         .mapToLong(changes -> recording.timeOf(changes.last()))
@@ -185,8 +215,13 @@ final class EpisodeSelector {
     return ends > 0 ? ends : recording.events() - later.size();
   }
 
-  /** Returns the events in which a client sent an operation's requests, and those that got them. */
-  private SortedSet<Long> requests(Operation operation, long begins, long ends) {
+  /**
+   * Returns the events in which a client sent an operation's requests, and those that got them.
+   *
+   * @param trace has the replies that a timer shared by several requests caused
+   */
+  private SortedSet<Long> requests(Operation operation, long begins, long ends, List<Step> trace) {
+    Set<Long> traced = trace.stream().map(Step::event).collect(Collectors.toSet());
     SortedSet<Long> found = new TreeSet<>(List.of(begins));
     Set<Long> ofClient = new HashSet<>(found);
     for (Step step : steps(begins + 1, Math.min(ends, begins + MAX_SEARCHED))) {
@@ -196,7 +231,7 @@ final class EpisodeSelector {
         }
       } else if (step.kind() != EventKind.OPERATION
           && step.event() < ends
-          && isEffectOf(step, ofClient, found)) {
+          && (traced.contains(step.event()) || isEffectOf(step, ofClient, found))) {
         ofClient.add(step.event());
         if (!sent.of(step.event()).isEmpty()) {
           found.add(step.event());
@@ -227,13 +262,25 @@ final class EpisodeSelector {
     episode.keyFacts.add(fact);
     Optional<Object> subject = subjects.of(fact);
     if (subject.isEmpty()) {
-      List<Step> chain = addCauses(episode, fact.event(), fact.fact() instanceof Detection);
+      List<Step> chain =
+          addCauses(episode, fact.event(), fact.fact() instanceof Detection || isTimeout(fact));
       if (fact.fact() instanceof Leadership) {
         addRounds(episode, chain);
       }
       return;
     }
     addSubject(episode, subject.get(), fact.event());
+  }
+
+  /** Returns whether a fact was reported by a timer that a message had set. */
+  private boolean isTimeout(Reported fact) {
+    return !(fact.fact() instanceof Leadership)
+        && recording
+            .step(fact.event())
+            .filter(step -> step.kind() == EventKind.TIMER)
+            .flatMap(timer -> recording.step(timer.cause()))
+            .filter(cause -> cause.kind() == EventKind.MESSAGE)
+            .isPresent();
   }
 
   private void addSubject(Episode episode, Object subject, long event) {
@@ -283,19 +330,24 @@ final class EpisodeSelector {
 
   /** Adds an event with its causes, and the rest of the rounds of messages among them. */
   void addEvent(Episode episode, long event) {
-    addRounds(episode, addCauses(episode, event, /* isSuspicion= */ false));
+    addRounds(episode, addCauses(episode, event, /* followsTimeout= */ false));
   }
 
   /**
    * Adds and returns an event with its causes back to the last timer, the latest first.
    *
-   * @param isSuspicion whether to go back one timer further, to the request that failed
+   * @param followsTimeout whether to go back one timer further, to the request that failed
    */
-  private List<Step> addCauses(Episode episode, long event, boolean isSuspicion) {
+  private List<Step> addCauses(Episode episode, long event, boolean followsTimeout) {
     List<Step> chain = new ArrayList<>();
-    int timers = isSuspicion ? 1 : 0;
+    int timers = followsTimeout ? 1 : 0;
     Optional<Step> step = recording.step(event);
-    while (step.isPresent() && chain.size() < MAX_CAUSES) {
+    Set<List<?>> seen = new HashSet<>();
+    while (step.isPresent()
+        && chain.size()
+            < (seen.add(List.of(step.get().node(), step.get().type()))
+                ? MAX_CAUSES
+                : MAX_REPEATED_CAUSES)) {
       chain.add(step.get());
       EventKind kind = step.get().kind();
       boolean goesOn =

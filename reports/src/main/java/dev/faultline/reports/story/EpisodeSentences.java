@@ -31,16 +31,19 @@ final class EpisodeSentences {
   private final Recording recording;
   private final SentMessageIndex sent;
   private final RecordedOperations operations;
+  private final MessageLabeler labeler;
+  private final SubjectIndex subjects;
   private final Episode episode;
   private final ContentFormatter formatter = new ContentFormatter(any -> false);
   private final Set<NodeId> receiversOfLostMessages = new TreeSet<>();
 
-  EpisodeSentences(
-      Account account, SentMessageIndex sent, RecordedOperations operations, Episode episode) {
-    this.account = account;
+  EpisodeSentences(RunIndex run, Episode episode) {
+    this.account = run.account();
     this.recording = account.recording();
-    this.sent = sent;
-    this.operations = operations;
+    this.sent = run.sent();
+    this.operations = run.operations();
+    this.labeler = run.labeler();
+    this.subjects = run.subjects();
     this.episode = episode;
   }
 
@@ -136,7 +139,9 @@ final class EpisodeSentences {
         yield "get"
             + s
             + " "
-            + (isBrief ? step.type() : formatter.message(step.type(), step.content()))
+            + (isBrief
+                ? labeler.of(step.type(), step.content()) + otherSubject(step)
+                : formatter.message(step.type(), step.content()))
             + " from "
             + NodeListFormatter.joined(senders);
       }
@@ -156,9 +161,22 @@ final class EpisodeSentences {
     };
   }
 
+  /** A message about another transaction may make a node act on this one. */
+  private String otherSubject(Step message) {
+    return Optional.ofNullable(message.content())
+        .flatMap(subjects::in)
+        .filter(subject -> !episode.subjects.isEmpty() && !episode.subjects.contains(subject))
+        .map(subject -> " for " + ContentFormatter.name(subject))
+        .orElse("");
+  }
+
   private Stream<String> sends(List<Sending> messages, boolean isBrief) {
     return messages.stream()
-        .collect(Collectors.groupingBy(Sending::type, LinkedHashMap::new, Collectors.toList()))
+        .collect(
+            Collectors.groupingBy(
+                each -> labeler.of(each.type(), each.content()),
+                LinkedHashMap::new,
+                Collectors.toList()))
         .values()
         .stream()
         .limit(MAX_MESSAGE_TYPES)
@@ -168,7 +186,7 @@ final class EpisodeSentences {
               ofType.stream().allMatch(each -> each.content().equals(first.content()));
           return (!isBrief && areEqual
                   ? formatter.message(first.type(), first.content())
-                  : first.type())
+                  : labeler.of(first.type(), first.content()))
               + ofType.stream()
                   .collect(
                       Collectors.groupingBy(
@@ -177,9 +195,19 @@ final class EpisodeSentences {
                           Collectors.mapping(Sending::to, Collectors.toCollection(TreeSet::new))))
                   .entrySet()
                   .stream()
-                  .map(each -> " to " + NodeListFormatter.joined(each.getValue()) + each.getKey())
+                  .map(each -> " to " + receivers(each.getValue(), ofType) + each.getKey())
                   .collect(Collectors.joining(", and"));
         });
+  }
+
+  private static String receivers(Set<NodeId> nodes, List<Sending> messages) {
+    Set<NodeId> senders = messages.stream().map(Sending::from).collect(Collectors.toSet());
+    if (!nodes.containsAll(senders)
+        || messages.stream().anyMatch(each -> each.from().equals(each.to()))) {
+      return NodeListFormatter.joined(nodes);
+    }
+    List<NodeId> others = nodes.stream().filter(node -> !senders.contains(node)).toList();
+    return "each other" + (others.isEmpty() ? "" : " and " + NodeListFormatter.joined(others));
   }
 
   /** Says what became of the messages to one node, which several senders may have sent. */

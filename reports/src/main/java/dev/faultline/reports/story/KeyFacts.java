@@ -5,26 +5,37 @@ import dev.faultline.recording.Recording;
 import dev.faultline.stateview.StateDrawing.KeyFact;
 import dev.faultline.trace.Candidacy;
 import dev.faultline.trace.Detection;
+import dev.faultline.trace.Following;
 import dev.faultline.trace.Leadership;
 import dev.faultline.trace.TraceEntry.Reported;
+import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The facts that make key moments: elections, suspicions, and those that a state view marks. */
+/**
+ * The facts that make key moments: changes of leader, suspicions, and those that a state view
+ * marks.
+ */
 final class KeyFacts {
   private static final String ELECTION = "election";
+  private static final String STEP_DOWN = "step-down";
   private static final String SUSPICION = "suspicion";
 
   /** A reaction may follow a fault, or its end, by this many nanoseconds. */
-  private static final long REACTION_NANOS = 5_000_000_000L;
+  static final long REACTION_NANOS = 5_000_000_000L;
 
-  private static final int MAX_REACTIONS = 3;
+  /** A fact that a view has marked may be routine, so it counts for a shorter time. */
+  private static final long MARKED_REACTION_NANOS = 1_000_000_000L;
+
+  private static final int MAX_REACTIONS = 4;
   private static final int MAX_KINDS = 12;
 
   private final SubjectIndex subjects;
@@ -35,11 +46,18 @@ final class KeyFacts {
     this.subjects = subjects;
     all.addAll(marked);
     Set<Reported> isMarked = marked.stream().map(KeyFact::fact).collect(Collectors.toSet());
+    Map<NodeId, Long> leadingSince = new HashMap<>();
     for (List<Reported> facts : List.of(recording.rareSkippedFacts(), recording.facts())) {
       for (Reported fact : facts) {
         // A proposer of Paxos leads only for one key.
         if (fact.fact() instanceof Leadership && subjects.of(fact).isEmpty()) {
           all.add(new KeyFact(ELECTION, fact));
+          leadingSince.put(fact.node(), fact.event());
+        } else if (fact.fact() instanceof Following) {
+          Long since = leadingSince.remove(fact.node());
+          if (since != null && !hasRestarted(recording, fact, since)) {
+            all.add(new KeyFact(STEP_DOWN, fact));
+          }
         } else if (fact.fact() instanceof Detection && !isMarked.contains(fact)) {
           all.add(new KeyFact(SUSPICION, fact));
         } else if (fact.fact() instanceof Candidacy) {
@@ -48,6 +66,14 @@ final class KeyFacts {
       }
     }
     all.sort(Comparator.comparingLong(each -> each.fact().event()));
+  }
+
+  private static boolean hasRestarted(Recording recording, Reported fact, long since) {
+    return recording.starts().stream()
+        .anyMatch(start ->
+            start.node().equals(fact.node())
+                && start.event() > since
+                && start.event() <= fact.event());
   }
 
   /** Returns the first fact of each of the first kinds, up to the end of the fault phase. */
@@ -71,10 +97,13 @@ final class KeyFacts {
     Predicate<Reported> isInPeriod = periodOf(fault, faults);
     Set<String> kinds = new HashSet<>();
     return all.stream()
-        .filter(each -> isInPeriod.test(each.fact()) && subjects.of(each.fact()).isEmpty())
+        .filter(each -> isInPeriod.test(each.fact()) && subjects.in(each.fact().fact()).isEmpty())
         .filter(each ->
             !(each.fact().fact() instanceof Detection found)
                 || fault.affected().explains(each.fact().node(), found.suspect()))
+        .filter(each ->
+            List.of(ELECTION, STEP_DOWN, SUSPICION).contains(each.kind())
+                || each.fact().time() < fault.spent() + MARKED_REACTION_NANOS)
         .filter(each -> kinds.add(each.kind()))
         .limit(MAX_REACTIONS)
         .map(KeyFact::fact)

@@ -3,6 +3,7 @@ package dev.faultline.reports.story;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
+import dev.faultline.history.Outcome;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Happening.Told;
@@ -40,7 +41,7 @@ public final class MomentFinder {
 
   private final Account account;
   private final Recording recording;
-  private final SentMessageIndex sent;
+  private final RunIndex run;
 
   private final RecordedOperations operations;
   private final EpisodeSelector selector;
@@ -49,11 +50,10 @@ public final class MomentFinder {
   public MomentFinder(Account account, DrawnState state) {
     this.account = account;
     this.recording = account.recording();
-    this.sent = new SentMessageIndex(recording, 0, Long.MAX_VALUE);
-    SubjectIndex subjects = new SubjectIndex(account, state.drawing().changes());
-    this.operations = new RecordedOperations(account);
-    this.selector = new EpisodeSelector(account, sent, subjects, operations);
-    this.facts = new KeyFacts(recording, state.drawing().keyFacts(), subjects);
+    this.run = new RunIndex(account, state);
+    this.operations = run.operations();
+    this.selector = new EpisodeSelector(run);
+    this.facts = new KeyFacts(recording, state.drawing().keyFacts(), run.subjects());
   }
 
   /** Returns a few moments that do not repeat each other, the most telling first. */
@@ -79,7 +79,7 @@ public final class MomentFinder {
           fact.fact() instanceof Leadership && moment.story().picture().nodes().size() == 1;
       if (moments.size() < most
           && !isAppointed
-          && moments.stream().noneMatch(each -> shows(each, fact))) {
+          && moments.stream().noneMatch(each -> replaces(each, moment, fact))) {
         moments.add(moment);
       }
     }
@@ -101,6 +101,11 @@ public final class MomentFinder {
             .toList();
   }
 
+  /** A reaction to a fault is listed too, so that its kind is seen without opening the fault. */
+  private static boolean replaces(Moment listed, Moment candidate, Reported fact) {
+    return (listed.fault().isEmpty() || !candidate.subjects().isEmpty()) && shows(listed, fact);
+  }
+
   private static boolean shows(Moment moment, Reported fact) {
     return moment.story().steps().stream()
         .anyMatch(step ->
@@ -113,7 +118,7 @@ public final class MomentFinder {
     List<Operation> byLength =
         operations
             .measured()
-            .filter(operations::mayBeSuccess)
+            .filter(Operation::succeeded)
             .sorted(Comparator.comparingLong(RecordedOperations::length))
             .toList();
     // Of a run that kept only its last events, these are no sample of the whole.
@@ -126,15 +131,12 @@ public final class MomentFinder {
         addOperation(moments, "typical operation" + among, typical);
       }
       if (RecordedOperations.length(slowest) > SLOW_FACTOR * RecordedOperations.length(typical)) {
-        addOperation(
-            moments,
-            (account.result().hasHistory() ? "slowest success" : "slowest operation") + among,
-            slowest);
+        addOperation(moments, "slowest success" + among, slowest);
       }
     }
     operations
         .measured()
-        .filter(operations::isLost)
+        .filter(RecordedOperations::isLost)
         .filter(each -> each.completed() < account.result().duration())
         .findFirst()
         .ifPresent(first -> addOperation(moments, "first loss" + among, first));
@@ -163,9 +165,13 @@ public final class MomentFinder {
         operation.client()
             + ", "
             + account.request(operation)
-            + ": "
+            + switch (operation.outcome()) {
+              case Outcome.Ok<?> ok -> ": ";
+              case Outcome.Failed<?> failed -> ": failed after ";
+              case Outcome.Unknown<?> unknown -> ": given up after ";
+            }
             + NumberFormats.duration(RecordedOperations.length(operation));
-    return moment(kind, operation.invoked(), "--operation " + operation.id(), episode, title);
+    return moment(kind, operation.intended(), "--operation " + operation.id(), episode, title);
   }
 
   /** Returns the story of a kept event, which is that of its key fact if it has one. */
@@ -209,11 +215,6 @@ public final class MomentFinder {
     return moment(kind, fact.time(), "--event " + fact.event(), episode, fact.node() + " " + words);
   }
 
-  /** Returns the faults that were injected, which {@code explain} numbers from 1. */
-  public List<FaultSpan> faults() {
-    return account.faults();
-  }
-
   /** Shows how the system reacted to a fault and to its end, and an operation that it held up. */
   public Moment ofFault(FaultSpan fault) {
     String option = "--fault " + (account.faults().indexOf(fault) + 1);
@@ -245,8 +246,7 @@ public final class MomentFinder {
     if (interrupted.isEmpty()
         && candidacies.isEmpty()
         && !account.hasOpaqueTraffic()
-        && !selector.addFirstLoss(episode, fault.from(), fault.spent())
-        && reactions.isEmpty()) {
+        && !selector.addFirstLoss(episode, fault.from(), fault.spent())) {
       operationDuring(fault).ifPresent(operation -> selector.addOperation(episode, operation));
     }
     candidacies.stream().limit(1).forEach(first -> selector.addCandidacy(episode, first));
@@ -284,7 +284,9 @@ public final class MomentFinder {
     RunResult result = account.result();
     LatencyObjective objective = result.traffic().serviceLevels().objective();
     Predicate<Operation> isBad =
-        each -> operations.isLost(each) || objective.isMissedBy(RecordedOperations.length(each));
+        each ->
+            RecordedOperations.isLost(each)
+                || objective.isMissedBy(RecordedOperations.length(each));
     List<Operation> during =
         operations.all().stream()
             .filter(each -> each.completed() > fault.from() && each.invoked() <= fault.spent())
@@ -300,7 +302,7 @@ public final class MomentFinder {
   }
 
   private Moment moment(String kind, long time, String option, Episode episode, String title) {
-    Story story = new EpisodeDescriber(account, sent, operations, episode).story(title);
+    Story story = new EpisodeDescriber(run, episode).story(title);
     return new Moment(
         kind,
         time,

@@ -4,11 +4,11 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.recording.Recording;
 import dev.faultline.values.NumberFormats;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,31 +24,11 @@ final class RecordedOperations {
     this.account = account;
     Recording recording = account.recording();
     all =
-        account.result().hasHistory()
-            ? account.result().history().stream()
+        (account.result().hasHistory() ? account.result().history() : recording.operations())
+            .stream()
                 .filter(each -> recording.step(recording.beginning(each.id())).isPresent())
-                .toList()
-            : recording.operations().stream()
-                .sorted()
-                .flatMap(id -> fromEvents(id, recording).stream())
+                .sorted(Comparator.comparingLong(Operation::id))
                 .toList();
-  }
-
-  /** The events show when an operation ended, but not how. */
-  private static Optional<Operation> fromEvents(long id, Recording recording) {
-    return recording
-        .step(recording.beginning(id))
-        .filter(step -> step.content() instanceof Record && recording.ending(id) > 0)
-        .map(step ->
-            new Operation(
-                id,
-                step.node(),
-                0,
-                (Record) Objects.requireNonNull(step.content()),
-                new Outcome.Unknown<>(),
-                step.time(),
-                step.time(),
-                recording.timeOf(recording.ending(id))));
   }
 
   /** Returns them in the order in which they began. */
@@ -75,19 +55,13 @@ final class RecordedOperations {
 
   boolean endsIn(long event) {
     if (endings.isEmpty()) {
-      all.forEach(each -> endings.add(account.recording().ending(each.id())));
+      endings.addAll(account.recording().endings());
     }
     return endings.contains(event);
   }
 
-  /** Returns whether an operation is known not to have succeeded. */
-  boolean isLost(Operation operation) {
-    return account.result().hasHistory() && !(operation.outcome() instanceof Outcome.Ok<?>);
-  }
-
-  /** Returns whether an operation counts for the latency; without a history, any may. */
-  boolean mayBeSuccess(Operation operation) {
-    return !account.result().hasHistory() || operation.succeeded();
+  static boolean isLost(Operation operation) {
+    return !(operation.outcome() instanceof Outcome.Ok<?>);
   }
 
   /** Like the latencies of a run, this includes the wait for a busy client. */
@@ -102,9 +76,6 @@ final class RecordedOperations {
         " after "
             + NumberFormats.duration(length(operation))
             + (queued == 0 ? "" : " (" + NumberFormats.duration(queued) + " queued at the client)");
-    if (!account.result().hasHistory()) {
-      return "ends the operation " + NumberFormats.duration(length(operation)) + " after it began";
-    }
     return switch (operation.outcome()) {
       case Outcome.Ok<?> ok ->
           (account.isDescribed(operation)

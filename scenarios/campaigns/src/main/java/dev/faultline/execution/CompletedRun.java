@@ -155,6 +155,15 @@ public record CompletedRun(
         scenario.checks().stream().anyMatch(check -> check.consistencyModel().isPresent()));
   }
 
+  /** Returns what the summary says after "PASS but". */
+  public Optional<String> caveat() {
+    return result().verdict() == Verdict.PASS
+        ? Optional.of(uncheckedProblems())
+            .filter(all -> !all.isEmpty())
+            .map(UncheckedProblems::headline)
+        : Optional.empty();
+  }
+
   private static String name(Check check) {
     return switch (check) {
       case Check.Linearizable linearizable -> ConsistencyModel.LINEARIZABLE.key();

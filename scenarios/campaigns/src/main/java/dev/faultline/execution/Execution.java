@@ -4,6 +4,7 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.recording.Recording;
+import dev.faultline.recording.RecordingWindow;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -192,7 +193,7 @@ public final class Execution {
   }
 
   /** Runs the scenario up to its first violation, and records only a part of it. */
-  public RunRecording record(Recording.Window window, Progress progress) {
+  public RunRecording record(RecordingWindow window, Progress progress) {
     Recording recording = new Recording();
     recording.keepOnly(window);
     return record(recording, recording, true, progress);

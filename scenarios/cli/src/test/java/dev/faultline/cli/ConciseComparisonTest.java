@@ -47,6 +47,14 @@ class ConciseComparisonTest {
   }
 
   @Test
+  void aMuchLongerStartUpIsNamedBecauseTheFiguresLeaveItOut() {
+    assertThat(compare("system.config.electionTimeout=1s..2s").out().replaceAll("\\s+", " "))
+        .containsPattern(
+            "1s..2s: a longer start-up, so its figures leave out the first \\d\\d operations");
+    assertThat(compare("system.config.heartbeat=40ms").out()).doesNotContain("start-up");
+  }
+
+  @Test
   void aSmallDifferenceHasNoWinnerAndLeadsToASweep() {
     Answer answer = compare("system.config.heartbeat=40ms");
 

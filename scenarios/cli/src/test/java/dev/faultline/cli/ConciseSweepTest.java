@@ -56,6 +56,16 @@ class ConciseSweepTest {
   }
 
   @Test
+  void aCrossBesideAFigureWithinItsLimitIsExplained() {
+    Answer answer =
+        sweep(
+            "--no-files --seeds 1 --vary network.latency=1ms,200ms --vary workload.rate=50/s,100/s",
+            "--set=checks=[{ latency: { p99: '< 200ms' } }, { outcomes: { ok: '>= 200' } }]");
+
+    assertThat(answer.out()).contains("✗ also marks a point that fails outcomes");
+  }
+
+  @Test
   void settingsThatDifferOnlyByChanceHaveNoWinner() {
     for (int seeds : List.of(1, 2, 3)) {
       String out =

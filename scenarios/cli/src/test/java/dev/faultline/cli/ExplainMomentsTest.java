@@ -89,6 +89,32 @@ class ExplainMomentsTest {
   }
 
   @Test
+  void aStorySaysWhereItsRecordingEndsAndStillKnowsOfTheRestart() {
+    String fault = "--set=faults=[{ at: 3s, for: 120s, crash: { target: s1 } }]";
+
+    assertThat(explainScenario(POOL, "--set=duration=200s", fault, "--fault=1").out())
+        .contains("starts again after 120s", "gives up after 1 s")
+        .containsPattern("Events after 9\\d\\.\\d+ s were not recorded");
+  }
+
+  @Test
+  void anOperationThatTimedOutIsToldAlsoWithoutAHistory() {
+    assertThat(explainScenario(POOL, "--set=history=summary", "--operation=763").out())
+        .contains("(lost: down)", "gives up after 1 s")
+        .isEqualTo(explainScenario(POOL, "--set=history=full", "--operation=763").out());
+  }
+
+  @Test
+  void faultsThatDoNotFitAreCounted() {
+    String faults =
+        "--set=faults=[{ at: 400ms, for: 400ms, crash: { target: hotels } },"
+            + " { every: 50ms, from: 420ms, for: 10ms, pause: { target: orchestrator } }]";
+
+    assertThat(explain(faults, "--fault=1").out())
+        .containsSubsequence("pauses", "pauses", "pauses", "further faults in this period omitted");
+  }
+
+  @Test
   void aFaultThatNeverActedIsNotToldAsIfItHad() {
     String faults =
         "--set=faults=[{ at: 0s, crash: { target: s1 } }, { at: 1s, for: 1s, pause: { target: s1 } }]";

@@ -1,5 +1,7 @@
 package dev.faultline.recording;
 
+import dev.faultline.history.Operation;
+import dev.faultline.history.OperationListener;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Happening.Told;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * An in-memory record of a run, for explanations, charts and exports. Only runs that will be
  * inspected have one.
  */
-public class Recording implements NodeLogListener {
+public class Recording implements NodeLogListener, OperationListener {
   /**
    * The maximum number of events kept, far more than users browse. When it is reached, the older
    * half is dropped, except for facts and for the starts and stops of nodes.
@@ -67,7 +69,7 @@ public class Recording implements NodeLogListener {
   private final SortedMap<NodeId, NodeLog> logs = new TreeMap<>();
   private UnaryOperator<String> logFilter = UnaryOperator.identity();
   private Consumer<NodeLog.Line> logListener = line -> {};
-  private @Nullable Window window;
+  private @Nullable RecordingWindow window;
   private long latestOperation = -1;
   private long skipped;
   private long limit = Long.MAX_VALUE;
@@ -76,6 +78,7 @@ public class Recording implements NodeLogListener {
   private final Map<Long, Wait> waiting = new HashMap<>();
   private final Map<Long, Long> operationStarts = new HashMap<>();
   private final Map<Long, Long> operationEnds = new HashMap<>();
+  private final List<Operation> operations = new ArrayList<>();
 
   /**
    * A message that was handled later than scheduled.
@@ -113,23 +116,15 @@ public class Recording implements NodeLogListener {
     skipped = Math.max(0, events - tailLength(servers));
   }
 
-  /** A part of a run. It begins with the first event that has reached one of these. */
-  public record Window(long event, long time, long operation) {
-    /** The number of its events. */
-    public static final int LENGTH = 150_000;
-  }
-
-  /**
-   * Keeps only a part of the run, plus the earlier starts and stops of nodes. Call it before the
-   * run.
-   */
-  public void keepOnly(Window part) {
+  /** Keeps only a part of the run, plus all starts and stops of nodes. Call it before the run. */
+  public void keepOnly(RecordingWindow part) {
     window = part;
     skipped = Long.MAX_VALUE;
   }
 
-  private boolean isPastWindow() {
-    return window != null && steps.size() == Window.LENGTH;
+  /** Returns whether a window is full, so that later events are neither retained nor counted. */
+  public boolean isPastWindow() {
+    return window != null && steps.size() == RecordingWindow.LENGTH;
   }
 
   /** Returns how many events {@link #keepOnlyEndOf} keeps. */
@@ -156,7 +151,7 @@ public class Recording implements NodeLogListener {
     skipped = Long.MAX_VALUE;
     droppedSteps += steps.size();
     positions.clear();
-    Stream.of(happenings, steps, facts, silentFacts, lost, waits, states.changes())
+    Stream.of(happenings, steps, facts, silentFacts, lost, waits, operations, states.changes())
         .forEach(List::clear);
     Stream.of(waiting, operationStarts, operationEnds).forEach(Map::clear);
   }
@@ -178,21 +173,17 @@ public class Recording implements NodeLogListener {
       @Nullable Object content,
       long cause,
       long message) {
+    if (kind == EventKind.START) {
+      starts.add(new Step(event, time, kind, node, peer, type.name(), content, cause, message));
+    }
     if (isPastWindow()) {
       return;
     }
-    if (window != null
-        && steps.isEmpty()
-        && (event >= window.event()
-            || time >= window.time()
-            || latestOperation >= window.operation())) {
+    if (window != null && steps.isEmpty() && window.hasBegun(event, time, latestOperation)) {
       skipped = event - 1;
     }
     if (event > limit && !isSkipping()) {
       abandon();
-    }
-    if (kind == EventKind.START) {
-      starts.add(new Step(event, time, kind, node, peer, type.name(), content, cause, message));
     }
     if (event <= skipped) {
       droppedSteps++;
@@ -323,6 +314,13 @@ public class Recording implements NodeLogListener {
     }
   }
 
+  @Override
+  public void closed(Operation operation) {
+    if (operationStarts.containsKey(operation.id())) {
+      operations.add(operation);
+    }
+  }
+
   /** Sets a function that changes each line of a log before it is kept, such as to hide secrets. */
   public void filterLogs(UnaryOperator<String> filter) {
     logFilter = filter;
@@ -373,7 +371,7 @@ public class Recording implements NodeLogListener {
     return droppedEntries;
   }
 
-  /** Returns the total number of events, including dropped ones. */
+  /** Returns the number of events, including those that were dropped from the start. */
   public long events() {
     return droppedSteps + steps.size();
   }
@@ -404,9 +402,9 @@ public class Recording implements NodeLogListener {
     return happenings().subList(positions.get(index) + 1, end);
   }
 
-  /** Returns the ids of the operations that began in retained events, in no defined order. */
-  public Set<Long> operations() {
-    return Collections.unmodifiableSet(operationStarts.keySet());
+  /** Returns the operations that began in retained events, in the order in which they ended. */
+  public List<Operation> operations() {
+    return Collections.unmodifiableList(operations);
   }
 
   /** Returns the virtual time of an event in nanoseconds, or 0 if it was not retained. */
@@ -487,6 +485,11 @@ public class Recording implements NodeLogListener {
   /** Returns the number of the event in which a client began an operation; 0 if it never began. */
   public long beginning(long operation) {
     return operationStarts.getOrDefault(operation, 0L);
+  }
+
+  /** Returns the retained events in which operations ended, in no defined order. */
+  public Collection<Long> endings() {
+    return Collections.unmodifiableCollection(operationEnds.values());
   }
 
   /** Returns the event in which an operation of the history ended, or 0 if it timed out. */

@@ -1,5 +1,7 @@
 package dev.faultline.recording;
 
+import dev.faultline.history.Operation;
+import dev.faultline.history.OperationListener;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.NodeLogListener;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Until {@link #start}, every call waits: only a run that is set up can say whether its tail
  * suffices.
  */
-public final class TailRecorder implements NodeLogListener {
+public final class TailRecorder implements NodeLogListener, OperationListener {
   /** The queue is used from this many tails before the end, since the rate is an estimate. */
   private static final double MARGIN = 1.3;
 
@@ -194,6 +196,11 @@ public final class TailRecorder implements NodeLogListener {
   @Override
   public void ended(long event, long operation) {
     forward(() -> recording.ended(event, operation));
+  }
+
+  @Override
+  public void closed(Operation operation) {
+    forward(() -> recording.closed(operation));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
 import dev.faultline.engine.Receiver;
 import dev.faultline.history.Operation;
+import dev.faultline.history.OperationListener;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Machine;
 import dev.faultline.service.CustomOperation;
@@ -348,6 +349,9 @@ final class ClientDriver {
       unlink(operation);
     }
     recorder.add(engine.now(), ended);
+    if (recorder.tape() instanceof OperationListener listener) {
+      listener.closed(ended);
+    }
     return ended;
   }
 

@@ -2,9 +2,9 @@ package dev.faultline.protocols.balancer;
 
 import dev.faultline.trace.Effectuation;
 import dev.faultline.trace.Fact;
-import dev.faultline.values.Durations;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NumberFormats;
 
 /** The events that load balancing reports. They are small, as runs have millions of requests. */
 public sealed interface BalancerFact extends Fact {
@@ -81,7 +81,7 @@ public sealed interface BalancerFact extends Fact {
     @Override
     public String inWords() {
       return "measured "
-          + Durations.format(latencyNanos + ageNanos)
+          + NumberFormats.duration(latencyNanos + ageNanos)
           + " in all for requests to "
           + at;
     }

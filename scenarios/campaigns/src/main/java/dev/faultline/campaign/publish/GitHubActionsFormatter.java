@@ -120,7 +120,7 @@ public class GitHubActionsFormatter {
         .replace("\\", "\\\\")
         .replace("|", "\\|")
         .replace("<", "&lt;")
-        .replace("`", "\\`");
+        .replaceAll("[`*_\\[\\]]", "\\\\$0");
   }
 
   private static void details(Finding finding, StringBuilder text) {

@@ -60,6 +60,15 @@ class GitHubActionsFormatterTest {
   }
 
   @Test
+  void aConclusionStaysText() {
+    String summary =
+        GitHubActionsFormatter.summary(
+            List.of(Reports.broken(List.of())), List.of("got ![x](y) for *k_1*"));
+
+    assertThat(summary).contains("\n\ngot !\\[x\\](y) for \\*k\\_1\\*\n\n");
+  }
+
+  @Test
   void theWordTellsWhatWasExpected() {
     assertThat(
             GitHubActionsFormatter.summary(

@@ -9,6 +9,7 @@ import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.PreparedRun;
@@ -18,6 +19,7 @@ import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.OnDemandNodes;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +55,8 @@ public class ReportPageDataAssembler {
         run.uncheckedProblems(),
         run.diagnosticsBesideProblems(),
         run.scope(),
-        () -> RunSummaryFormatter.forPage(run));
+        () -> RunSummaryFormatter.forPage(run),
+        new Lazy<>(() -> DrawnState.of(account)));
   }
 
   /** Returns the page of a run, preparing its scenario again. */

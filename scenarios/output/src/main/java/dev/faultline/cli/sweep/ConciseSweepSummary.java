@@ -54,7 +54,9 @@ public final class ConciseSweepSummary {
                 conclusion.sentence() + reservations(conclusion.sentence()))
             .context(context())
             .evidence(this::writeTable)
-            .evidence(this::writeOwnFigures)
+            .evidence(rows ->
+                ownFigures(result)
+                    .ifPresent(figures -> SweepSummary.writeLines(figures, rows, ink)))
             .evidence(this::writeProblems);
     // A missed gate is a result, unless the sweep fails because of it.
     result.examples().stream()
@@ -87,7 +89,8 @@ public final class ConciseSweepSummary {
             ? ", seed " + result.sweep().seeds().first() + "."
             : ", "
                 + NumberFormats.count(seeds, "seed")
-                + ": median latencies; ✓ means that every seed passes.");
+                + (table.showsLatency() ? ": median latencies; " : ": ")
+                + "✓ means that every seed passes.");
   }
 
   private void writeTable(Rows rows) {
@@ -96,15 +99,14 @@ public final class ConciseSweepSummary {
   }
 
   /** Without a gate, a system's own figures may be what the sweep is for. */
-  private void writeOwnFigures(Rows rows) {
-    if (result.sweep().points().stream()
-        .allMatch(point -> point.scenario().thresholds().isEmpty())) {
-      Stream.concat(
-              SweepSummaryTable.sections(result).stream(),
-              SweepMetricTables.of(result).tables().stream())
-          .findFirst()
-          .ifPresent(figures -> SweepSummary.writeLines(figures, rows, ink));
-    }
+  static Optional<SweepSummaryTable> ownFigures(SweepResult result) {
+    return result.sweep().points().stream()
+            .allMatch(point -> point.scenario().thresholds().isEmpty())
+        ? Stream.concat(
+                SweepSummaryTable.sections(result).stream(),
+                SweepMetricTables.of(result).tables().stream())
+            .findFirst()
+        : Optional.empty();
   }
 
   private void writeProblems(Rows rows) {

@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -91,14 +93,31 @@ final class ConciseSweepTable {
     return shown.stream().anyMatch(each -> each.check().equals(check) && !each.limit().isEmpty());
   }
 
+  boolean showsLatency() {
+    return shown.stream().anyMatch(column -> List.of("p50", "p99").contains(column.heading()));
+  }
+
   /** Explains the cells that do not explain themselves. */
   List<String> legend() {
     List<String> legend = new ArrayList<>();
     if (hasCell(cell -> cell.endsWith(SweepSummaryTable.FAILED))) {
       legend.add("percentiles count failed operations as the slowest; \"failed\" falls among them");
-    } else if (shown.stream().anyMatch(column -> List.of("p50", "p99").contains(column.heading()))
+    } else if (showsLatency()
         && result.rows().anyMatch(row -> row.run().succeeded() < row.run().due())) {
       legend.add("percentiles count failed operations as the slowest");
+    }
+    if (isMatrix() && shown.size() == 1) {
+      Set<String> others =
+          result
+              .rows()
+              .flatMap(row -> row.run().failed().stream())
+              .filter(check -> !check.equals(shown.getFirst().check()))
+              .collect(Collectors.toCollection(TreeSet::new));
+      if (!others.isEmpty()) {
+        legend.add(
+            "✗ also marks a point that fails "
+                + AbbreviatedLists.inLine(List.copyOf(others), 2, check -> check));
+      }
     }
     if (hasCell(cell -> cell.endsWith("%)"))) {
       legend.add("an outage's % is the share of the load it hit");

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 
 /** Selects and labels the data that the charts of a sweep show. */
 final class SweepChartData {
-  /** The utilisation from which a server is saturated, so that it no longer reflects the load. */
+
   private final SweepReport report;
 
   private final SweepResult result;

@@ -63,7 +63,7 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
       return Optional.of(
           ofAll(failed.size(), result)
               + (areMisses
-                  ? " failed " + Lead.names(failedChecks(failed.stream()))
+                  ? " failed " + either(failedChecks(failed.stream()))
                   : " did not end as expected"));
     }
     return report
@@ -141,7 +141,7 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
       List<String> failed = failedChecks(result.rows());
       return ofAll(
               result.rows().filter(row -> row.run().standing() != Standing.HOLD).count(), result)
-          + (failed.isEmpty() ? " reached no verdict" : " failed " + Lead.names(failed));
+          + (failed.isEmpty() ? " reached no verdict" : " failed " + either(failed));
     }
 
     private String where(Series line) {

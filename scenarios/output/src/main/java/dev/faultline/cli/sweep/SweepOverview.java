@@ -24,18 +24,20 @@ public final class SweepOverview {
         new ConciseSweepTable(report.result(), SweepConclusion.of(report, failsOnMiss).figure());
     List<Overview.Table> tables = new ArrayList<>();
     if (table.isMatrix()) {
-      List<List<String>> rows = table.table().rows();
-      tables.add(
-          new Overview.Table(
-              "Checks",
-              rows.getFirst(),
-              rows.stream().skip(1).map(Overview.Row::of).toList(),
-              table.legend(),
-              true));
+      tables.add(plain("Checks", table.table(), table.legend(), true));
     }
     tables.add(points(report, table));
+    ConciseSweepSummary.ownFigures(report.result())
+        .ifPresent(figures -> tables.add(plain("Figures", figures, List.of(), false)));
     return ConciseSweepSummary.of(report, Ink.PAGE, failsOnMiss, seeds -> Optional.empty())
         .overview(report.command(), tables, report.protocols().secrets()::redacted);
+  }
+
+  private static Overview.Table plain(
+      String title, SweepSummaryTable table, List<String> legend, boolean isMain) {
+    List<Overview.Row> rows =
+        table.rows().stream().skip(1).limit(MAX_POINTS).map(Overview.Row::of).toList();
+    return new Overview.Table(title, table.rows().getFirst(), rows, legend, isMain);
   }
 
   private static Overview.Table points(SweepReport report, ConciseSweepTable table) {
@@ -54,7 +56,7 @@ public final class SweepOverview {
               cells.get(first + i), "", report.replay(new SweepResult.Row(point.point(), worst))));
     }
     List<String> legend = new ArrayList<>(table.legend());
-    legend.add("a command runs the first seed with the point's worst result, and writes its page");
+    legend.add("a command runs the first seed with the point's worst verdict, and writes its page");
     if (points.size() < all.size()) {
       legend.add("sweep.csv has all " + NumberFormats.count(all.size(), "point"));
     }

@@ -5,14 +5,16 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.reports.MetricSpreadOverSeeds;
 import dev.faultline.reports.TabulatedMetrics;
+import dev.faultline.reports.page.Overview;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Prints those of a system's own figures that differ most between compared runs. */
-final class DifferingFigureTable {
+public final class DifferingFigureTable {
   private static final int MAX_ROWS = 8;
 
   /**
@@ -23,10 +25,7 @@ final class DifferingFigureTable {
   private DifferingFigureTable() {}
 
   static void write(Rows rows, List<Side> sides, Ink ink) {
-    List<Figure> differing =
-        figures(sides.stream().map(side -> side.run().result().measurements()).toList())
-            .filter(figure -> figure.cells().stream().distinct().count() > 1)
-            .toList();
+    List<Figure> differing = differing(sides);
     if (differing.isEmpty()) {
       return;
     }
@@ -57,6 +56,26 @@ final class DifferingFigureTable {
     if (differing.size() > chosen.size()) {
       rows.line(2, ink.faint("and " + (differing.size() - chosen.size()) + " more with --verbose"));
     }
+  }
+
+  /** Returns all figures that differ as a table for a page, if there are any. */
+  public static Optional<Overview.Table> forPage(List<Side> sides) {
+    List<Overview.Row> rows =
+        differing(sides).stream()
+            .map(figure ->
+                Overview.Row.of(
+                    Stream.concat(Stream.of(figure.label()), figure.cells().stream()).toList()))
+            .toList();
+    List<String> headings =
+        Stream.concat(Stream.of("figure"), sides.stream().map(Side::name)).toList();
+    return Optional.of(new Overview.Table("Figures that differ", headings, rows, List.of(), false))
+        .filter(table -> !rows.isEmpty());
+  }
+
+  private static List<Figure> differing(List<Side> sides) {
+    return figures(sides.stream().map(side -> side.run().result().measurements()).toList())
+        .filter(figure -> figure.cells().stream().distinct().count() > 1)
+        .toList();
   }
 
   private static Stream<Figure> figures(List<Measurements> runs) {

@@ -33,14 +33,16 @@ public final class MomentFormatter {
   public static String ofRun(
       Account account, NodeNames names, String about, String replay, Verbosity detail, Ink ink) {
     RunResult result = account.result();
+    DrawnState state = DrawnState.of(account);
     List<Moment> moments =
-        new MomentFinder(account, DrawnState.of(account))
+        new MomentFinder(account, state)
             .keyMoments().stream().map(each -> each.named(names)).toList();
     boolean isVerbose = detail == Verbosity.VERBOSE;
     SummaryLayout layout =
         new SummaryLayout(
                 ink, result.verdict().name(), names.in(ExplanationBuilder.of(account).headline()))
-            .context(OutputSanitizer.of(about));
+            .context(OutputSanitizer.of(about))
+            .context(OutputSanitizer.of(state.failure().orElse("")));
     layout.evidence(rows -> list(rows, moments));
     if (!isVerbose) {
       layout.evidence(rows -> otherEvents(rows, result, names, moments));

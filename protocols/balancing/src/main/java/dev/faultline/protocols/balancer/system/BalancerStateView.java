@@ -1,5 +1,7 @@
 package dev.faultline.protocols.balancer.system;
 
+import dev.faultline.protocols.balancer.calls.CircuitBreaker;
+import dev.faultline.protocols.balancer.calls.CircuitBreaker.BreakerChanged;
 import dev.faultline.protocols.balancer.health.HealthFact.Ejected;
 import dev.faultline.protocols.balancer.health.HealthFact.FoundDraining;
 import dev.faultline.protocols.balancer.health.HealthFact.FoundHealthy;
@@ -56,6 +58,7 @@ final class BalancerStateView implements StateView {
         FoundHealthy.class,
         Ejected.class,
         Readmitted.class,
+        BreakerChanged.class,
         Panic.class);
   }
 
@@ -81,6 +84,8 @@ final class BalancerStateView implements StateView {
         restore(host, node, Reason.EJECTED);
         shapes.keyMoment("readmission");
       }
+      case BreakerChanged change when change.state() != CircuitBreaker.State.HALF_OPEN ->
+          shapes.keyMoment(change.value() > 0 ? "open circuit" : "closed circuit");
       case Panic panic when panic.on() -> shapes.keyMoment("panic mode");
       default -> {}
     }

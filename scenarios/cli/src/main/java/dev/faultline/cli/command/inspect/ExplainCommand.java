@@ -10,6 +10,7 @@ import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.support.VerbosityOptions;
+import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.ExplanationFormatter;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.MomentFormatter;
@@ -17,9 +18,8 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRecording;
-import dev.faultline.recording.Recording;
+import dev.faultline.recording.RecordingWindow;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.values.NodeNames;
@@ -78,19 +78,17 @@ public final class ExplainCommand implements Callable<Integer> {
         ShellCommand.run(environment.command(), options, selected.scenario().seed(), false);
     Account account;
     NodeNames names = NodeNames.NONE;
+    String context = selected.scenario().about();
     try {
       Execution execution = new Execution(selected.scenario(), selected.protocols(), false);
       RunRecording recorded =
           new ForegroundRunner(environment).record(execution, hangTimeout.duration());
       account = recorded.account();
       if (isOfMoment && account.recording().forgotten() > 0) {
-        Recording.Window window = moment.window(account, spec.commandLine());
-        account =
-            new Execution(selected.scenario(), selected.protocols(), false)
-                .record(window, Progress.NONE)
-                .account();
+        account = record(selected, moment.window(account, spec.commandLine()));
       }
       names = recorded.run().names();
+      context = recorded.run().caveat().map(words -> "But " + words + ". ").orElse("") + context;
     } catch (HangException hung) {
       account =
           HungRunRecorder.record(hung.hang(), selected.protocols())
@@ -103,8 +101,17 @@ public final class ExplainCommand implements Callable<Integer> {
                 moment.find(account, spec.commandLine()).named(names),
                 verbosity.in(environment),
                 environment.ink())
-            : text(account, names, selected.scenario().about(), replay));
+            : text(account, names, context, replay));
     return ExitCode.AS_EXPECTED;
+  }
+
+  /** Runs the scenario again, which is now known not to hang. */
+  private Account record(SelectedScenario selected, RecordingWindow window) {
+    try (DelayedProgressBar bar = environment.startTask("recording")) {
+      return new Execution(selected.scenario(), selected.protocols(), false)
+          .record(window, bar)
+          .account();
+    }
   }
 
   private String text(Account account, NodeNames names, String about, String replay) {

@@ -3,15 +3,15 @@ package dev.faultline.cli.command.inspect;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.recording.Recording;
+import dev.faultline.recording.RecordingWindow;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.MomentFinder;
-import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -52,20 +52,22 @@ final class MomentOptions {
   }
 
   /** Returns the part to record of a run that is too long to keep whole. */
-  Recording.Window window(Account account, CommandLine command) {
+  RecordingWindow window(Account account, CommandLine command) {
     long never = Long.MAX_VALUE;
-    if (event != null && (event < 1 || event > account.recording().events())) {
-      throw outOfRange(command, "--event " + event, 1, account.recording().events());
+    long events = account.recording().events();
+    if (event != null && (event < 1 || event > events)) {
+      throw outOfRange(command, "--event " + event, 1, events);
     }
-    return new Recording.Window(
+    long nanosPerEvent = account.recording().timeOf(events) / events;
+    long lead = Math.min(NANOS_BEFORE, EVENTS_BEFORE * nanosPerEvent);
+    return new RecordingWindow(
         event == null ? never : event - EVENTS_BEFORE,
-        fault == null ? never : fault(fault, account.result(), command).from() - NANOS_BEFORE,
+        fault == null ? never : fault(fault, account, command).from() - lead,
         operation == null ? never : operation - 1);
   }
 
-  private static FaultSpan fault(int number, RunResult result, CommandLine command) {
-    List<FaultSpan> faults =
-        result.faults().stream().filter(each -> each.skipped().isEmpty()).toList();
+  private static FaultSpan fault(int number, Account account, CommandLine command) {
+    List<FaultSpan> faults = account.faults();
     if (number < 1 || number > faults.size()) {
       throw outOfRange(command, "--fault " + number, 1, faults.size());
     }
@@ -76,7 +78,7 @@ final class MomentOptions {
   Moment find(Account account, CommandLine command) {
     MomentFinder finder = new MomentFinder(account, DrawnState.of(account));
     if (fault != null) {
-      return finder.ofFault(fault(fault, account.result(), command));
+      return finder.ofFault(fault(fault, account, command));
     }
     if (operation != null) {
       return finder.ofOperation(operation(operation, account, finder.operations(), command));
@@ -91,24 +93,18 @@ final class MomentOptions {
 
   private static Operation operation(
       long id, Account account, List<Operation> kept, CommandLine command) {
-    if (account.result().history().stream()
-        .anyMatch(each -> each.id() == id && each.isClientsOwn())) {
+    Optional<Operation> found = kept.stream().filter(each -> each.id() == id).findFirst();
+    if (found.isPresent()) {
+      return found.get();
+    }
+    LongSummaryStatistics ids = kept.stream().mapToLong(Operation::id).summaryStatistics();
+    if (id >= ids.getMin() && id <= ids.getMax()) {
       throw new ParameterException(
           command, "--operation " + id + ": it never started, because its client was busy or down");
     }
-    LongSummaryStatistics ids = kept.stream().mapToLong(Operation::id).summaryStatistics();
-    return kept.stream()
-        .filter(each -> each.id() == id)
-        .findFirst()
-        .orElseThrow(() ->
-            account.recording().forgotten() > 0
-                ? new ParameterException(
-                    command,
-                    "--operation "
-                        + id
-                        + ": no such operation started and ended within "
-                        + NumberFormats.count(Recording.Window.LENGTH, "event"))
-                : outOfRange(command, "--operation " + id, ids.getMin(), ids.getMax()));
+    throw account.recording().forgotten() > 0
+        ? new ParameterException(command, "--operation " + id + ": no such operation started")
+        : outOfRange(command, "--operation " + id, ids.getMin(), ids.getMax());
   }
 
   private static ParameterException outOfRange(

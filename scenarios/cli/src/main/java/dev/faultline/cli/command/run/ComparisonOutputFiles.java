@@ -10,6 +10,7 @@ import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.terminal.ComparisonTable;
 import dev.faultline.cli.terminal.ConditionsFormatter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.cli.terminal.DifferingFigureTable;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.comparison.Side;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Writes and lists the files of a comparison. Errors here do not change a verdict.
@@ -121,9 +123,12 @@ record ComparisonOutputFiles(
                 ComparisonTable.forPage(
                     sides,
                     (i, cells) -> new Overview.Row(cells, label(sides.get(i)), replays.get(i)));
+            List<Overview.Table> tables =
+                Stream.concat(Stream.of(table), DifferingFigureTable.forPage(sides).stream())
+                    .toList();
             Overview overview =
                 summary
-                    .overview(command, List.of(table), protocols.secrets()::redacted)
+                    .overview(command, tables, protocols.secrets()::redacted)
                     .withCharts(Overview.Chart.readAll(drawn));
             ReportPage.write(
                 fresh.resolve(ReportPage.FILE),
@@ -162,7 +167,7 @@ record ComparisonOutputFiles(
                     side.name(),
                     side.run().result(),
                     side.differentWork(),
-                    RunOutputFiles.caveat(side.run()).isPresent()))
+                    side.run().caveat().isPresent()))
             .toList();
     ChartThresholds limits = ChartThresholds.of(sides.getFirst().run().scenario().thresholds());
     String conditions = ConditionsFormatter.of(sides.stream().map(Side::run).toList());

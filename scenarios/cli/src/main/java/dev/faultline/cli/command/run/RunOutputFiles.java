@@ -1,6 +1,5 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.check.Verdict;
 import dev.faultline.cli.record.NodeLogFileWriter;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.BrowserLauncher;
@@ -19,7 +18,6 @@ import dev.faultline.reports.Charts;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.ReportException;
 import dev.faultline.reports.page.ReportPage;
-import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,19 +44,10 @@ public record RunOutputFiles(CliEnvironment environment, NextSteps next, boolean
         new ChartContext(
             scenario.name(),
             ConditionsFormatter.of(List.of(run)),
-            caveat(run),
+            run.caveat(),
             ChartThresholds.of(scenario.thresholds()),
             run.names());
     return Optional.of(Charts.start(run.result(), context, tasks));
-  }
-
-  /** Returns what the summary says after "PASS but". */
-  static Optional<String> caveat(CompletedRun run) {
-    return run.result().verdict() == Verdict.PASS
-        ? Optional.of(run.uncheckedProblems())
-            .filter(all -> !all.isEmpty())
-            .map(UncheckedProblems::headline)
-        : Optional.empty();
   }
 
   /** Returns the folder of a run below the root output folder. */
@@ -97,6 +86,10 @@ public record RunOutputFiles(CliEnvironment environment, NextSteps next, boolean
     boolean hasPage = pageWritten.get();
     if (hasPage) {
       next.add("report", page.toString());
+      contents
+          .page()
+          .flatMap(shown -> shown.state().get().failure())
+          .ifPresent(words -> environment.complain("faultline: " + words));
     } else if (!diverged) {
       environment.complain(
           "faultline: no "
