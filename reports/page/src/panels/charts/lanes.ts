@@ -49,7 +49,9 @@ export function lanesChart(run: Run): Chart | null {
     .map(([topic]) => topic);
   const high = lanes.length > MAX_LABELLED_LANES ? LOW : HIGH;
   return {
-    title: sentence(new Intl.ListFormat('en-GB').format(topics)),
+    title:
+      sentence(new Intl.ListFormat('en-GB').format(topics)) +
+      (terms === run.data.leaders ? '' : ' (too many leaders to draw)'),
     height: lanes.length * high + 2,
     fixedHeight: true,
     range: () => [0, 1],

@@ -131,6 +131,6 @@ final class ComparisonHeadline {
         ? setting.replaceFirst("^with ", "")
             + String.join(
                 ", ", names.stream().map(name -> name.substring(setting.length())).toList())
-        : String.join(" and ", names);
+        : String.join(" | ", names);
   }
 }

@@ -47,7 +47,8 @@ final class LaneSpans {
       // The band behind the curves is the first run's.
       long from = runs.get(i).traffic().serviceLevels().measuredFrom();
       if (from > runs.getFirst().traffic().serviceLevels().measuredFrom() + scale.end() / 50) {
-        spans.add(of(scale, SpanType.WARM_UP, "", "start-up of run " + (i + 1), 0, from));
+        String phase = new ServiceLevelFormatter(runs.get(i)).unmeasuredPhase();
+        spans.add(of(scale, SpanType.WARM_UP, "", phase + " of run " + (i + 1), 0, from));
       }
     }
     return spans;

@@ -10,6 +10,7 @@ import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.MomentFinder;
 import dev.faultline.reports.story.Story;
 import dev.faultline.service.KvOperation;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -255,7 +256,7 @@ class MomentsTest {
         .containsSubsequence("opened its circuit breaker", "closed its circuit breaker");
     assertThat(text(ofKind(moments, "first loss")))
         .contains("gives up after 300 ms")
-        .doesNotContain("once more", "s3");
+        .doesNotContain("once more", "picked s3");
   }
 
   @Test
@@ -265,5 +266,25 @@ class MomentsTest {
     assertThat(moments).extracting(Moment::kind).contains("failed health check", "healthy again");
     assertThat(text(ofKind(moments, "fault")))
         .containsSubsequence("sends Call to s1 (lost: down)", "found s1 unhealthy", "gives up");
+  }
+
+  @Test
+  void aWritesStoryLacksTheRequestsOfItsClientsOtherWrites() {
+    assertThat(ofKind(keyMoments("mqtt/broken-connections"), "fault").story().steps())
+        .extracting(Story.Step::text)
+        .anyMatch(step -> step.contains("c3-51"))
+        .noneMatch(step -> step.contains("c3-52") || step.contains("c3-66"));
+  }
+
+  @Test
+  void theSlowestSuccessIsTheMaximumOfTheFigures() {
+    Account run = Recorded.library("raft/pre-vote");
+
+    assertThat(finder(run).keyMoments())
+        .filteredOn(each -> each.kind().equals("slowest success"))
+        .allSatisfy(each ->
+            assertThat(each.story().headline())
+                .endsWith(NumberFormats.duration(run.result().latency().orElseThrow().max())))
+        .isNotEmpty();
   }
 }

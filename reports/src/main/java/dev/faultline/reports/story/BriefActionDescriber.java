@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Describes an action in about one line: what the node got, and only the most telling of its facts,
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param full words the parts
  */
-record BriefActionDescriber(HandlerDescriber full) {
+record BriefActionDescriber(HandlerDescriber full, MessageLabeler labeler) {
   private static final int MAX_ITEMS = 2;
 
   /** A longer message is named only by its type, and a longer fact of a restart is left out. */
@@ -48,7 +47,7 @@ record BriefActionDescriber(HandlerDescriber full) {
       String message =
           facts.isEmpty()
               ? message(first.step())
-              : label(first.step().type(), first.step().content());
+              : labeler.of(first.step().type(), first.step().content());
       return joined("get" + s + " " + message + full.origin(first), effects) + loss;
     }
     boolean isOwnTimer =
@@ -65,11 +64,7 @@ record BriefActionDescriber(HandlerDescriber full) {
 
   private String message(Step step) {
     String text = full.formatter().message(step.type(), step.content());
-    return text.length() <= MAX_PHRASE_LENGTH ? text : label(step.type(), step.content());
-  }
-
-  private String label(String type, @Nullable Object content) {
-    return new MessageLabeler(full.context().account().recording()).of(type, content);
+    return text.length() <= MAX_PHRASE_LENGTH ? text : labeler.of(step.type(), step.content());
   }
 
   /** Returns the facts that the violation rests on, or else one about its values, or the first. */
@@ -98,7 +93,7 @@ record BriefActionDescriber(HandlerDescriber full) {
     return all.stream()
         .findFirst()
         .map(first ->
-            label(first.type(), first.content())
+            labeler.of(first.type(), first.content())
                 + " to "
                 + NodeListFormatter.joined(
                     all.stream()

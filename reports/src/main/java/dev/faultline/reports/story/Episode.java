@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The events, faults and subjects of one story of a run, while they are being selected. */
 final class Episode {
-  final SortedSet<Long> events = new TreeSet<>();
+  final NavigableSet<Long> events = new TreeSet<>();
 
   /** Those of the events that are only mentioned, without their messages. */
   final Set<Long> context = new HashSet<>();
@@ -24,6 +24,9 @@ final class Episode {
 
   /** Whether an operation's own value identifies its facts and messages, as in a replicated log. */
   boolean followsValue;
+
+  /** Whether a chain of repeated causes was too long to follow to its start. */
+  boolean hasMoreRepetitions;
 
   final Set<Object> subjects = new LinkedHashSet<>();
 

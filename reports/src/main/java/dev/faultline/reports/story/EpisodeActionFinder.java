@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** Divides the events of an {@link Episode} into the actions of its nodes. */
 final class EpisodeActionFinder {
   private final Recording recording;
+  private final RecordedOperations operations;
   private final Episode episode;
   private final Set<Long> delivered = new HashSet<>();
   private final Set<String> deliveredTypes = new HashSet<>();
@@ -36,7 +37,8 @@ final class EpisodeActionFinder {
   private final Set<NodeId> otherClients;
   private final boolean isElection;
 
-  EpisodeActionFinder(Account account, Episode episode) {
+  EpisodeActionFinder(Account account, RecordedOperations operations, Episode episode) {
+    this.operations = operations;
     this.recording = account.recording();
     this.clients = account.clients();
     this.otherClients = new HashSet<>(clients);
@@ -149,8 +151,10 @@ final class EpisodeActionFinder {
 
   /** Returns whether a fact names another client, or an operation that is not the story's own. */
   private boolean isOfOtherOperation(Reported fact) {
-    if (!episode.operations.isEmpty()
-        && ContentWalker.contains(fact.fact(), otherClients::contains)) {
+    if (episode.operations.stream()
+        .anyMatch(each ->
+            ContentWalker.contains(fact.fact(), otherClients::contains)
+                || operations.isOfOtherWrite(fact.fact(), each))) {
       return true;
     }
     return episode.operations.stream()
@@ -172,8 +176,11 @@ final class EpisodeActionFinder {
         episode.operations.stream()
             .anyMatch(each ->
                 each.client().equals(sender.node())
-                    && recording.ending(each.id()) != sender.event());
-    if (isOfClient || !episode.subjects.isEmpty() || otherClients.contains(sending.to())) {
+                    && recording.ending(each.id()) != sender.event()
+                    && !operations.isOfOtherWrite(sending.content(), each));
+    boolean isOfOwnClient =
+        clients.contains(sender.node()) && !otherClients.contains(sender.node());
+    if (isOfOwnClient || !episode.subjects.isEmpty() || otherClients.contains(sending.to())) {
       return isOfClient;
     }
     return episode.followsValue

@@ -15,8 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,7 +58,7 @@ final class EpisodeDescriber {
     all = all.size() > MAX_STEPS ? groups(/* isCoarse= */ true) : all;
     List<Group> shown = withinLimit(all);
     List<Story.Step> steps = new ArrayList<>();
-    SortedSet<Long> events = new TreeSet<>();
+    NavigableSet<Long> events = new TreeSet<>();
     for (Group group : shown) {
       steps.add(sentences.of(group.actions(), group.repetitions()));
       group.actions().stream()
@@ -100,6 +100,9 @@ final class EpisodeDescriber {
     if (faults > 0) {
       notes.add(NumberFormats.count(faults, "further fault") + " in this period omitted.");
     }
+    if (episode.hasMoreRepetitions) {
+      notes.add("Earlier repetitions are not counted.");
+    }
     long last = recording.timeOf(recording.events());
     if (recording.isPastWindow()
         && ((episode.fault != null && episode.fault.spent() + KeyFacts.REACTION_NANOS > last)
@@ -109,7 +112,7 @@ final class EpisodeDescriber {
     return String.join(" ", notes);
   }
 
-  private void addWithSender(SortedSet<Long> events, Step step) {
+  private void addWithSender(NavigableSet<Long> events, Step step) {
     events.add(step.event());
     if (step.kind() == EventKind.MESSAGE
         && !episode.context.contains(step.event())
@@ -126,7 +129,7 @@ final class EpisodeDescriber {
     List<Group> groups = new ArrayList<>();
     Map<List<?>, Group> open = new HashMap<>();
     Map<List<?>, Group> repeatable = new HashMap<>();
-    for (EpisodeAction action : new EpisodeActionFinder(account, episode).actions()) {
+    for (EpisodeAction action : new EpisodeActionFinder(account, operations, episode).actions()) {
       List<?> repeated =
           List.of(
               action.node(),
@@ -201,7 +204,7 @@ final class EpisodeDescriber {
   }
 
   /** Returns the story's own fault, and those that hit its nodes while it took place. */
-  private List<FaultSpan> faults(SortedSet<Long> events, List<Story.Step> steps) {
+  private List<FaultSpan> faults(NavigableSet<Long> events, List<Story.Step> steps) {
     LongSummaryStatistics times = steps.stream().mapToLong(Story.Step::time).summaryStatistics();
     Set<NodeId> nodes = new HashSet<>(new DiagramNodeOrder(account, events).nodes());
     nodes.addAll(sentences.receiversOfLostMessages());
@@ -233,7 +236,7 @@ final class EpisodeDescriber {
         false);
   }
 
-  private Story.Picture picture(SortedSet<Long> events, List<FaultSpan> faults) {
+  private Story.Picture picture(NavigableSet<Long> events, List<FaultSpan> faults) {
     Set<NodeId> nodes = new TreeSet<>(new DiagramNodeOrder(account, events).nodes());
     nodes.addAll(sentences.receiversOfLostMessages());
     Set<NodeId> clients = account.clients();

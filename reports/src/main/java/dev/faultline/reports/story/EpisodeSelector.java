@@ -16,9 +16,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -65,7 +65,7 @@ final class EpisodeSelector {
     episode.operations.add(operation);
     long ends = lastEventOf(operation);
     List<Step> trace = traceOf(operation, begins);
-    SortedSet<Long> requests = requests(operation, begins, ends, trace);
+    NavigableSet<Long> requests = requests(operation, begins, ends, trace);
     episode.events.addAll(requests);
     List<Object> own = subjectsOf(requests);
     episode.subjects.addAll(own);
@@ -83,7 +83,7 @@ final class EpisodeSelector {
     if (own.isEmpty() && !addReplication(episode, operation, requests, ends)) {
       long since = isCausedBy(requests, trace) ? begins : requests.last();
       trace.stream()
-          .filter(step -> step.event() >= since)
+          .filter(step -> step.event() >= since && !isOtherRequest(step, operation))
           .forEach(step -> episode.events.add(step.event()));
       addForwarded(episode, requests.last(), ends);
     }
@@ -148,7 +148,7 @@ final class EpisodeSelector {
   }
 
   /** Returns whether an operation's requests caused all of its trace. */
-  private static boolean isCausedBy(SortedSet<Long> requests, List<Step> trace) {
+  private static boolean isCausedBy(NavigableSet<Long> requests, List<Step> trace) {
     Set<Long> caused = new HashSet<>(requests);
     return trace.stream()
         .allMatch(step ->
@@ -161,7 +161,7 @@ final class EpisodeSelector {
    * whether there are any. Another client's equal operation is another object.
    */
   private boolean addReplication(
-      Episode episode, Operation operation, SortedSet<Long> requests, long ends) {
+      Episode episode, Operation operation, NavigableSet<Long> requests, long ends) {
     Map<Long, NodeId> senders = new HashMap<>();
     Set<NodeId> reached = new HashSet<>();
     for (Step step : steps(requests.first() + 1, Math.min(ends, requests.first() + MAX_SEARCHED))) {
@@ -200,7 +200,7 @@ final class EpisodeSelector {
   }
 
   /** Of many attempts, a story has the first and the last. */
-  private List<Object> subjectsOf(SortedSet<Long> requests) {
+  private List<Object> subjectsOf(NavigableSet<Long> requests) {
     List<Object> all =
         requests.stream()
             .flatMap(event -> subjects.at(event).stream().limit(1))
@@ -220,13 +220,16 @@ final class EpisodeSelector {
    *
    * @param trace has the replies that a timer shared by several requests caused
    */
-  private SortedSet<Long> requests(Operation operation, long begins, long ends, List<Step> trace) {
+  private NavigableSet<Long> requests(
+      Operation operation, long begins, long ends, List<Step> trace) {
     Set<Long> traced = trace.stream().map(Step::event).collect(Collectors.toSet());
-    SortedSet<Long> found = new TreeSet<>(List.of(begins));
+    NavigableSet<Long> found = new TreeSet<>(List.of(begins));
     Set<Long> ofClient = new HashSet<>(found);
     for (Step step : steps(begins + 1, Math.min(ends, begins + MAX_SEARCHED))) {
       if (!step.node().equals(operation.client())) {
-        if (step.kind() == EventKind.MESSAGE && ofClient.contains(step.cause())) {
+        if (step.kind() == EventKind.MESSAGE
+            && ofClient.contains(step.cause())
+            && !isOtherRequest(step, operation)) {
           found.add(step.event());
         }
       } else if (step.kind() != EventKind.OPERATION
@@ -241,8 +244,14 @@ final class EpisodeSelector {
     return found;
   }
 
+  /** A client may send the requests of several operations at once, as after it reconnects. */
+  private boolean isOtherRequest(Step step, Operation operation) {
+    return operation.client().equals(step.peer())
+        && operations.isOfOtherWrite(step.content(), operation);
+  }
+
   /** A client reacts to its own timers, and to replies, which may have waited for a sync. */
-  private boolean isEffectOf(Step step, Set<Long> ofClient, SortedSet<Long> requests) {
+  private boolean isEffectOf(Step step, Set<Long> ofClient, NavigableSet<Long> requests) {
     return ofClient.contains(step.cause())
         || (step.kind() == EventKind.MESSAGE
             && CausalChainWalker.of(recording, step.cause()).tailSet(requests.first()).stream()
@@ -356,6 +365,7 @@ final class EpisodeSelector {
               || (kind == EventKind.TIMER && timers-- > 0);
       step = goesOn ? recording.step(step.get().cause()) : Optional.empty();
     }
+    episode.hasMoreRepetitions |= chain.size() == MAX_REPEATED_CAUSES;
     chain.forEach(each -> episode.events.add(each.event()));
     return chain;
   }

@@ -9,10 +9,10 @@ import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class EpisodeSentences {
   private static final int MAX_FACTS = 2;
   private static final int MAX_FULL_FACTS = 6;
-  private static final int MAX_MESSAGE_TYPES = 2;
+  private static final int MAX_MESSAGE_TYPES = 3;
 
   private final Account account;
   private final Recording recording;
@@ -66,7 +66,7 @@ final class EpisodeSentences {
         .forEach(each -> receiversOfLostMessages.add(each.to()));
     String end =
         (others.isEmpty() ? "" : "; likewise " + NodeListFormatter.joined(others))
-            + repeated(repetitions);
+            + repeated(repetitions, actions.size());
     List<Long> events =
         actions.stream().flatMap(each -> each.steps.stream()).map(Step::event).sorted().toList();
 
@@ -79,19 +79,20 @@ final class EpisodeSentences {
         0);
   }
 
-  /** Counts the repetitions of the node that has the most. */
-  private static String repeated(List<EpisodeAction> repetitions) {
-    Collection<Long> counts =
+  /** Counts the repetitions of the node that has the most, and says who if not all nodes repeat. */
+  private static String repeated(List<EpisodeAction> repetitions, int nodes) {
+    Map<NodeId, Long> counts =
         repetitions.stream()
-            .collect(Collectors.groupingBy(EpisodeAction::node, Collectors.counting()))
-            .values();
+            .collect(
+                Collectors.groupingBy(EpisodeAction::node, TreeMap::new, Collectors.counting()));
     if (counts.isEmpty()) {
       return "";
     }
-    long most = Collections.max(counts);
+    long most = Collections.max(counts.values());
     String times =
         (counts.size() > 1 ? "up to " : "") + NumberFormats.count(most) + " more times until ";
     return "; "
+        + (counts.size() < nodes ? NodeListFormatter.joined(counts.keySet()) + " " : "")
         + (most == 1 ? "once more at " : times)
         + NumberFormats.moment(repetitions.getLast().first().time());
   }

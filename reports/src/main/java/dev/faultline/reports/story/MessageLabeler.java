@@ -1,8 +1,8 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.network.Envelope;
+import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Recording;
-import dev.faultline.trace.EventKind;
 import dev.faultline.values.RecordShape;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,9 +41,11 @@ final class MessageLabeler {
     return isVarying.computeIfAbsent(
         List.of(type, flag),
         first ->
-            recording.steps().stream()
-                .filter(step -> step.kind() == EventKind.MESSAGE && step.type().equals(type))
-                .anyMatch(step -> !value.equals(flags(step.content()).getOrDefault(flag, value))));
+            recording.happenings().stream()
+                .anyMatch(each ->
+                    each instanceof Sending sent
+                        && sent.type().equals(type)
+                        && !value.equals(flags(sent.content()).getOrDefault(flag, value))));
   }
 
   /** Returns the components of a message that are booleans or enum constants. */

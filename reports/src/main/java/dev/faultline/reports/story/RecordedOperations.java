@@ -4,6 +4,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.recording.Recording;
 import dev.faultline.values.NumberFormats;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The operations that began in a recording, also where the run kept no history. */
 final class RecordedOperations {
@@ -19,6 +21,7 @@ final class RecordedOperations {
   private final List<Operation> all;
   private final Map<Long, Operation> byBeginning = new HashMap<>();
   private final Set<Long> endings = new HashSet<>();
+  private final Set<String> writtenValues = new HashSet<>();
 
   RecordedOperations(Account account) {
     this.account = account;
@@ -40,9 +43,9 @@ final class RecordedOperations {
   Stream<Operation> measured() {
     long from = account.result().traffic().serviceLevels().measuredFrom();
     List<Operation> inPhase =
-        all.stream().filter(each -> each.invoked() < account.result().duration()).toList();
-    return inPhase.stream().anyMatch(each -> each.invoked() >= from)
-        ? inPhase.stream().filter(each -> each.invoked() >= from)
+        all.stream().filter(each -> each.intended() < account.result().duration()).toList();
+    return inPhase.stream().anyMatch(each -> each.intended() >= from)
+        ? inPhase.stream().filter(each -> each.intended() >= from)
         : inPhase.stream();
   }
 
@@ -58,6 +61,19 @@ final class RecordedOperations {
       endings.addAll(account.recording().endings());
     }
     return endings.contains(event);
+  }
+
+  /** Returns whether a message or fact has the value of another write, and not this one's. */
+  boolean isOfOtherWrite(@Nullable Object content, Operation write) {
+    Set<String> own = ClientValueFinder.in(write.operation());
+    if (own.isEmpty()) {
+      return false;
+    }
+    if (writtenValues.isEmpty()) {
+      all.forEach(each -> writtenValues.addAll(ClientValueFinder.in(each.operation())));
+    }
+    Set<String> values = ClientValueFinder.in(content);
+    return Collections.disjoint(values, own) && values.stream().anyMatch(writtenValues::contains);
   }
 
   static boolean isLost(Operation operation) {

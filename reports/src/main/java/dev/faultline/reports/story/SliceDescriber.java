@@ -24,6 +24,7 @@ final class SliceDescriber {
   private final CausalGraph graph;
   private final ContentFormatter formatter;
   private final FactDescriber facts;
+  private final MessageLabeler labeler;
 
   SliceDescriber(CausalSlice slice) {
     this.slice = slice;
@@ -31,6 +32,7 @@ final class SliceDescriber {
     this.graph = context.graph();
     this.formatter = new ContentFormatter(context.values()::isDistinctive);
     this.facts = new FactDescriber(context, formatter);
+    this.labeler = new MessageLabeler(context.account().recording());
   }
 
   FactDescriber facts() {
@@ -146,7 +148,7 @@ final class SliceDescriber {
         group.handlers().map(Handler::event).sorted().toList(),
         MergedSentence.ended(text, time, lastTime(group)),
         taken.stream().anyMatch(each -> each.priority() == Priority.CULPRIT),
-        who + new BriefActionDescriber(describer).describe(group.best(), nodes.size() > 1),
+        who + new BriefActionDescriber(describer, labeler).describe(group.best(), nodes.size() > 1),
         taken.isEmpty() ? rank(group) : 0);
   }
 

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -105,8 +104,8 @@ final class SubjectIndex {
    * Returns a subject's changes from an event on. They end before the first request after {@code
    * open}, since a subject such as a key serves later operations too.
    */
-  SortedSet<Long> changes(Object subject, long from, long open) {
-    SortedSet<Long> events = new TreeSet<>();
+  NavigableSet<Long> changes(Object subject, long from, long open) {
+    NavigableSet<Long> events = new TreeSet<>();
     for (long event : changesOf(subject).tailSet(from, true)) {
       if (event > open && recording.step(event).filter(this::isRequest).isPresent()) {
         break;
@@ -117,8 +116,8 @@ final class SubjectIndex {
   }
 
   /** Returns those {@link #changes}, and the events between them that send or get the subject. */
-  SortedSet<Long> events(Object subject, long from, long open) {
-    SortedSet<Long> events = changes(subject, from, open);
+  NavigableSet<Long> events(Object subject, long from, long open) {
+    NavigableSet<Long> events = changes(subject, from, open);
     long last = events.isEmpty() ? from : events.last();
     LongStream.rangeClosed(from, Math.min(last, from + MAX_SEARCHED))
         .filter(event ->

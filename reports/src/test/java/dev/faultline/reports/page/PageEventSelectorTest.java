@@ -86,12 +86,12 @@ class PageEventSelectorTest {
     assertThat(kept.get(101)).isEqualTo(10_001L);
     assertThat(selection.details(7)).isTrue();
     assertThat(selection.details(1_050)).isTrue();
-    assertThat(selection.details(240_000)).isFalse();
-    assertThat(selection.details(240_001)).isTrue();
+    assertThat(selection.details(252_000)).isFalse();
+    assertThat(selection.details(252_001)).isTrue();
     assertThat(selection.notes())
         .satisfiesExactly(
             note -> assertThat(note).contains("260 000", "250 000", "faults"),
-            note -> assertThat(note).contains("20 000", "explanation"));
+            note -> assertThat(note).contains("8 000", "stories"));
   }
 
   @Test

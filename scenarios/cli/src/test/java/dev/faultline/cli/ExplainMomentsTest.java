@@ -105,6 +105,24 @@ class ExplainMomentsTest {
   }
 
   @Test
+  void anOperationIsFoundInALongRunAlthoughThePreviousOneNeverStarted() {
+    String scenario =
+        """
+        duration: 30s
+        history: summary
+        system: { protocol: raft, nodes: 3 }
+        workload: { clients: 4, rate: 300/s }
+        faults: [{ at: 1s, for: 1s, crash: { target: c1 } }]
+        checks: [raft]
+        """;
+
+    assertThat(explainScenario(scenario, "--operation=289").err()).contains("it never started");
+    assertThat(explainScenario(scenario, "--operation=290").out())
+        .isEqualTo(explainScenario(scenario, "--set=duration=3s", "--operation=290").out())
+        .contains("begins");
+  }
+
+  @Test
   void faultsThatDoNotFitAreCounted() {
     String faults =
         "--set=faults=[{ at: 400ms, for: 400ms, crash: { target: hotels } },"

@@ -70,7 +70,7 @@ public class Recording implements NodeLogListener, OperationListener {
   private UnaryOperator<String> logFilter = UnaryOperator.identity();
   private Consumer<NodeLog.Line> logListener = line -> {};
   private @Nullable RecordingWindow window;
-  private long latestOperation = -1;
+  private @Nullable Step lastBeforeWindow;
   private long skipped;
   private long limit = Long.MAX_VALUE;
   private long droppedSteps;
@@ -179,7 +179,7 @@ public class Recording implements NodeLogListener, OperationListener {
     if (isPastWindow()) {
       return;
     }
-    if (window != null && steps.isEmpty() && window.hasBegun(event, time, latestOperation)) {
+    if (window != null && steps.isEmpty() && window.hasBegun(event, time)) {
       skipped = event - 1;
     }
     if (event > limit && !isSkipping()) {
@@ -188,9 +188,16 @@ public class Recording implements NodeLogListener, OperationListener {
     if (event <= skipped) {
       droppedSteps++;
       droppedEntries++;
+      if (window != null && kind == EventKind.OPERATION) {
+        lastBeforeWindow =
+            new Step(event, time, kind, node, peer, type.name(), content, cause, message);
+      }
       return;
     }
-    Step step = new Step(event, time, kind, node, peer, type.name(), content, cause, message);
+    keep(new Step(event, time, kind, node, peer, type.name(), content, cause, message));
+  }
+
+  private void keep(Step step) {
     if (isSkipping()) {
       states.catchUp(skipped);
     }
@@ -200,9 +207,9 @@ public class Recording implements NodeLogListener, OperationListener {
     positions.add(happenings.size());
     happenings.add(step);
     steps.add(step);
-    Wait wait = message == 0 || waiting.isEmpty() ? null : waiting.remove(message);
-    if (wait != null && wait.from() < time) {
-      waits.add(new Wait(event, wait.from(), time, wait.why()));
+    Wait wait = step.message() == 0 || waiting.isEmpty() ? null : waiting.remove(step.message());
+    if (wait != null && wait.from() < step.time()) {
+      waits.add(new Wait(step.event(), wait.from(), step.time(), wait.why()));
     }
   }
 
@@ -301,7 +308,17 @@ public class Recording implements NodeLogListener, OperationListener {
 
   @Override
   public void began(long event, long operation) {
-    latestOperation = operation;
+    // An event's operation is known only now, after the event was skipped.
+    if (window != null
+        && lastBeforeWindow != null
+        && lastBeforeWindow.event() == event
+        && steps.isEmpty()
+        && operation >= window.operation()) {
+      skipped = event - 1;
+      droppedSteps--;
+      droppedEntries--;
+      keep(lastBeforeWindow);
+    }
     if (!isSkipping()) {
       operationStarts.put(operation, event);
     }

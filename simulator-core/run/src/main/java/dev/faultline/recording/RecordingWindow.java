@@ -6,12 +6,12 @@ package dev.faultline.recording;
  *
  * @param event the number of an event
  * @param time a virtual time in nanoseconds
- * @param operation the id of an operation that has begun
+ * @param operation the id of an operation
  */
 public record RecordingWindow(long event, long time, long operation) {
   public static final int LENGTH = 150_000;
 
-  boolean hasBegun(long currentEvent, long now, long latestOperation) {
-    return currentEvent >= event || now >= time || latestOperation >= operation;
+  boolean hasBegun(long currentEvent, long now) {
+    return currentEvent >= event || now >= time;
   }
 }

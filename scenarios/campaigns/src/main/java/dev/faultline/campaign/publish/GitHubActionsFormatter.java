@@ -125,7 +125,7 @@ public class GitHubActionsFormatter {
 
   private static void details(Finding finding, StringBuilder text) {
     text.append("<details><summary>")
-        .append(escapeCell(finding.name()))
+        .append(finding.name().replace("&", "&amp;").replace("<", "&lt;"))
         .append("</summary>\n\n```\n");
     text.append(finding.details().replace("```", "'''")).append("\n").append(finding.replay());
     text.append("\n```\n</details>\n\n");

@@ -37,7 +37,11 @@ public final class SweepOverview {
       String title, SweepSummaryTable table, List<String> legend, boolean isMain) {
     List<Overview.Row> rows =
         table.rows().stream().skip(1).limit(MAX_POINTS).map(Overview.Row::of).toList();
-    return new Overview.Table(title, table.rows().getFirst(), rows, legend, isMain);
+    List<String> notes = new ArrayList<>(legend);
+    if (rows.size() < table.rows().size() - 1) {
+      notes.add("sweep.csv has the other rows");
+    }
+    return new Overview.Table(title, table.rows().getFirst(), rows, notes, isMain);
   }
 
   private static Overview.Table points(SweepReport report, ConciseSweepTable table) {

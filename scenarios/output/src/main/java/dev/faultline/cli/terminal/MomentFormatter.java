@@ -31,9 +31,15 @@ public final class MomentFormatter {
 
   /** Lists the key moments of a run, and tells the first, or all if it is verbose. */
   public static String ofRun(
-      Account account, NodeNames names, String about, String replay, Verbosity detail, Ink ink) {
+      Account account,
+      DrawnState state,
+      NodeNames names,
+      String about,
+      String replay,
+      Verbosity detail,
+      Ink ink) {
     RunResult result = account.result();
-    DrawnState state = DrawnState.of(account);
+
     List<Moment> moments =
         new MomentFinder(account, state)
             .keyMoments().stream().map(each -> each.named(names)).toList();
@@ -41,8 +47,7 @@ public final class MomentFormatter {
     SummaryLayout layout =
         new SummaryLayout(
                 ink, result.verdict().name(), names.in(ExplanationBuilder.of(account).headline()))
-            .context(OutputSanitizer.of(about))
-            .context(OutputSanitizer.of(state.failure().orElse("")));
+            .context(OutputSanitizer.of(about));
     layout.evidence(rows -> list(rows, moments));
     if (!isVerbose) {
       layout.evidence(rows -> otherEvents(rows, result, names, moments));
@@ -138,7 +143,7 @@ public final class MomentFormatter {
       hanging(rows, start, OutputSanitizer.of(isFull ? step.text() : step.brief()));
     }
     if (!moment.story().reason().isEmpty()) {
-      rows.line(2, moment.story().reason());
+      rows.line(2, "(" + moment.story().reason() + ")");
     }
   }
 

@@ -18,6 +18,12 @@ public final class WorkloadMismatchFormatter {
   }
 
   private static Stream<String> longStartUps(List<Side> sides) {
+    // A stated warm-up is what the figures of its run leave out instead.
+    if (sides.stream()
+        .map(side -> side.run().result().traffic().serviceLevels())
+        .anyMatch(levels -> levels.measuredFrom() > levels.startUpEnd())) {
+      return Stream.empty();
+    }
     long fewest = sides.stream().mapToLong(WorkloadMismatchFormatter::leftOut).min().orElse(0);
     return sides.stream()
         .filter(side ->

@@ -21,6 +21,7 @@ import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.recording.RecordingWindow;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.values.NodeNames;
 import java.util.Optional;
@@ -98,11 +99,17 @@ public final class ExplainCommand implements Callable<Integer> {
     environment.print(
         isOfMoment
             ? MomentFormatter.of(
-                moment.find(account, spec.commandLine()).named(names),
+                moment.find(account, stateOf(account), spec.commandLine()).named(names),
                 verbosity.in(environment),
                 environment.ink())
             : text(account, names, context, replay));
     return ExitCode.AS_EXPECTED;
+  }
+
+  private DrawnState stateOf(Account account) {
+    DrawnState state = DrawnState.of(account);
+    state.failure().ifPresent(words -> environment.complain("faultline: " + words));
+    return state;
   }
 
   /** Runs the scenario again, which is now known not to hang. */
@@ -125,7 +132,7 @@ public final class ExplainCommand implements Callable<Integer> {
       return concise.get().next("Reproduce", replay).format(detail);
     }
     if (detail != Verbosity.QUIET && MomentFormatter.appliesTo(account)) {
-      return MomentFormatter.ofRun(account, names, about, replay, detail, ink);
+      return MomentFormatter.ofRun(account, stateOf(account), names, about, replay, detail, ink);
     }
     return detail == Verbosity.QUIET
         ? new Rows(ink).line(0, names.in(ExplanationBuilder.of(account).headline())).toString()

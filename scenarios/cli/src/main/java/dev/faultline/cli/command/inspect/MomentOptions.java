@@ -9,7 +9,6 @@ import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.MomentFinder;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,7 +62,7 @@ final class MomentOptions {
     return new RecordingWindow(
         event == null ? never : event - EVENTS_BEFORE,
         fault == null ? never : fault(fault, account, command).from() - lead,
-        operation == null ? never : operation - 1);
+        operation == null ? never : operation);
   }
 
   private static FaultSpan fault(int number, Account account, CommandLine command) {
@@ -75,8 +74,8 @@ final class MomentOptions {
   }
 
   /** Returns the story of the selected part; throws if the run has no such part. */
-  Moment find(Account account, CommandLine command) {
-    MomentFinder finder = new MomentFinder(account, DrawnState.of(account));
+  Moment find(Account account, DrawnState state, CommandLine command) {
+    MomentFinder finder = new MomentFinder(account, state);
     if (fault != null) {
       return finder.ofFault(fault(fault, account, command));
     }
@@ -97,14 +96,14 @@ final class MomentOptions {
     if (found.isPresent()) {
       return found.get();
     }
-    LongSummaryStatistics ids = kept.stream().mapToLong(Operation::id).summaryStatistics();
-    if (id >= ids.getMin() && id <= ids.getMax()) {
+    long last = kept.stream().mapToLong(Operation::id).max().orElse(-1);
+    if (id >= 0 && id < last) {
       throw new ParameterException(
           command, "--operation " + id + ": it never started, because its client was busy or down");
     }
-    throw account.recording().forgotten() > 0
+    throw account.recording().forgotten() > 0 || account.recording().isPastWindow()
         ? new ParameterException(command, "--operation " + id + ": no such operation started")
-        : outOfRange(command, "--operation " + id, ids.getMin(), ids.getMax());
+        : outOfRange(command, "--operation " + id, 0, last);
   }
 
   private static ParameterException outOfRange(
