@@ -60,9 +60,9 @@ class ConciseSweepTest {
     Answer answer =
         sweep(
             "--no-files --seeds 1 --vary network.latency=1ms,200ms --vary workload.rate=50/s,100/s",
-            "--set=checks=[{ latency: { p99: '< 200ms' } }, { outcomes: { ok: '>= 200' } }]");
+            "--set=checks=[{ latency: { p99: '< 200ms' } }, { facts: { Executed: '>= 200' } }]");
 
-    assertThat(answer.out()).contains("✗ also marks a point that fails outcomes");
+    assertThat(answer.out()).contains("✗ also marks a point that fails facts");
   }
 
   @Test

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,11 +127,17 @@ class ExplainMomentsTest {
   @Test
   void faultsThatDoNotFitAreCounted() {
     String faults =
-        "--set=faults=[{ at: 400ms, for: 400ms, crash: { target: hotels } },"
-            + " { every: 50ms, from: 420ms, for: 10ms, pause: { target: orchestrator } }]";
+        IntStream.of(450, 500, 550, 600, 650)
+            .mapToObj(at -> "{ at: " + at + "ms, for: 10ms, crash: { target: flights } }")
+            .collect(
+                Collectors.joining(
+                    ", ",
+                    "--set=faults=[{ at: 400ms, for: 400ms, crash: { target: hotels } }, ",
+                    "]"));
 
     assertThat(explain(faults, "--fault=1").out())
-        .containsSubsequence("pauses", "pauses", "pauses", "further faults in this period omitted");
+        .containsSubsequence(
+            "flights crashes", "flights crashes", "2 further faults in this period omitted");
   }
 
   @Test
