@@ -81,6 +81,17 @@ class OverlappingFaultsTest {
   }
 
   @Test
+  void aTotalOutageDuringThatOfAShardIsChargedWithTheRestOfTheLoad() {
+    List<OutageExtent> extents = extents(CRASH, "{ at: 4s, for: 2s, crash: { target: servers } }");
+
+    OutageExtent shard = extents.getFirst();
+    OutageExtent total = extents.getLast();
+    assertThat(shard.share()).isBetween(0.2, 0.6);
+    assertThat(total.nanos()).isBetween(1_900_000_000L, 2_300_000_000L);
+    assertThat(total.share()).isCloseTo(1 - shard.share(), withinPercentage(5));
+  }
+
+  @Test
   void theSummaryStatesTheWholeOfAnOutageThatTwoFaultsDivide() {
     Run run =
         Run.of(

@@ -11,6 +11,7 @@ import dev.faultline.stateview.TableShape;
 import dev.faultline.stateview.Tone;
 import dev.faultline.values.NodeId;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
@@ -162,6 +163,42 @@ class DrawnStateTest {
         node ->
             assertThat(node.count(2, "in doubt"::equals))
                 .isLessThanOrEqualTo(node.number("inDoubt")));
+  }
+
+  @Test
+  void aCoordinatorsCrashMarksOnlyTheTransactionsThatItHadNotDecided() {
+    Account run = Recorded.library("two-phase-commit/coordinator-dies", "duration=3s");
+    Map<Object, List<String>> decisions = new HashMap<>();
+    for (ShapeChange change : DrawnState.of(run).drawing().changes()) {
+      if (NodeId.of("n1").equals(change.node()) && change.position() == 2) {
+        decisions.computeIfAbsent(change.subject(), first -> new ArrayList<>()).add(change.text());
+      }
+    }
+
+    assertThat(decisions.values()).anyMatch(texts -> texts.contains("commit"));
+    assertThat(decisions.values())
+        .filteredOn(texts -> texts.contains("none announced before the crash"))
+        .isNotEmpty()
+        .allSatisfy(texts -> assertThat(texts).doesNotContain("commit", "abort"));
+  }
+
+  @Test
+  void anEjectedServerStaysOutAlthoughItPassesItsHealthChecksAgain() {
+    Account run =
+        Recorded.library(
+            "balancer/outlier-ejection",
+            "duration=5s",
+            "system.config.health.check={ interval: 250ms, timeout: 100ms }",
+            "system.config.health.outliers.baseEjectionTime=30s",
+            "faults=[{ at: 2s, for: 1500ms, crash: { target: s1 } }]",
+            "checks=[balancer]");
+
+    assertThat(DrawnState.of(run).drawing().changes())
+        .filteredOn(change -> NodeId.of("s1").equals(change.node()))
+        .filteredOn(change -> run.recording().timeOf(change.event()) < run.result().duration())
+        .extracting(ShapeChange::text)
+        .containsExactly(
+            "in rotation", "ejected (b1)", "unhealthy (b1); ejected (b1)", "ejected (b1)");
   }
 
   @Test

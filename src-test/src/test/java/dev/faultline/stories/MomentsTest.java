@@ -3,6 +3,7 @@ package dev.faultline.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
@@ -10,6 +11,7 @@ import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.MomentFinder;
 import dev.faultline.reports.story.Story;
 import dev.faultline.service.KvOperation;
+import dev.faultline.trace.EventKind;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,6 +52,23 @@ class MomentsTest {
             "sends Inquiry to n1 (lost: down); 48 more times",
             "n1 restarts",
             "gets Decision (not commit) from n1: aborted");
+  }
+
+  @Test
+  void repeatedInquiriesAreSaidToLastUntilTheCoordinatorIsBack() {
+    Account run = Recorded.library("two-phase-commit/coordinator-dies", "duration=8s");
+    FaultSpan crash = run.faults().getFirst();
+    // An inquiry of the last millisecond arrives after the restart.
+    long lastLost =
+        run.recording().steps().stream()
+            .filter(step -> step.kind() == EventKind.TIMER && step.type().equals("in doubt"))
+            .filter(step -> step.node().name().equals("n4") && step.time() < crash.to() - 1_000_000)
+            .toList()
+            .getLast()
+            .time();
+
+    assertThat(text(finder(run).ofFault(crash)))
+        .contains("more times until " + NumberFormats.moment(lastLost));
   }
 
   @Test

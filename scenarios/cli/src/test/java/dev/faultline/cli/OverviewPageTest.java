@@ -77,6 +77,9 @@ class OverviewPageTest {
     assertThat(overview.at("/tables/0/rows"))
         .hasSize(2)
         .allSatisfy(row -> assertThat(row.get("run").asString()).isEqualTo(cells(row).getFirst()));
+    assertThat(overview.at("/tables/0/rows/0/command").asString())
+        .contains("replay")
+        .doesNotContain("three-phase");
     assertThat(overview.at("/tables/0/rows/1/command").asString())
         .contains("replay", "three-phase");
     assertThat(overview.at("/tables/1/rows"))
@@ -93,5 +96,35 @@ class OverviewPageTest {
         .allSatisfy(row ->
             assertThat(row.get("command").asString())
                 .contains("network.latency=" + cells(row).getFirst()));
+  }
+
+  @Test
+  void theCommandOfAPointWithMixedVerdictsRunsASeedThatFails() throws IOException {
+    shell.write(
+        "library/busy.yaml",
+        """
+        duration: 1s
+        system: { protocol: two-phase-commit, nodes: 3 }
+        workload: { clients: 2, rate: 20/s }
+        checks: [{ outcomes: { succeeded: '>= 18' } }]
+        """);
+
+    Answer answer = run("sweep busy --vary network.latency=1ms --seeds=6");
+
+    assertThat(answer.out()).contains("1 of 6 runs failed");
+    String failing = answer.out().replaceAll("(?s).*\\nReproduce:.*?(--seed \\d+ ).*", "$1");
+    assertThat(overview(answer).at("/tables/0/rows/0/command").asString()).contains(failing);
+  }
+
+  @Test
+  void aCampaignsFailureHasTheCountAndTheFirstOfItsSeeds() throws IOException {
+    Answer answer =
+        run(
+            "fuzz commit --set=system.flaw=T02 --seeds=5..7 --jobs=1"
+                + " --no-shrink --no-likelihood --no-canary");
+
+    assertThat(answer.out()).contains("3 of 3 seeds failed; found at seed 5");
+    assertThat(cells(overview(answer).at("/tables/0/rows/0")))
+        .endsWith("two-phase-commit/recorded-first", "3", "5");
   }
 }
