@@ -195,8 +195,7 @@ final class EpisodeActionFinder {
   }
 
   private boolean hasOwnValue(Object content) {
-    return episode.operations.stream()
-        .anyMatch(each -> ContentWalker.contains(content, part -> part == each.operation()));
+    return episode.operations.stream().anyMatch(each -> operations.isIn(content, each));
   }
 
   private boolean isAboutSubject(Object content) {

@@ -158,7 +158,7 @@ final class EpisodeSelector {
 
   /**
    * Adds the messages in which servers passed an operation on, with their replies, and returns
-   * whether there are any. Another client's equal operation is another object.
+   * whether there are any.
    */
   private boolean addReplication(
       Episode episode, Operation operation, NavigableSet<Long> requests, long ends) {
@@ -174,7 +174,7 @@ final class EpisodeSelector {
       } else if (step.kind() == EventKind.MESSAGE
           && !requests.contains(step.event())
           && step.peer() != null
-          && ContentWalker.contains(step.content(), part -> part == operation.operation())
+          && operations.isIn(step.content(), operation)
           && reached.add(step.node())) {
         senders.put(step.event(), step.peer());
         episode.events.addAll(List.of(step.cause(), step.event()));

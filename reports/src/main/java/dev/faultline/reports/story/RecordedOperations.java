@@ -2,6 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
 import dev.faultline.values.NumberFormats;
 import java.util.Collections;
@@ -61,6 +62,20 @@ final class RecordedOperations {
       endings.addAll(account.recording().endings());
     }
     return endings.contains(event);
+  }
+
+  /**
+   * Returns whether a message or fact holds an operation itself; another client's equal operation
+   * is another object. The history may be that of an earlier run, so the object comes from the
+   * recording.
+   */
+  boolean isIn(@Nullable Object content, Operation operation) {
+    Recording recording = account.recording();
+    return recording
+        .step(recording.beginning(operation.id()))
+        .map(Step::content)
+        .filter(own -> ContentWalker.contains(content, part -> part == own))
+        .isPresent();
   }
 
   /** Returns whether a message or fact has the value of another write, and not this one's. */

@@ -160,7 +160,7 @@ class ConciseSweepTest {
         .startsWith("DONE  All checks hold in 2 runs")
         .hasLineCount(1);
     assertThat(shell.run("merge", out + "/parts", "--out", out).out())
-        .endsWith(shell.file("out/pool/sweep/sweep.md") + "\n");
+        .endsWith(shell.file("out/pool/sweep/report.html") + "\n");
     assertThat(shell.run("merge", out + "/parts", "--out", out, "--verbose").out())
         .startsWith("DONE  pool  1 point × 2 seeds");
   }

@@ -6,7 +6,9 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
+import dev.faultline.cli.record.WrittenPage;
 import dev.faultline.cli.support.ExitCode;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +55,7 @@ class RepeatedRunTest {
   }
 
   @Test
-  void aCampaignLeavesAnotherRunOutOfItsPage() {
+  void aCampaignLeavesAnotherRunOutOfItsPage() throws IOException {
     Path scenario =
         shell.scenario(
             REMEMBERING, "checks: [{ latency: { max: '< 1us' } }]", "fuzz: { keep: [checks] }");
@@ -71,7 +73,7 @@ class RepeatedRunTest {
     assertThat(answer.err()).contains("ran differently when it was repeated for report.html");
     assertThat(answer.err()).contains("because it replays with another fingerprint");
     assertThat(answer.out()).doesNotContain("found.yaml");
-    assertThat(shell.file("out/remembering/fuzz/report.html")).doesNotExist();
+    assertThat(WrittenPage.read(shell.file("out/remembering/fuzz/report.html")).labels()).isEmpty();
   }
 
   @Test

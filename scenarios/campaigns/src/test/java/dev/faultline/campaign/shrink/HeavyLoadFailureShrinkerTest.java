@@ -72,6 +72,6 @@ class HeavyLoadFailureShrinkerTest extends LoadShrinkingFixture {
 
     assertThat(minimal.scenario().operations()).hasSize(1);
     assertThat(minimal.after().otherTiers()).containsEntry("balancers", 1);
-    assertThat(replayed(minimal)).contains("asks: request (work 10 ms)");
+    assertThat(replayed(minimal)).contains("asks: request 10ms");
   }
 }
