@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
+import dev.faultline.cli.record.WrittenPage;
 import dev.faultline.cli.support.InterruptHandler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,7 +109,7 @@ class ProgramCommandsTest {
   }
 
   @Test
-  void afterCtrlCAFailureIsReportedWithoutRunningItAgain() {
+  void afterCtrlCAFailureIsReportedWithoutRunningItAgain() throws IOException {
     Path failures = shell.file("out/store/fuzz");
     InterruptHandler afterTheFirstFailure =
         new InterruptHandler() {
@@ -132,7 +133,7 @@ class ProgramCommandsTest {
                 "faults=[{at: 2s, for: 100ms, wipe: {target: n1}}]");
 
     assertThat(ended(1, answer)).contains("found.yaml", "interrupted before all failures");
-    assertThat(failures.resolve("report.html")).doesNotExist();
+    assertThat(WrittenPage.read(failures.resolve("report.html")).labels()).isEmpty();
   }
 
   @Test
