@@ -59,15 +59,15 @@ class PagesTest extends Fuzzing {
   }
 
   @Test
-  @DisplayName("a campaign that finds nothing leaves no page, not even an earlier one")
-  void soundCampaign() {
+  @DisplayName("the page of a campaign that passes has none of the earlier failures")
+  void soundCampaign() throws IOException {
     Path scenario = shell.scenario(FORGETTING, CALM);
-    Path page = folder.resolve("out/forgetting/fuzz").resolve(ReportPage.FILE);
     fuzz(scenario, "--seeds", "3", "--no-shrink");
-    assertThat(page).exists();
+    assertThat(page("forgetting/fuzz").labels()).isNotEmpty();
 
     fuzz(scenario, "--seeds", "3", "--set", "system.config.behaviour=sound");
-    assertThat(page).doesNotExist();
+    assertThat(page("forgetting/fuzz").labels()).isEmpty();
+    assertThat(page("forgetting/fuzz").data().at("/overview/verdict").asString()).isEqualTo("PASS");
   }
 
   @Test

@@ -154,15 +154,15 @@ class WatchTest {
   }
 
   @Test
-  void aSweepNamesThePointOfEachChangeAndServesItsCharts() throws Exception {
+  void aSweepNamesThePointOfEachChangeAndServesItsPage() throws Exception {
     try (RunningWatch watch =
         new RunningWatch(shell, "sweep", file, "--vary", "workload.rate=10/s,20/s", out)) {
       watch.next();
       save("edited.yaml", SLOWER);
 
       assertThat(watch.next()).containsPattern("changed +10/s: checks +hold → .*latency.p50");
-      assertThat(watch.get("sweep.png").body())
-          .isEqualTo(Files.readAllBytes(folder.resolve("out/edited/sweep-rate/sweep.png")));
+      assertThat(watch.get("report.html").body())
+          .isEqualTo(Files.readAllBytes(folder.resolve("out/edited/sweep-rate/report.html")));
     }
   }
 
@@ -180,16 +180,18 @@ class WatchTest {
             "--no-canary",
             out)) {
       assertThat(watch.next()).contains("PASS  edited");
-      assertThat(watch.get("report.html").statusCode()).isEqualTo(404);
+      assertThat(watch.get("report.html").body()).asString(UTF_8).contains("\"verdict\":\"PASS\"");
       save("edited.yaml", flawed);
       assertThat(watch.next())
           .contains("PASS → VIOLATION")
           .containsPattern("check raft/\\S+ +- → broken by");
-      assertThat(watch.get("report.html").statusCode()).isEqualTo(200);
+      assertThat(watch.get("report.html").body())
+          .asString(UTF_8)
+          .contains("\"verdict\":\"VIOLATION\"");
       save("edited.yaml", SCENARIO);
 
       assertThat(watch.next()).containsPattern("check raft/\\S+ +broken by .* → -");
-      assertThat(watch.get("report.html").statusCode()).isEqualTo(404);
+      assertThat(watch.get("report.html").body()).asString(UTF_8).contains("\"verdict\":\"PASS\"");
     }
   }
 
