@@ -42,9 +42,9 @@ public final class MomentFinder {
   private final Account account;
   private final Recording recording;
   private final RunIndex run;
-
   private final RecordedOperations operations;
-  private final EpisodeSelector selector;
+  private final OperationEventSelector ofOperations;
+  private final FactEventSelector ofFacts;
   private final KeyFacts facts;
 
   public MomentFinder(Account account, DrawnState state) {
@@ -52,7 +52,8 @@ public final class MomentFinder {
     this.recording = account.recording();
     this.run = new RunIndex(account, state);
     this.operations = run.operations();
-    this.selector = new EpisodeSelector(run);
+    this.ofOperations = new OperationEventSelector(run);
+    this.ofFacts = new FactEventSelector(run);
     this.facts = new KeyFacts(recording, state.drawing().keyFacts(), run.subjects());
   }
 
@@ -160,7 +161,7 @@ public final class MomentFinder {
 
   private Moment ofOperation(String kind, Operation operation) {
     Episode episode = new Episode();
-    selector.addOperation(episode, operation);
+    ofOperations.add(episode, operation);
     String title =
         operation.client()
             + ", "
@@ -195,10 +196,10 @@ public final class MomentFinder {
           if (each instanceof Told(Reported fact)
               && !(fact.fact() instanceof Level)
               && episode.keyFacts.isEmpty()) {
-            selector.addFact(episode, fact);
+            ofFacts.addFact(episode, fact);
           }
         });
-    selector.addEvent(episode, step.event());
+    ofFacts.addEvent(episode, step.event());
     episode.required.add(step.event());
     return moment(
         "event",
@@ -210,7 +211,7 @@ public final class MomentFinder {
 
   private Moment ofFact(String kind, Reported fact) {
     Episode episode = new Episode();
-    selector.addFact(episode, fact);
+    ofFacts.addFact(episode, fact);
     String words = new ContentFormatter(any -> false).fact(fact.fact());
     return moment(kind, fact.time(), "--event " + fact.event(), episode, fact.node() + " " + words);
   }
@@ -241,17 +242,17 @@ public final class MomentFinder {
     List<Reported> candidacies = facts.candidaciesAfter(fault, account.faults());
     Optional<Operation> interrupted =
         account.hasOpaqueTraffic() ? Optional.empty() : interruptedBy(fault);
-    interrupted.ifPresent(operation -> selector.addOperation(episode, operation));
+    interrupted.ifPresent(operation -> ofOperations.add(episode, operation));
     // An election is a story by itself.
     if (interrupted.isEmpty()
         && candidacies.isEmpty()
         && !account.hasOpaqueTraffic()
-        && !selector.addFirstLoss(episode, fault.from(), fault.spent())) {
-      operationDuring(fault).ifPresent(operation -> selector.addOperation(episode, operation));
+        && !ofFacts.addFirstLoss(episode, fault.from(), fault.spent())) {
+      operationDuring(fault).ifPresent(operation -> ofOperations.add(episode, operation));
     }
-    candidacies.stream().limit(1).forEach(first -> selector.addCandidacy(episode, first));
+    candidacies.stream().limit(1).forEach(first -> ofFacts.addCandidacy(episode, first));
     candidacies.forEach(each -> episode.events.add(each.event()));
-    reactions.forEach(fact -> selector.addFact(episode, fact));
+    reactions.forEach(fact -> ofFacts.addFact(episode, fact));
     if (fault.takesNodesDown() && !episode.events.isEmpty()) {
       long last = recording.timeOf(episode.events.last());
       recording.starts().stream()
@@ -271,7 +272,7 @@ public final class MomentFinder {
     return operations.all().reversed().stream()
         .filter(each -> begins > 0 && recording.beginning(each.id()) < begins)
         .limit(MAX_INTERRUPTED)
-        .filter(each -> selector.interruptedUntil(each, begins) >= half)
+        .filter(each -> ofOperations.interruptedUntil(each, begins) >= half)
         .reduce((later, earlier) -> earlier);
   }
 

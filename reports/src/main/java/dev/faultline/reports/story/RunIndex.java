@@ -1,5 +1,8 @@
 package dev.faultline.reports.story;
 
+import dev.faultline.recording.Happening.Step;
+import java.util.List;
+
 /** A run with the indexes that all of its stories share. */
 record RunIndex(
     Account account,
@@ -15,5 +18,13 @@ record RunIndex(
         new SubjectIndex(account, state.drawing().changes()),
         new RecordedOperations(account),
         new MessageLabeler(account.recording()));
+  }
+
+  /** Returns the retained events from one number to another, both included. */
+  List<Step> steps(long first, long last) {
+    List<Step> all = account.recording().steps();
+    long dropped = account.recording().events() - all.size();
+    int from = Math.clamp(first - dropped - 1, 0, all.size());
+    return all.subList(from, Math.clamp(last - dropped, from, all.size()));
   }
 }
