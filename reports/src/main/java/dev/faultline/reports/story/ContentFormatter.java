@@ -87,6 +87,23 @@ public final class ContentFormatter {
         : text;
   }
 
+  /** Returns whether a record has a short text of its own, such as {@code 1.0} for a version. */
+  static boolean hasShortName(Record record) {
+    String text = record.toString();
+    return text.length() <= MAX_STRING && !text.startsWith(record.getClass().getSimpleName() + "[");
+  }
+
+  /** Formats a value of a node's state, by its own text if it has a short one. */
+  String value(@Nullable Object value) {
+    Object present = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+    return present instanceof Record record
+            && !isRequestId(record)
+            && !isSession(record)
+            && hasShortName(record)
+        ? record.toString()
+        : of(value);
+  }
+
   /** Says why a message was lost, to follow its description. */
   public static String loss(Lost lost) {
     return switch (lost.why()) {

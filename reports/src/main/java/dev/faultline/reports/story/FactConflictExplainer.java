@@ -37,6 +37,7 @@ final class FactConflictExplainer {
   private final Recording recording;
   private final Violation violation;
   private final ViolationSubject subject;
+  private final List<Sighting> evidence;
   private final SortedSet<Long> chain = new TreeSet<>();
   private final SortedSet<Long> events = new TreeSet<>();
 
@@ -45,6 +46,7 @@ final class FactConflictExplainer {
     this.recording = account.recording();
     this.violation = violation;
     this.subject = new ViolationSubject(account, violation);
+    this.evidence = subject.evidence();
   }
 
   Story story() {
@@ -56,9 +58,9 @@ final class FactConflictExplainer {
         new CausalSlice(
             account,
             new Criterion(
-                violation.evidence().stream().map(Sighting::event).toList(),
+                evidence.stream().map(Sighting::event).toList(),
                 about.stream().map(Reported::event).toList(),
-                violation.evidence().stream().map(Sighting::fact).toList(),
+                evidence.stream().map(Sighting::fact).toList(),
                 List.of(),
                 since,
                 violation.time()),
@@ -87,7 +89,7 @@ final class FactConflictExplainer {
       return recording.facts();
     }
     Stream<Reported> older =
-        violation.evidence().stream()
+        evidence.stream()
             .filter(seen -> recording.step(seen.event()).isEmpty())
             .sorted(Comparator.comparingLong(Sighting::event))
             .map(seen -> new Reported(seen.event(), seen.time(), seen.node(), seen.fact()));
@@ -100,7 +102,7 @@ final class FactConflictExplainer {
    * out.
    */
   private void gatherEvents(List<Reported> about) {
-    for (Sighting seen : violation.evidence()) {
+    for (Sighting seen : evidence) {
       chain.addAll(CausalChainWalker.of(recording, seen.event()));
     }
     events.addAll(chain);
@@ -123,7 +125,7 @@ final class FactConflictExplainer {
     about.forEach(
         fact -> builder.fact(fact, subject.value(fact).orElse(""), priority(fact, about)));
     leaders(about).forEach(fact -> builder.fact(fact, Priority.LEADER));
-    violation.evidence().stream()
+    evidence.stream()
         .flatMap(seen -> lieBefore(seen).stream())
         .distinct()
         .forEach(fact -> builder.fact(fact, Priority.CAUSE));

@@ -8,6 +8,7 @@ import dev.faultline.fault.FaultLabels;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.Lie;
 import dev.faultline.recording.Recording.Stop;
+import dev.faultline.reports.DistributionFormatter;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Share;
@@ -80,17 +81,19 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
         : verb(" is", " are") + " already down when a " + fault.kind() + " fault begins";
   }
 
-  /** Says what a network fault does to programs, whose explanations list no lost messages. */
+  /** Says what a network fault changes. */
   private String impairments() {
-    if (!account.hasOpaqueTraffic()
-        || !(account.effect(fault).orElse(null) instanceof Effect.Noise noise)) {
+    if (!(account.effect(fault).orElse(null) instanceof Effect.Noise noise)) {
       return "";
     }
+    String packets = account.hasOpaqueTraffic() ? "datagrams" : "messages";
     List<String> parts =
         Stream.of(
                 noise.loss().map(share -> share + " loss"),
-                noise.duplicate().map(share -> share + " of the datagrams duplicated"),
-                noise.latency().map(latency -> "another latency"))
+                noise.duplicate().map(share -> share + " of the " + packets + " duplicated"),
+                noise.corrupt().map(share -> share + " corrupted"),
+                noise.burst().map(burst -> "bursts of loss"),
+                noise.latency().map(latency -> "latency " + DistributionFormatter.of(latency)))
             .flatMap(Optional::stream)
             .toList();
     return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";

@@ -9,13 +9,13 @@ import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -237,12 +237,39 @@ record HandlerDescriber(
     return clauses;
   }
 
-  Optional<String> change(Change change) {
-    String before = formatter.of(change.before());
-    String after = formatter.of(change.after());
+  /** Describes a change; of a record, only the components that differ, unless all do. */
+  List<String> change(Change change) {
+    List<Change> parts = changedParts(change);
+    if (!parts.isEmpty()) {
+      return parts.stream().flatMap(part -> change(part).stream()).toList();
+    }
+    String before = formatter.value(change.before());
+    String after = formatter.value(change.after());
     return before.equals(after)
-        ? Optional.empty()
-        : Optional.of(change.field() + " " + before + " → " + after);
+        ? List.of()
+        : List.of(change.field() + " " + before + " → " + after);
+  }
+
+  /** Returns nothing for a value that is better shown whole. */
+  private static List<Change> changedParts(Change change) {
+    if (!(change.before() instanceof Record before
+            && change.after() instanceof Record after
+            && before.getClass() == after.getClass())
+        || ContentFormatter.hasShortName(after)
+        || ContentFormatter.isRequestId(after)) {
+      return List.of();
+    }
+    RecordShape shape = RecordShape.of(after.getClass());
+    List<Integer> differing = shape.differing(before, after);
+    return differing.size() == shape.size()
+        ? List.of()
+        : differing.stream()
+            .map(i ->
+                new Change(
+                    change.field() + "." + shape.name(i),
+                    shape.read(before, i),
+                    shape.read(after, i)))
+            .toList();
   }
 
   private List<String> sent(Handler handler) {

@@ -7,6 +7,7 @@ import dev.faultline.recording.Recording;
 import dev.faultline.recording.Recording.Wait;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.MessageFaultDescriber.AffectedMessage;
+import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry.Lost;
 import dev.faultline.values.BinarySearch;
@@ -30,6 +31,9 @@ import java.util.stream.Stream;
 public final class RelevantFaultSelector {
   /** If a fault affected more messages than this, the fault is described instead of each one. */
   private static final int MAX_LISTED_MESSAGES = 3;
+
+  /** In a run with more faults, admin commands before the explained period are left out. */
+  private static final int MAX_FAULTS_FOR_ADMIN_COMMANDS = 5;
 
   private final Account account;
   private final Recording recording;
@@ -61,16 +65,27 @@ public final class RelevantFaultSelector {
             .filter(fault -> fault.from() <= to)
             // A wiped disk is relevant however long ago it happened.
             .filter(fault ->
-                account.minimal() || fault.to() >= from || fault.effectKind() == EffectKind.WIPE)
+                account.minimal()
+                    || fault.to() >= from
+                    || fault.effectKind() == EffectKind.WIPE
+                    || isRareAdminCommand(fault))
             .toList();
     this.faults =
         meanwhile.stream()
-            .filter(fault -> account.minimal() || isRelevant(fault, meanwhile))
+            .filter(fault ->
+                account.minimal() || isRareAdminCommand(fault) || isRelevant(fault, meanwhile))
             .toList();
   }
 
   public List<FaultSpan> faults() {
     return faults;
+  }
+
+  /** An admin command ends at once, but what it has changed stays. */
+  private boolean isRareAdminCommand(FaultSpan fault) {
+    return fault.effectKind().isAdminCommand()
+        && (affectsStoryNode(fault) || nodes.contains(Simulation.ADMINISTRATOR))
+        && account.faults().size() <= MAX_FAULTS_FOR_ADMIN_COMMANDS;
   }
 
   private boolean isRelevant(FaultSpan fault, List<FaultSpan> meanwhile) {

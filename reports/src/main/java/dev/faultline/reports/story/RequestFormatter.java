@@ -8,10 +8,10 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
 /** Formats what a client asks for: {@code put k4 v17}, or {@code order (customer k3, item k8)}. */
-final class RequestFormatter {
+public final class RequestFormatter {
   private RequestFormatter() {}
 
-  static String of(Service service, Record operation) {
+  public static String of(Service service, Record operation) {
     String kind = service.kindOf(operation);
     SequencedMap<String, String> fields = service.fields(operation);
     Map<String, Object> values = service.kind(operation).values(operation);

@@ -2,6 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.check.Claim;
 import dev.faultline.check.Invariant;
+import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.TraceEntry.Reported;
@@ -21,7 +22,7 @@ final class ViolationSubject {
   private static final int MAX_FACTS = 40;
 
   private final Optional<Invariant> rule;
-  private final Violation violation;
+  private final List<Sighting> evidence;
 
   /** What the violation is about: usually one thing, or two, such as an entry and an election. */
   private final List<String> names;
@@ -31,13 +32,21 @@ final class ViolationSubject {
 
   ViolationSubject(Account account, Violation violation) {
     this.rule = account.rule(violation.check());
-    this.violation = violation;
     List<Claim> claims =
         violation.evidence().stream()
             .flatMap(seen -> claim(seen.fact(), seen.node()).stream())
             .toList();
     this.names = claims.stream().map(Claim::subject).distinct().toList();
     this.disputed = claims.stream().map(Claim::value).distinct().toList();
+    this.evidence =
+        claims.isEmpty()
+            ? ConflictingFactFinder.evidence(violation, account.recording().facts())
+            : violation.evidence();
+  }
+
+  /** Returns the conflicting facts, which may be more than the invariant has cited. */
+  List<Sighting> evidence() {
+    return evidence;
   }
 
   /** Returns whether a fact gives a value outside the conflict, such as a third lock holder. */
@@ -100,7 +109,7 @@ final class ViolationSubject {
   }
 
   boolean isEvidence(Reported fact) {
-    return violation.evidence().stream()
+    return evidence.stream()
         .anyMatch(seen ->
             seen.event() == fact.event()
                 && seen.node().equals(fact.node())

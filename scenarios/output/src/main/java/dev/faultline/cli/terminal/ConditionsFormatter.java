@@ -2,11 +2,10 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.network.Geography;
-import dev.faultline.random.Distribution;
+import dev.faultline.reports.DistributionFormatter;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.ShadowedLinks;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.time.Duration;
@@ -106,26 +105,9 @@ public final class ConditionsFormatter {
       added.add("delays of some messages");
     }
     return "one-way latency "
-        + latency(network.latency())
+        + DistributionFormatter.of(network.latency())
         + (added.isEmpty() ? "" : " plus " + String.join(" and ", added))
         + (hasOtherLinks ? ", different on some links" : "");
-  }
-
-  private static String latency(Distribution latency) {
-    return switch (latency) {
-      case Distribution.Constant constant -> time(constant.value());
-      case Distribution.Uniform(DurationRange range) ->
-          time(range.min()) + " to " + time(range.max());
-      case Distribution.Exponential exponential -> time(exponential.mean()) + " on average";
-      case Distribution.Normal normal -> time(normal.mean()) + " on average";
-      case Distribution.Lognormal lognormal ->
-          "p50 " + time(lognormal.median()) + " and p99 " + time(lognormal.p99());
-      case Distribution.Pareto pareto -> time(pareto.least()) + " or more";
-      case Distribution.Empirical(List<Duration> values) ->
-          time(Collections.min(values)) + " to " + time(Collections.max(values));
-      case Distribution.Mixture mixture ->
-          "from " + NumberFormats.count(mixture.components().size(), "distribution");
-    };
   }
 
   private static String time(Duration duration) {
