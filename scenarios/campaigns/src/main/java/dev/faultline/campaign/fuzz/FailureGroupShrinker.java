@@ -31,18 +31,11 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Shrinks the failure groups of a campaign in parallel. Each group gets a short first attempt.
- * Those that were cut short then continue, largest first, while time remains.
+ * Shrinks the failure groups of a campaign in parallel. Each group gets an equal share of the time
+ * for one uninterrupted attempt, as in {@code shrink}, because a pass that is cut short loses its
+ * work. Those that need more then continue, largest first, with the time that the others have left.
  */
 final class FailureGroupShrinker {
-  /**
-   * The run limit of a first attempt, which is enough for most failures. A first attempt also uses
-   * at most a quarter of the runs allowed per failure.
-   */
-  private static final long FIRST_RUNS = 8_000;
-
-  private static final Duration FIRST_TIME = Duration.ofSeconds(15);
-
   /** The least CPU time for which shrinking is started; less would achieve nothing. */
   private static final Duration MIN_TIME = Duration.ofSeconds(1);
 
@@ -107,17 +100,12 @@ final class FailureGroupShrinker {
   private void runFirstAttempts(List<FailureGroup> groups) {
     int affordable = (int) Math.max(1, budget.among(1).dividedBy(MIN_TIME));
     List<FailureGroup> tried = groups.subList(0, Math.min(groups.size(), affordable));
-    Duration time = Collections.min(List.of(FIRST_TIME, budget.among(tried.size())));
-    Shrinker brief =
-        shrinker.with(
-            hasCostlyRuns(groups)
-                ? effortPerFailure.within(
-                    Collections.min(List.of(effortPerFailure.time(), budget.among(tried.size()))))
-                : new Effort(Math.min(FIRST_RUNS, (effortPerFailure.runs() + 3) / 4), time));
+    Duration time = Collections.min(List.of(effortPerFailure.time(), budget.among(tried.size())));
+    Shrinker first = shrinker.with(effortPerFailure.within(time));
     List<Work> work = new ArrayList<>();
     for (FailureGroup group : tried) {
       work.add((simulationListener, progress) ->
-          brief.withListener(simulationListener).shrink(group.smallest().scenario(), progress));
+          first.withListener(simulationListener).shrink(group.smallest().scenario(), progress));
     }
     List<Integer> all = IntStream.range(0, tried.size()).boxed().toList();
     run(all, work, groups);
