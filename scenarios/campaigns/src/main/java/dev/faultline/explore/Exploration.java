@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param unselected the checks of the scenario that the user left out
  * @param excess the assumption of the system about time that the search does not respect
  * @param assumptions what a pass depends on, apart from the bounds
+ * @param omitsAdminCommands whether the scenario lists admin commands, which no search issues
  * @param policy that of the scenario as it is written
  */
 public record Exploration(
@@ -42,6 +43,7 @@ public record Exploration(
     List<String> missedGoals,
     Optional<String> excess,
     List<String> assumptions,
+    boolean omitsAdminCommands,
     DiagnosticPolicy policy) {
   public Verdict verdict() {
     return counterexample.isPresent()

@@ -14,6 +14,7 @@ import dev.faultline.explore.search.SearchLimits;
 import dev.faultline.explore.search.SearchListener;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.explore.search.StateSpace;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -34,6 +35,7 @@ public final class Explorer {
   private final PreparedRun run;
   private final SelectedChecks checks;
   private final boolean omitsOperations;
+  private final boolean omitsAdminCommands;
   private final DiagnosticPolicy policy;
   private final SimulationStartListener watchdog;
 
@@ -63,6 +65,9 @@ public final class Explorer {
     this.watchdog = watchdog;
     this.policy = DiagnosticPolicy.in(scenario.extensions());
     this.bounded = BoundedScenario.of(scenario, protocols, watchdog);
+    this.omitsAdminCommands =
+        scenario.faults().stream()
+            .anyMatch(fault -> EffectKind.of(fault.effect().kind()).isAdminCommand());
     this.omitsOperations = scenario.operations().size() > bounded.scenario().operations().size();
     this.run = bounded.scenario().prepare(protocols);
     Explorability.require(scenario, run, beyondBudget);
@@ -146,6 +151,7 @@ public final class Explorer {
             search,
             checks.invariants().stream().anyMatch(Invariant::judgesRest),
             omitsOperations),
+        omitsAdminCommands,
         policy);
   }
 

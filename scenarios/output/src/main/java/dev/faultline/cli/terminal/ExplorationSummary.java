@@ -84,10 +84,16 @@ public final class ExplorationSummary {
       boolean isComplete = exploration.search().end() == SearchResult.End.EXHAUSTED;
       String extent = isComplete ? "all " + states + " within the bounds" : "the first " + states;
       layout =
-          new SummaryLayout(ink, verdict(), name + ": no violation in " + extent)
+          new SummaryLayout(
+                  ink, verdict(), name + ": " + omission("; ") + "no violation in " + extent)
               .evidence(rows -> coverage(rows, Verbosity.NORMAL));
     }
     return layout.evidence(rows -> scope.ifPresent(model -> DiagnosticPrinter.write(rows, model)));
+  }
+
+  /** Code that only admin commands reach can have a bug that {@code run} finds at once. */
+  private String omission(String separator) {
+    return exploration.omitsAdminCommands() ? "admin commands were not searched" + separator : "";
   }
 
   /** A counterexample's steps are not counted as the depth is, so a violation shows no depth. */
@@ -99,6 +105,7 @@ public final class ExplorationSummary {
             + "  "
             + ink.strong(exploration.scenario().name())
             + "   "
+            + (exploration.counterexample().isEmpty() ? omission(" · ") : "")
             + (search.end() == SearchResult.End.EXHAUSTED ? "all " : "")
             + NumberFormats.count(search.states(), "state")
             + " in "
