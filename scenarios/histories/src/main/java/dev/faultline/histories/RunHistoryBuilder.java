@@ -1,17 +1,14 @@
 package dev.faultline.histories;
 
-import dev.faultline.check.Model;
 import dev.faultline.histories.syntax.ParsedValueHelpers;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.Service;
+import dev.faultline.service.ServiceResultType;
 import dev.faultline.values.NodeId;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a history from the {@code history.jsonl} of a run, which has a line per operation. */
@@ -52,23 +49,12 @@ final class RunHistoryBuilder implements HistoryBuilder {
         HistorySpecification.of(service.model(), service.checkers(), custom)
             .configure(options, model.name());
     resultType =
-        service
-            .resultType()
-            .or(() -> service.model().flatMap(RunHistoryBuilder::resultType))
+        ServiceResultType.of(service)
             .orElseThrow(() ->
                 new IllegalArgumentException(
                     "the service "
                         + service.name()
                         + " must implement resultType() for its results to be read"));
-  }
-
-  /** Returns the type that {@link Model#step} declares for its result, unless it is erased. */
-  private static Optional<Class<?>> resultType(Model<?, ?, ?> model) {
-    return Stream.of(model.getClass().getMethods())
-        .filter(method -> method.getName().equals("step") && method.getParameterCount() == 3)
-        .<Class<?>>map(method -> method.getParameterTypes()[2])
-        .filter(type -> type != Object.class && type != Record.class)
-        .min(Comparator.comparing(Class::getName));
   }
 
   @Override

@@ -2,12 +2,11 @@ package dev.faultline.program.config;
 
 import static dev.faultline.program.config.ConfigValidator.require;
 
-import dev.faultline.check.Model;
 import dev.faultline.program.ClientAdapter;
 import dev.faultline.program.FinalCheck;
 import dev.faultline.service.Service;
+import dev.faultline.service.ServiceResultType;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -97,7 +96,7 @@ public final class ClientAdapterValidator {
             + ", which is not an operation of the service "
             + service.name()
             + "; check workload.service");
-    resultType(service)
+    ServiceResultType.of(service)
         .ifPresent(expected ->
             require(
                 isSubtype(expected, result) || mayInclude(expected, result),
@@ -111,21 +110,6 @@ public final class ClientAdapterValidator {
                     + service.name()
                     + " expects "
                     + expected.getName()));
-  }
-
-  /** Returns the type of the results, if the service or its model declares it. */
-  private static Optional<Class<?>> resultType(Service service) {
-    for (Object parent :
-        service.model().stream()
-            .flatMap(model -> Stream.of(model.getClass().getGenericInterfaces()))
-            .toList()) {
-      if (parent instanceof ParameterizedType model
-          && model.getRawType().equals(Model.class)
-          && model.getActualTypeArguments()[2] instanceof Class<?> result) {
-        return Optional.of(result);
-      }
-    }
-    return service.resultType();
   }
 
   private static boolean isSubtype(Class<?> type, String name) {
