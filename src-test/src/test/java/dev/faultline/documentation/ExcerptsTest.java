@@ -27,6 +27,16 @@ class ExcerptsTest {
         .allSatisfy(block -> assertThat(sources).contains(words(block.text())));
   }
 
+  @Test
+  void theGuideToDirectedTestsShowsCodeThatIsTested() throws IOException {
+    String sources = words(sources(Page.ROOT.resolve("scenarios/junit/src/test"))).replace(" ", "");
+
+    assertThat(Page.read(Page.ROOT.resolve("docs/guides/directed-tests.md")).blocks())
+        .filteredOn(block -> block.language().equals("java"))
+        .isNotEmpty()
+        .allSatisfy(block -> assertThat(sources).contains(words(block.text()).replace(" ", "")));
+  }
+
   @ParameterizedTest
   @CsvSource({"writing-a-protocol.md, single", "replicating-a-protocol.md, replicated"})
   @DisplayName("the tutorial's excerpts are code of the template that it generates")

@@ -6,6 +6,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.schedule.Schedule;
+import dev.faultline.simulation.Prefix;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public final class StoredScenarios {
     return isRegressionTest(scenario)
         ? scenario.edited(draft -> {
           draft.found = Optional.empty();
-          draft.extensions = draft.extensions.without(Schedule.class);
+          draft.extensions = draft.extensions.without(Schedule.class).without(Prefix.class);
         })
         : scenario;
   }

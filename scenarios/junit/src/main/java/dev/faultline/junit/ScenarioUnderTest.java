@@ -24,8 +24,11 @@ record ScenarioUnderTest(
   static ScenarioUnderTest of(Protocol<?> protocol) {
     String system = "duration: 5s\nsystem: { protocol: " + protocol.name() + " }\n";
     String text = system + (protocol.services().isEmpty() ? "" : "workload: {}\n");
-    return new ScenarioUnderTest(
-        including(protocol), (loader, set) -> loader.parse(text, protocol.name(), set));
+    return parsing(including(protocol), text, protocol.name());
+  }
+
+  static ScenarioUnderTest parsing(Protocols protocols, String yaml, String name) {
+    return new ScenarioUnderTest(protocols, (loader, set) -> loader.parse(yaml, name, set));
   }
 
   static ScenarioUnderTest of(Protocol<?> protocol, Path scenario) {

@@ -15,6 +15,11 @@ final class SeedSystemProperties {
     return "-D" + SEED + "=" + seed;
   }
 
+  /** The seed that is being debugged, whose test must run users' code only once. */
+  static Optional<Long> only() {
+    return property(SEED);
+  }
+
   /**
    * The seeds that the properties name.
    *
@@ -22,7 +27,7 @@ final class SeedSystemProperties {
    * @throws IllegalArgumentException if a property is invalid
    */
   static Seeds orElse(Seeds usual) {
-    return property(SEED)
+    return only()
         .map(seed -> new Seeds(seed, 1))
         .or(() -> property(SEEDS).map(count -> new Seeds(usual.first(), count)))
         .orElse(usual);

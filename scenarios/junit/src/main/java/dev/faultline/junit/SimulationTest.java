@@ -22,9 +22,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>System properties: {@code faultline.seed} runs one seed and no other; {@code faultline.seeds}
- * replaces the number of seeds, for a long run at night; {@code faultline.out} is where failures
- * are recorded, below {@code target/faultline} or {@code build/faultline} when it is not set.
+ * <p>System properties: {@code faultline.seed} runs one seed, once and on the test's own thread;
+ * {@code faultline.seeds} replaces the number of seeds, for a long run at night; {@code
+ * faultline.out} is where failures are recorded, below {@code target/faultline} or {@code
+ * build/faultline} when it is not set.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

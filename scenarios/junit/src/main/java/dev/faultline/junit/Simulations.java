@@ -70,6 +70,10 @@ public final class Simulations {
     return of(scenario, Simulations.class.getClassLoader());
   }
 
+  static Simulations of(ScenarioUnderTest subject) {
+    return new Simulations(subject);
+  }
+
   static Simulations of(Path scenario, ClassLoader classes) {
     return new Simulations(ScenarioUnderTest.of(classes, scenario));
   }
@@ -183,7 +187,9 @@ public final class Simulations {
   }
 
   private boolean isDrawn(Scenario scenario) {
-    return swarm || scenario.fuzz().isPresent();
+    return swarm
+        || scenario.fuzz().isPresent()
+        || (scenario.prefix().isPresent() && scenario.found().isEmpty());
   }
 
   /** Only the shrunk scenario's own seed must reach its witness; other seeds run differently. */
@@ -193,9 +199,20 @@ public final class Simulations {
   }
 
   private LongFunction<Scenario> scenarioPerSeed(Scenario scenario) {
-    return isDrawn(scenario)
-        ? new Swarm(subject.protocols()).withHangTimeout(patience).scenarios(scenario)
-        : scenario::withSeed;
+    if (!isDrawn(scenario)) {
+      return scenario::withSeed;
+    }
+    return SeedSystemProperties.only().isPresent()
+        ? seed -> debuggedScenario(scenario, seed)
+        : new Swarm(subject.protocols()).withHangTimeout(patience).scenarios(scenario);
+  }
+
+  private Scenario debuggedScenario(Scenario base, long seed) {
+    Path failure = TestFailureFileWriter.below(folder).folderOf(base, seed);
+    Swarm swarm = new Swarm(subject.protocols()).withoutWatchdog();
+    return DrawnScenarioFile.read(failure, base, subject.protocols())
+        .orElseGet(
+            () -> ThreadNamingTape.named("drawing seed " + seed, () -> swarm.scenario(base, seed)));
   }
 
   /**

@@ -64,11 +64,16 @@ final class TestFailureFileWriter {
   /**
    * Records a run.
    *
+   * @param others adds further files
    * @param recorded receives the contents before they are written
    * @return its folder
    * @throws IOException when it cannot be written
    */
-  Path write(CompletedRun run, Execution execution, Consumer<RunFolder.Contents> recorded)
+  Path write(
+      CompletedRun run,
+      Execution execution,
+      RunFolder.Illustrator others,
+      Consumer<RunFolder.Contents> recorded)
       throws IOException {
     RunFolder folder = new RunFolder(out, run.scenario().name(), run.result().seed());
     String version = Version.current().toString();
@@ -77,7 +82,7 @@ final class TestFailureFileWriter {
         RunRecorder.record(run, execution, false, version, replay, Progress.NONE);
     recorded.accept(contents);
     // Charts would double the time that a failure takes; a replay by `run` draws them.
-    folder.write(contents, place -> {});
+    folder.write(contents, others);
     writeArgumentFile();
     return folder.path();
   }
@@ -112,6 +117,11 @@ final class TestFailureFileWriter {
     files.write(file, found.yaml(), ChecksumComment.SCENARIO);
     writeArgumentFile();
     return file;
+  }
+
+  /** The folder of a seed's failure, which need not exist. */
+  Path folderOf(Scenario scenario, long seed) {
+    return new RunFolder(out, scenario.name(), seed).path();
   }
 
   /** The command that runs the scenario in a folder. */

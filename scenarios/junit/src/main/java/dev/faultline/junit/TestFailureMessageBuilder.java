@@ -8,7 +8,9 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.cli.record.RunFolder;
 import dev.faultline.cli.support.VerbosityOptions;
 import dev.faultline.cli.terminal.ConciseRunSummary;
+import dev.faultline.cli.terminal.FailureSummary;
 import dev.faultline.cli.terminal.Ink;
+import dev.faultline.cli.terminal.MomentFormatter;
 import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.RunSummaryFormatter;
@@ -17,11 +19,16 @@ import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
+import dev.faultline.history.Operation;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.MomentFinder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.values.NodeNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,16 +56,83 @@ final class TestFailureMessageBuilder {
 
   /** Returns the output of {@code faultline run}, and the commands to reproduce it. */
   String of(SeedRun failed) {
-    Execution execution = new Execution(failed.scenario(), protocols, false);
+    return summary(replay(failed.scenario(), failed.result(), remarks(failed)));
+  }
+
+  /** Like {@link #of(SeedRun)}, for a directed test whose steps are the written scenario. */
+  String ofDirected(RunResult result) {
+    return summary(replay(written, result, new Rows(INK)));
+  }
+
+  /**
+   * Returns the evidence and the commands for a directed test that failed without a violation.
+   *
+   * @param awaited the operation that did not succeed, whose steps are then shown
+   */
+  String ofDirected(RunResult result, Optional<Operation> awaited, Rows remarks) {
+    Replay replay = replay(written, result, remarks);
+    Rows steps = new Rows(INK);
+    awaited
+        .flatMap(operation ->
+            replay
+                .account()
+                .map(account ->
+                    new MomentFinder(account, DrawnState.of(account)).ofOperation(operation)))
+        .ifPresent(
+            moment -> MomentFormatter.steps(steps, moment.named(replay.run().names()), false));
+    SummaryLayout commands = replay.next().addTo(new SummaryLayout(INK, "", ""));
+    return (steps.isEmpty() ? "" : steps + "\n") + remarks + commands.tail();
+  }
+
+  String withoutRerun(SeedRun failed) {
+    return withoutRerun(
+        failed.result(), protocols.deploy(failed.scenario().system()).names(), protocols);
+  }
+
+  /** Describes a failure from its result alone, so that a debugger sees only one run. */
+  static String withoutRerun(RunResult result, NodeNames names, Protocols protocols) {
+    SummaryLayout layout =
+        new SummaryLayout(
+                INK,
+                result.verdict().name(),
+                result.violations().stream()
+                    .findFirst()
+                    .map(violation -> FailureSummary.answer(violation, names))
+                    .orElse("the scenario expects another verdict"))
+            .context("seed " + result.seed());
+    if (!result.violations().isEmpty()) {
+      FailureSummary.of(result, names).addTo(layout);
+    }
+    layout.evidence(rows ->
+        rows.line(2, "This seed ran once. Without -Dfaultline.seed, the test also writes a page."));
+    return protocols.secrets().redacted(layout.format(Verbosity.NORMAL));
+  }
+
+  /** A failed run that was repeated and written to its folder. */
+  private record Replay(
+      CompletedRun run, Optional<Account> account, Rows remarks, NextSteps next) {}
+
+  private Replay replay(Scenario scenario, RunResult first, Rows remarks) {
+    return ThreadNamingTape.named(
+        "replay of seed " + first.seed(), () -> record(scenario, first, remarks));
+  }
+
+  private Replay record(Scenario scenario, RunResult first, Rows remarks) {
+    Execution execution = new Execution(scenario, protocols, false);
     CompletedRun run = execution.run(Progress.NONE);
+    if (run.result().fingerprint() != first.fingerprint()) {
+      remarks.row(
+          "differs",
+          "the replay is another run; look for state that outlives a run, such as a static field");
+    }
     AtomicReference<Optional<Account>> account = new AtomicReference<>(Optional.empty());
-    Rows remarks = remarks(failed);
     NextSteps next = new NextSteps(INK);
     try {
       Path folder =
           files.write(
               run,
               execution,
+              place -> DrawnScenarioFile.write(place, written, scenario, protocols),
               contents -> {
                 account.set(contents.page().map(PageRun::account));
                 contents.nondeterminism().ifPresent(words -> remarks.row("differs", words));
@@ -68,14 +142,19 @@ final class TestFailureMessageBuilder {
       remarks.row("files", "cannot be written: " + e);
     }
     next.add("this seed", SeedSystemProperties.option(run.result().seed()));
+    return new Replay(run, Objects.requireNonNull(account.get()), remarks, next);
+  }
+
+  private String summary(Replay replay) {
     if (VerbosityOptions.isVerboseByDefault(System.getenv())) {
-      return RunSummaryFormatter.of(run, INK) + remarks + next.verbose();
+      return RunSummaryFormatter.of(replay.run(), INK) + replay.remarks() + replay.next().verbose();
     }
     SummaryLayout layout =
-        new ConciseRunSummary(run, INK)
-            .withEvidence(() -> Objects.requireNonNull(account.get()))
-            .evidence(rows -> remarks.toString().lines().forEach(line -> rows.line(0, line)));
-    return protocols.secrets().redacted(next.addTo(layout).format(Verbosity.NORMAL));
+        new ConciseRunSummary(replay.run(), INK)
+            .withEvidence(replay::account)
+            .evidence(
+                rows -> replay.remarks().toString().lines().forEach(line -> rows.line(0, line)));
+    return protocols.secrets().redacted(replay.next().addTo(layout).format(Verbosity.NORMAL));
   }
 
   /** Describes and records a hang. */
@@ -119,9 +198,12 @@ final class TestFailureMessageBuilder {
         .problem(folder.resolve(RunFolder.SCENARIO), run.result())
         .ifPresentOrElse(
             problem -> noReplay(problem, remarks),
-            () ->
-                next.replay(files.replay(folder), /* isNeeded= */ true)
-                    .add("shrink", files.shrink(folder)));
+            () -> {
+              next.replay(files.replay(folder), /* isNeeded= */ true);
+              if (!run.result().violations().isEmpty()) {
+                next.add("shrink", files.shrink(folder));
+              }
+            });
   }
 
   private static void noReplay(String problem, Rows rows) {

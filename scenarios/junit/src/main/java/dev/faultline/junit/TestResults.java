@@ -20,6 +20,7 @@ import dev.faultline.cli.UnexpectedExitReporter;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Options;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   private final SeedRunner runner;
   private final TestFailureMessageBuilder text;
   private final TestDiagnostics diagnostics;
+  private final boolean isDebugged = SeedSystemProperties.only().isPresent();
 
   private final List<Long> failed = new ArrayList<>();
   private final SeedOutcomeCounter tally = new SeedOutcomeCounter(List.of());
@@ -101,6 +103,9 @@ final class TestResults extends AbstractSpliterator<TestResult> {
     if (done == seeds.count() || failed.size() == stopAfter) {
       return Optional.empty();
     }
+    if (isDebugged) {
+      return runOnce();
+    }
     Seeds left = new Seeds(seeds.first() + done, seeds.count() - done);
     CampaignSettings settings =
         new CampaignSettings(left, Optional.empty(), 1, OptionalLong.empty(), timeout);
@@ -125,13 +130,29 @@ final class TestResults extends AbstractSpliterator<TestResult> {
     };
   }
 
+  /**
+   * Runs the only seed on the test's own thread, and nothing again, so that breakpoints hit once.
+   */
+  private Optional<TestResult> runOnce() {
+    Scenario scenario = strategy.next(seeds.first()).scenario();
+    SeedRun run;
+    try (ThreadNamingTape threadName = new ThreadNamingTape()) {
+      run = runner.run(scenario, Options.DEFAULT.taping(threadName));
+    }
+    return count(run)
+        ? Optional.of(failure(seeds.first(), text.withoutRerun(run)))
+        : Optional.empty();
+  }
+
   /** Adds a run to the totals of the test, and returns whether it is a test failure. */
   private boolean count(SeedRun run) {
     if (tally.counts().total() == 0) {
       doubtsOfFirst = StoredScenarios.doubts(run);
     }
     tally.add(run);
-    diagnostics.add(run);
+    if (!isDebugged) {
+      diagnostics.add(run);
+    }
     expectsPass = run.scenario().expect() instanceof Expectation.Pass;
     failedRun = failed(run) ? run : null;
     return failedRun != null;
@@ -160,7 +181,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
 
   private TestResult allSeeds() {
     finished = true;
-    if (failed.isEmpty() && tally.counts().total() > 0) {
+    if (failed.isEmpty() && tally.counts().total() > 0 && !isDebugged) {
       diagnostics.addAfter(seeds.first(tally.counts().total()), timeout);
     }
     SimulationReport report = new SimulationReport(tally.counts(), failed, tally.coverage());

@@ -16,6 +16,7 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.schedule.Schedule;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.Prefix;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordExtensions;
 import dev.faultline.workload.Pacing;
@@ -55,6 +56,7 @@ public final class LanguageExtensions {
         new LanguageExtensions(List.of(), List.of(), List.of())
             .withSection(SloSectionValidator.KEY, ServiceLevelObjective.class)
             .withSection(Pacing.KEY, Pacing.class)
+            .withSection(Prefix.KEY, Prefix.class)
             .withSection(
                 DiagnosticPolicy.KEY,
                 DiagnosticPolicy.class,

@@ -8,6 +8,7 @@ import dev.faultline.random.Chance;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.schedule.Schedule;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Prefix;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings.Bounds;
@@ -211,6 +212,12 @@ public record Scenario(
   @API(status = API.Status.INTERNAL)
   public Optional<Schedule> schedule() {
     return extensions().get(Schedule.class);
+  }
+
+  /** Returns the section {@code prefix}. */
+  @API(status = API.Status.INTERNAL)
+  public Optional<Prefix> prefix() {
+    return extensions().get(Prefix.class);
   }
 
   /** Returns a copy without the section {@code explore}, which only that command reads. */

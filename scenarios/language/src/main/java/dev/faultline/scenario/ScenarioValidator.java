@@ -111,6 +111,11 @@ public final class ScenarioValidator {
     return accepts(base) ? this::accepts : variant -> true;
   }
 
+  /** Like {@link #problem}, with the tolerance of {@link #forVariantsOf}. */
+  public Optional<String> problemOfVariant(Scenario base, Scenario variant) {
+    return problem(variant).filter(problem -> !problem.equals(INEXPRESSIBLE) || accepts(base));
+  }
+
   /** Returns why the scenario is not {@linkplain #accepts(Scenario) accepted}, in one line. */
   public Optional<String> problem(Scenario scenario) {
     Scenario checked =

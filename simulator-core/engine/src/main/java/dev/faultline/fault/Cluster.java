@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,6 +62,8 @@ public final class Cluster {
   private @Nullable Set<NodeId> nonLeaders;
 
   private long leaderships;
+  private @Nullable NodeId latestLeader;
+  private long latestLeaderIncarnation;
 
   /** Nodes with the same role, of which {@code core} must be up for the system to make progress. */
   record Group(List<NodeId> nodes, int core) {}
@@ -377,7 +380,24 @@ public final class Cluster {
     return nonLeaders != null && lead(node);
   }
 
+  void steppedDown(NodeId node) {
+    if (node.equals(latestLeader)) {
+      latestLeader = null;
+    }
+  }
+
+  /** Unlike {@link #leader}, it is empty once the latest leader has stepped down or restarted. */
+  public Optional<NodeId> currentLeader() {
+    return Optional.ofNullable(latestLeader)
+        .map(byName::get)
+        .filter(machine -> machine.isUp() && machine.incarnation() == latestLeaderIncarnation)
+        .map(Machine::id);
+  }
+
   private boolean lead(NodeId node) {
+    Machine<?> machine = byName.get(node);
+    latestLeader = node;
+    latestLeaderIncarnation = machine == null ? 0 : machine.incarnation();
     leaders.remove(node);
     return leaders.add(node);
   }

@@ -72,7 +72,7 @@ public enum EffectKind {
     return category() == Category.OUTAGE;
   }
 
-  boolean isAdminCommand() {
+  public boolean isAdminCommand() {
     return category() == Category.ADMIN_COMMAND;
   }
 

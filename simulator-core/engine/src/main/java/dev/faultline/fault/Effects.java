@@ -1,6 +1,7 @@
 package dev.faultline.fault;
 
 import dev.faultline.engine.Engine;
+import dev.faultline.network.LinkFilter;
 import dev.faultline.network.Network;
 import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
@@ -272,6 +273,16 @@ final class Effects {
     TrackedLinkFilter links = new TrackedLinkFilter(filters.oneWay(from, to));
     network.clog(links);
     return undo(cause -> network.unclog(links), links::skipped);
+  }
+
+  Undo clog(MessageClog fault) {
+    LinkFilter links = filters.oneWay(fault.from(), fault.to());
+    BooleanSupplier hasHeld = network.clog(links, fault.message());
+    String idle =
+        network.isTcp()
+            ? "a TCP connection can be clogged only as a whole"
+            : "no matching message arrived";
+    return undo(cause -> network.unclog(links), () -> hasHeld.getAsBoolean() ? "" : idle);
   }
 
   static Undo undo(LongConsumer end, Supplier<String> skipped) {

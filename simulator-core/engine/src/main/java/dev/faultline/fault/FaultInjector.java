@@ -281,6 +281,16 @@ public final class FaultInjector {
     return () -> scheduled.set(index, until.apply(engine.now()));
   }
 
+  /** Ends a fault without a duration at a later time, as if it had been planned to end then. */
+  public void planEnd(String id, long time) {
+    engine.scheduleFaultEnd(
+        time,
+        due ->
+            List.copyOf(active).stream()
+                .filter(each -> each.span.id().equals(id))
+                .forEach(this::finish));
+  }
+
   /** Injects a fault now. For tests and debuggers; scheduled faults begin by themselves. */
   public void apply(FaultAction action) {
     begin(action, 0, null);
@@ -494,8 +504,11 @@ public final class FaultInjector {
     } else if (fact instanceof Appointment && cluster.appointed(node)) {
       beginAwaitingLeader(now);
     }
-    if (fact instanceof Following && leaders.isLeader(node)) {
-      leaders.stepsDown(node, now);
+    if (fact instanceof Following) {
+      cluster.steppedDown(node);
+      if (leaders.isLeader(node)) {
+        leaders.stepsDown(node, now);
+      }
     }
     triggers.on(fact, node, now);
     if (gatedRestarts != null) {

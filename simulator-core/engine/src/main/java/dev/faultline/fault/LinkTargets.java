@@ -63,6 +63,7 @@ public record LinkTargets(List<Target> targets) {
     return switch (CustomFaultEffect.unwrap(effect)) {
       case Effect.Partition(Cut.OneWay cut) -> Optional.of(new Ends(cut.from(), cut.to()));
       case Effect.Clog clog -> Optional.of(new Ends(clog.from(), clog.to()));
+      case MessageClog clog -> Optional.of(new Ends(clog.from(), clog.to()));
       case Effect.Noise noise -> Optional.of(new Ends(noise.from(), noise.to()));
       case Effect.MessageFault fault -> Optional.of(new Ends(fault.from(), fault.to()));
       default -> Optional.empty();
@@ -93,7 +94,7 @@ public record LinkTargets(List<Target> targets) {
    * @return empty if no link remains
    */
   static Optional<Effect> withEnds(Effect effect, Function<Ends, Optional<Ends>> change) {
-    return switch (effect) {
+    return switch (CustomFaultEffect.unwrap(effect)) {
       case Effect.Partition(Cut.OneWay cut) ->
           change
               .apply(new Ends(cut.from(), cut.to()))
@@ -103,6 +104,10 @@ public record LinkTargets(List<Target> targets) {
           change
               .apply(new Ends(clog.from(), clog.to()))
               .map(ends -> new Effect.Clog(ends.from, ends.to));
+      case MessageClog clog ->
+          change
+              .apply(new Ends(clog.from(), clog.to()))
+              .map(ends -> new MessageClog(ends.from, ends.to, clog.message()).asEffect());
       case Effect.Noise noise ->
           change
               .apply(new Ends(noise.from(), noise.to()))

@@ -4,12 +4,33 @@ import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The active link faults: cuts drop messages, and clogs hold messages back until they end. */
 final class BlockedLinks {
-  private record Clog(LinkFilter links, List<Event> held) {
-    Clog(LinkFilter links) {
-      this(links, new ArrayList<>());
+  /**
+   * @param type the only type of message that it holds; null for all
+   */
+  private record Clog(LinkFilter links, @Nullable String type, List<Event> held) {
+    Clog(LinkFilter links, @Nullable String type) {
+      this(links, type, new ArrayList<>());
+    }
+
+    boolean blocks(Endpoint from, Endpoint to) {
+      return type == null && links.covers(from, to);
+    }
+
+    boolean holds(Event message, Endpoint from, Endpoint to) {
+      return links.covers(from, to)
+          && (type == null
+              || (message.subject != null
+                  && type.equals(NamedMessage.typeNameOf(message.subject))));
+    }
+
+    boolean holdsAny(Endpoint from, Endpoint to) {
+      return held.stream()
+          .anyMatch(each -> each.destination == to && Network.origin(each).equals(from.id()));
     }
   }
 
@@ -30,7 +51,14 @@ final class BlockedLinks {
   }
 
   void clog(LinkFilter links) {
-    clogs.add(new Clog(links));
+    clogs.add(new Clog(links, null));
+  }
+
+  /** Clogs links for one type of message; the result tells whether it has held one. */
+  BooleanSupplier clog(LinkFilter links, String type) {
+    Clog clog = new Clog(links, type);
+    clogs.add(clog);
+    return () -> !clog.held().isEmpty();
   }
 
   /** Ends the clog that was started with this filter, and returns whether there was one. */
@@ -48,7 +76,8 @@ final class BlockedLinks {
   void narrowTo(LinkFilter links) {
     cuts.replaceAll(cut -> (a, b) -> cut.covers(a, b) && links.covers(a, b));
     clogs.forEach(this::release);
-    clogs.replaceAll(clog -> new Clog((a, b) -> clog.links().covers(a, b) && links.covers(a, b)));
+    clogs.replaceAll(
+        clog -> new Clog((a, b) -> clog.links().covers(a, b) && links.covers(a, b), clog.type()));
   }
 
   /** Redelivers a clog's messages; those whose link is still clogged are held again on arrival. */
@@ -73,19 +102,28 @@ final class BlockedLinks {
 
   boolean isOpen(Endpoint from, Endpoint to) {
     return !isCut(from, to)
-        && (clogs.isEmpty() || clogs.stream().noneMatch(clog -> clog.links().covers(from, to)));
+        && (clogs.isEmpty() || clogs.stream().noneMatch(clog -> clog.blocks(from, to)));
   }
 
   /** Holds a message in the first clog that covers its link, and returns whether there is one. */
-  boolean hold(Event message, Endpoint from, Endpoint to) {
+  boolean hold(Event message, Endpoint from, Endpoint to, boolean isFifo) {
+    Clog first = null;
     for (int i = 0; i < clogs.size(); i++) {
-      if (clogs.get(i).links().covers(from, to)) {
-        clogs.get(i).held().add(message);
-        message.keep();
-        return true;
+      Clog clog = clogs.get(i);
+      // On a fifo link, a message must wait in the same clog as those before it.
+      if (isFifo && clog.type() != null && clog.holdsAny(from, to)) {
+        first = clog;
+        break;
+      }
+      if (first == null && clog.holds(message, from, to)) {
+        first = clog;
       }
     }
-    return false;
+    if (first != null) {
+      first.held().add(message);
+      message.keep();
+    }
+    return first != null;
   }
 
   List<Event> heldMessages() {

@@ -119,13 +119,12 @@ final class MessageDelivery implements Receiver {
       undelivered(event, "cut");
       return true;
     }
-    if (blocked.hold(event, from, to)) {
+    boolean isFifo = anyFifo && network.route(from, to).link().fifo;
+    if (blocked.hold(event, from, to, isFifo)) {
       network.held(event.number, Tape.CLOGGED);
       return true;
     }
-    if (anyFifo
-        && event.life != Network.incarnationSum(from, to)
-        && network.route(from, to).link().fifo) {
+    if (isFifo && event.life != Network.incarnationSum(from, to)) {
       undelivered(event, "disconnected");
       return true;
     }

@@ -729,6 +729,16 @@ public final class Network implements Receiver {
     obstructionsChanged();
   }
 
+  /**
+   * Like {@link #clog(LinkFilter)} for one type of message, outside TCP connections. The result
+   * tells whether it has held one.
+   */
+  public BooleanSupplier clog(LinkFilter links, String type) {
+    BooleanSupplier hasHeld = blocked.clog(links, type);
+    obstructionsChanged();
+    return hasHeld;
+  }
+
   /** Ends a clog. Its messages are delivered in order, before any others that arrive now. */
   public void unclog(LinkFilter links) {
     if (blocked.unclog(links)) {

@@ -138,9 +138,7 @@ final class SimulationAssembler {
     Choices choices =
         EventFork.apply(
             EventFork.in(settings.chance()),
-            options
-                .choices()
-                .orElseGet(() -> settings.chance().choices(settings.seed(), settings.duration())),
+            options.choices().orElseGet(() -> Prefix.choices(settings, engine::now)),
             this::drawingEvent);
     Ordinals ordinals = new Ordinals();
     NetworkSettings links =

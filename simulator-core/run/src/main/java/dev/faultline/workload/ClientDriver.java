@@ -215,6 +215,21 @@ final class ClientDriver {
     if (!source.isClosedLoop()) {
       scheduleNext(0);
     }
+    startOrQueue(due, event);
+  }
+
+  /** Adds an explicit operation, which starts as if it had been listed. */
+  void plan(PlannedOperation planned) {
+    engine.scheduleOperation(
+        planned.at().toNanos(),
+        index,
+        event -> {
+          ledger.scheduled(engine.now(), machine.id(), planned.operation());
+          startOrQueue(new Scheduled(engine.now(), planned.operation()), event);
+        });
+  }
+
+  private void startOrQueue(Scheduled due, Event event) {
     if (hasCapacity() && !starting && queue.isEmpty()) {
       start(due, event);
     } else {

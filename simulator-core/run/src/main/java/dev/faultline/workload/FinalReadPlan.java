@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Chooses the reads that show whether the replicas of a quiescent system agree. */
-final class FinalReadPlan {
+public final class FinalReadPlan {
   /** Every client reads every key, unless that takes more reads than this. */
   private static final int MAX_READS = 1_000;
 
@@ -21,7 +21,7 @@ final class FinalReadPlan {
   private FinalReadPlan() {}
 
   /** Returns the reads of each client, which together cover all keys that may have been written. */
-  static List<List<Record>> of(Service service, List<Operation> history, int clients) {
+  public static List<List<Record>> of(Service service, List<Operation> history, int clients) {
     List<Record> reads =
         service.kinds().stream()
             .filter(Service.Kind::readsOnly)

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Accounts for each scheduled operation with exactly one {@link LedgerEntry}, kept or counted. */
@@ -37,6 +38,7 @@ public final class Ledger {
   private long scheduledInFaultPhase;
 
   private boolean anySucceeded;
+  private @Nullable Consumer<Operation> listener;
 
   /**
    * Creates a ledger for a run without faults.
@@ -189,6 +191,14 @@ public final class Ledger {
     if (counter != null) {
       counter.ended(entry, started, labels);
     }
+    if (listener != null) {
+      listener.accept(operation);
+    }
+  }
+
+  /** Passes each operation to a listener when it ends. */
+  public void onEnd(Consumer<Operation> listener) {
+    this.listener = listener;
   }
 
   /**

@@ -165,6 +165,11 @@ public final class Workload {
     drivers.forEach(ClientDriver::begin);
   }
 
+  /** Adds an explicit operation to a run that has begun. */
+  public void plan(PlannedOperation operation) {
+    driver(operation.client()).plan(operation);
+  }
+
   /** Makes a client start an operation now, in place of {@link #begin}. It has no timeout. */
   public void invokeNow(NodeId client, Record operation) {
     driver(client).invokeNow(operation);

@@ -54,6 +54,11 @@ public final class SeedRunner {
 
   /** Runs a scenario to its end, and passes every fact to the given observers too. */
   public SeedRun run(Scenario scenario, FactObserver... observers) {
+    return run(scenario, Options.DEFAULT, observers);
+  }
+
+  /** Like {@link #run(Scenario, FactObserver...)}, with options such as a tape. */
+  public SeedRun run(Scenario scenario, Options options, FactObserver... observers) {
     SimulationFactory setup = new SimulationFactory(scenario, protocols, listener);
     Census census = new Census(setup.prepared().deployment().sometimes());
     List<FactObserver> all = new ArrayList<>(List.of(observers));
@@ -61,6 +66,6 @@ public final class SeedRunner {
     if (scenario.system().hasExternalProcesses()) {
       all.add(new CodeProfiler(census.code()));
     }
-    return new SeedRun(scenario, setup.start(Options.DEFAULT, all).run(), census);
+    return new SeedRun(scenario, setup.start(options, all).run(), census);
   }
 }

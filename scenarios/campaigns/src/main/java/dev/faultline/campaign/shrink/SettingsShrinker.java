@@ -4,6 +4,7 @@ import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Prefix;
 import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,7 @@ final class SettingsShrinker {
           draft.clocks = defaults.clocks();
           draft.measure = Optional.empty();
           draft.chance = Optional.empty();
+          draft.extensions = draft.extensions.without(Prefix.class);
           draft.bounds = defaults.bounds();
           draft.system =
               draft.system.withConfig(defaults.system().config()).withServiceTime(Optional.empty());
@@ -68,6 +70,8 @@ final class SettingsShrinker {
       simpler.add(section.set().apply(scenario, section.get().apply(defaults)));
     }
     simpler.add(scenario.edited(draft -> draft.chance = Optional.empty()));
+    simpler.add(
+        scenario.edited(draft -> draft.extensions = draft.extensions.without(Prefix.class)));
     simpler.add(scenario.edited(draft -> draft.bounds = defaults.bounds()));
     simpler.add(scenario.edited(draft -> draft.measure = Optional.empty()));
     simpler.add(withoutServiceTime(scenario));

@@ -25,6 +25,9 @@ public final class BaseScenarioSeedSelector {
 
   /** Returns whether the scenario has faults or a workload that drawn scenarios would replace. */
   public static boolean applies(Scenario base) {
+    if (Continuations.applyTo(base)) {
+      return false;
+    }
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base);
     return (!base.faults().isEmpty() && !pinned.includes(Kept.FAULTS))
         || (base.workload().isPresent() && !pinned.includes(Kept.WORKLOAD));

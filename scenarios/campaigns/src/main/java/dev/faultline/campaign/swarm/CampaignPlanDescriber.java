@@ -7,6 +7,8 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.Prefix;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,7 +44,8 @@ public final class CampaignPlanDescriber {
     if (share > 0) {
       plan.put("stated faults", describeStatedFaults(pinned, share));
     }
-    List<String> kept = sections(pinned, true);
+    List<String> kept = new ArrayList<>(sections(pinned, true));
+    pinned.base().prefix().ifPresent(prefix -> kept.addFirst(describe(prefix)));
     if (!kept.isEmpty()) {
       plan.put("kept", String.join(", ", kept));
     }
@@ -62,6 +65,10 @@ public final class CampaignPlanDescriber {
   public static Optional<String> variedParts(Map<String, String> plan) {
     return Optional.ofNullable(plan.get(DRAWN))
         .map(parts -> parts.replace(OF_OTHER_SEEDS, " (see fuzz.keep)"));
+  }
+
+  private static String describe(Prefix prefix) {
+    return "the run up to " + NumberFormats.moment(prefix.until().toNanos());
   }
 
   private static String ownParts(Scenario base) {
@@ -127,6 +134,7 @@ public final class CampaignPlanDescriber {
       return "only the seed";
     }
     return String.join(", ", parts)
+        + base.prefix().map(prefix -> ", after " + describe(prefix)).orElse("")
         + (BaseScenarioSeedSelector.applies(base) ? OF_OTHER_SEEDS : "");
   }
 

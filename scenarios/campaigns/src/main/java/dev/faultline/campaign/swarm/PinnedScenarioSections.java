@@ -31,15 +31,18 @@ public record PinnedScenarioSections(
   }
 
   static PinnedScenarioSections of(Scenario base) {
-    return new PinnedScenarioSections(
-        base, base.fuzz().map(fuzz -> fuzz.keep()).orElse(List.of()), Optional.empty());
+    List<Kept> listed = base.fuzz().map(fuzz -> fuzz.keep()).orElse(List.of());
+    return Continuations.applyTo(base)
+        ? Continuations.pin(base, listed)
+        : new PinnedScenarioSections(base, listed, Optional.empty());
   }
 
   /** Also keeps the sections that the scenario's family keeps. */
   static PinnedScenarioSections of(Scenario written, Protocols protocols) {
     Scenario base = StoredScenarios.forOtherSeeds(written.withoutExploreSection());
     Optional<ScenarioGeneratorPlugin> generator = ScenarioGeneratorPlugin.of(base, protocols);
-    PinnedScenarioSections listed = new PinnedScenarioSections(base, of(base).listed(), generator);
+    PinnedScenarioSections own = of(base);
+    PinnedScenarioSections listed = new PinnedScenarioSections(own.base, own.listed, generator);
     return generator.map(family -> family.pin(listed)).orElse(listed);
   }
 
@@ -152,7 +155,8 @@ public record PinnedScenarioSections(
   }
 
   public boolean clients() {
-    return base.workload().isPresent() && (includes(Kept.FAULTS) || links());
+    return base.workload().isPresent()
+        && (includes(Kept.FAULTS) || links() || base.prefix().isPresent());
   }
 
   public boolean duration() {

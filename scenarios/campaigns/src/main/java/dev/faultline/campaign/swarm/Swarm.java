@@ -122,6 +122,9 @@ public final class Swarm {
   /** Returns the {@link #scenario} of each seed, and analyzes the base only once. */
   public LongFunction<Scenario> scenarios(Scenario base) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
+    if (simulates && Continuations.applyTo(base)) {
+      return new Continuations(base, scenarios(pinned, this::draw), protocols, probes);
+    }
     if (!simulates || !pinned.hasLearningGenerator()) {
       return scenarios(pinned, this::draw);
     }
@@ -152,7 +155,9 @@ public final class Swarm {
 
   /** Returns the scenario of each seed unless it is drawn again, without simulating its start. */
   public LongFunction<Scenario> firstDraws(Scenario base) {
-    return scenarios(PinnedScenarioSections.of(base, protocols), this::firstDraw);
+    return Continuations.applyTo(base)
+        ? scenarios(base)
+        : scenarios(PinnedScenarioSections.of(base, protocols), this::firstDraw);
   }
 
   private LongFunction<Scenario> scenarios(

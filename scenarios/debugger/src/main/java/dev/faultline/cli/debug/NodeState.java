@@ -14,25 +14,28 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of a node's view as ordered field names and values. */
-record NodeState(boolean isDown, Map<String, String> parts) {
-  static NodeState of(NodeId node, Simulation run) {
+public record NodeState(boolean isDown, Map<String, String> parts) {
+  public static NodeState of(NodeId node, Simulation run) {
     Map<String, String> parts = new LinkedHashMap<>();
     Optional<Record> view = run.view(node);
-    view.ifPresent(present -> add(present, parts));
+    view.ifPresent(
+        present -> fields(present).forEach((name, part) -> parts.put(name, value(part))));
     return new NodeState(view.isEmpty(), parts);
   }
 
-  /** Adds the fields of a view, flattening nested views. */
-  private static void add(Record view, Map<String, String> parts) {
+  /** Returns the fields of a view in order, flattening nested views. */
+  public static Map<String, @Nullable Object> fields(Record view) {
+    Map<String, @Nullable Object> parts = new LinkedHashMap<>();
     RecordShape shape = RecordShape.of(view.getClass());
     for (int i = 0; i < shape.size(); i++) {
       Object part = shape.read(view, i);
       if (part instanceof Record inner && NodeStateViewDetector.isView(inner)) {
-        add(inner, parts);
+        parts.putAll(fields(inner));
       } else {
-        parts.put(shape.name(i), value(part));
+        parts.put(shape.name(i), part);
       }
     }
+    return parts;
   }
 
   private static String value(@Nullable Object value) {
@@ -42,7 +45,7 @@ record NodeState(boolean isDown, Map<String, String> parts) {
   }
 
   /** Returns the fields that are equal on all running nodes, if at least two are running. */
-  static Map<String, String> common(Collection<NodeState> states) {
+  public static Map<String, String> common(Collection<NodeState> states) {
     List<NodeState> full = states.stream().filter(state -> !state.isDown).toList();
     Map<String, String> common = new LinkedHashMap<>();
     if (full.size() > 1) {
@@ -53,7 +56,7 @@ record NodeState(boolean isDown, Map<String, String> parts) {
   }
 
   /** Formats the fields on one line, omitting those that are shown elsewhere. */
-  String without(Map<String, String> shown) {
+  public String without(Map<String, String> shown) {
     Map<String, String> own = new LinkedHashMap<>(parts);
     own.entrySet().removeAll(shown.entrySet());
     if (parts.isEmpty()) {

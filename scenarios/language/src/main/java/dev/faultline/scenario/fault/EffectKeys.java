@@ -10,6 +10,7 @@ import dev.faultline.fault.Effect.FailSyncs;
 import dev.faultline.fault.Effect.FullDisk;
 import dev.faultline.fault.Effect.Noise;
 import dev.faultline.fault.Effect.SlowDisk;
+import dev.faultline.fault.MessageClog;
 import dev.faultline.fault.SlowSyncs;
 import dev.faultline.fault.Target;
 import dev.faultline.network.BurstLoss;
@@ -121,16 +122,24 @@ final class EffectKeys {
   }
 
   record ClogKeys(
-      @About("The senders whose messages are held back: nodes, or a target such as leader.")
+      @About(
+              "The senders whose messages are held back: nodes, or a target such as leader; all if omitted.")
           List<NodeId> from,
-      @About("The receivers whose messages are held back: nodes, or a target such as leader.")
-          List<NodeId> to) {
-    static ClogKeys of(Clog effect) {
-      return new ClogKeys(effect.from(), effect.to());
+      @About(
+              "The receivers whose messages are held back: nodes, or a target such as leader; all if omitted.")
+          List<NodeId> to,
+      @About("The only type of message that is held back; all if omitted.")
+          Optional<String> message) {
+    static ClogKeys of(Effect effect) {
+      return CustomFaultEffect.unwrap(effect) instanceof MessageClog clog
+          ? new ClogKeys(clog.from(), clog.to(), Optional.of(clog.message()))
+          : new ClogKeys(((Clog) effect).from(), ((Clog) effect).to(), Optional.empty());
     }
 
-    Clog effect() {
-      return new Clog(from, to);
+    Effect effect() {
+      return message
+          .map(type -> new MessageClog(from, to, type).asEffect())
+          .orElseGet(() -> new Clog(from, to));
     }
   }
 

@@ -126,7 +126,7 @@ public final class MomentFormatter {
   }
 
   /** Adds the numbered steps of a moment, with the fields of their messages if {@code isFull}. */
-  private static void steps(Rows rows, Moment moment, boolean isFull) {
+  public static void steps(Rows rows, Moment moment, boolean isFull) {
     List<Story.Step> steps = moment.story().steps();
     int timeWidth = width(steps, step -> NumberFormats.moment(step.time()));
     int digits = Integer.toString(steps.size()).length();
