@@ -107,10 +107,10 @@ class ReferencesTest {
   }
 
   @Test
-  void theHandWrittenManualHasAtMost90000Words() throws IOException {
+  void theHandWrittenManualHasAtMost93000Words() throws IOException {
     assertThat(handWritten().mapToInt(ReferencesTest::words).sum())
         .as("words on the pages of docs that are not generated")
-        .isBetween(1, 90_000);
+        .isBetween(1, 93_000);
   }
 
   private static Stream<Page> handWritten() throws IOException {

@@ -14,12 +14,14 @@ import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.Story;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.stateview.ShapeChange;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -117,37 +119,41 @@ class UsersViolationsTest {
       return new Cluster(
           new DeploymentSpec<Tick>(name())
               .role("servers", nodes, 0, Server::new)
-              .invariants(() -> new AppliedOnce().invariants()));
+              .invariants(() -> new AppliedOnce().invariants())
+              .drawsLatest(Applied.class));
     }
   }
 
-  private static String steps(Protocols protocols, String yaml) {
+  private static Account run(Protocols protocols, String yaml) {
     Scenario scenario = new ScenarioLoader(protocols).parse(yaml, "test", List.of());
-    Account account = new Execution(scenario, protocols, false).record(Progress.NONE).account();
+    return new Execution(scenario, protocols, false).record(Progress.NONE).account();
+  }
+
+  private static String steps(Account account) {
     return ExplanationBuilder.of(account).steps().stream()
         .map(Story.Step::text)
         .collect(Collectors.joining("\n"));
   }
 
-  private final String store =
-      steps(
+  private final Account store =
+      run(
           Protocols.of(List.of(new Store())),
           "duration: 2s\nsystem: { protocol: store, nodes: 1 }");
 
   @Test
   void bothSidesOfAConflictAreShownAlthoughTheInvariantCitesOne() {
-    assertThat(store).containsSubsequence("r3", "version 3", "r3", "version 100");
+    assertThat(steps(store)).containsSubsequence("r3", "version 3", "r3", "version 100");
   }
 
   @Test
   void aChangeNamesOnlyTheFieldThatChangedInItsOwnWords() {
-    assertThat(store).contains("entry.lastWritten 1.99 → 1.100").doesNotContain("lastRead");
+    assertThat(steps(store)).contains("entry.lastWritten 1.99 → 1.100").doesNotContain("lastRead");
   }
 
   @Test
   void anEarlierAdminCommandAndTheSettingsOfANetworkFaultAreShown() {
-    String steps =
-        steps(
+    Account raft =
+        run(
             Protocols.installed(),
             """
             duration: 6s
@@ -159,6 +165,14 @@ class UsersViolationsTest {
               - { at: 1s, network: { loss: 20% } }
             """);
 
-    assertThat(steps).contains("Admin command: add n4", "network all → all (20% loss)");
+    assertThat(steps(raft)).contains("Admin command: add n4", "network all → all (20% loss)");
+  }
+
+  @Test
+  void theLatestFactOfEachNodeIsDrawn() {
+    assertThat(DrawnState.of(store).drawing().changes())
+        .extracting(ShapeChange::text)
+        .startsWith(new Applied("r1", 1).inWords())
+        .endsWith(new Applied("r3", 100).inWords());
   }
 }

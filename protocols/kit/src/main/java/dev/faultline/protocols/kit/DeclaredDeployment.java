@@ -13,11 +13,13 @@ import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.stateview.StateView;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -140,5 +142,15 @@ public interface DeclaredDeployment<M> extends Deployment<M>, ConsistencyGuarant
   @Override
   default Recovery recovery() {
     return spec().recovery.get();
+  }
+
+  @Override
+  default <T> Optional<T> capability(Class<T> type) {
+    return Deployment.super
+        .capability(type)
+        .or(() ->
+            type == StateView.Provider.class && !spec().drawn.isEmpty()
+                ? Optional.of(type.cast(new LatestFactsTable(spec().drawn)))
+                : Optional.empty());
   }
 }

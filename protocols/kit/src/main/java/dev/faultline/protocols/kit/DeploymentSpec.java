@@ -40,6 +40,7 @@ public final class DeploymentSpec<M> {
   final List<ServerRole<M>> roles = new ArrayList<>();
   final List<Supplier<List<Invariant>>> invariants = new ArrayList<>();
   final List<Supplier<Sometimes>> goals = new ArrayList<>();
+  final List<Class<? extends Fact>> drawn = new ArrayList<>();
   final List<Timeout> timeouts = new ArrayList<>();
   final List<NodeId> standalone = new ArrayList<>();
   @Nullable Function<Context<M>, Client<M, ?, ?>> client;
@@ -131,6 +132,15 @@ public final class DeploymentSpec<M> {
   /** Adds invariants. They have state, so the supplier must create new ones on every call. */
   public DeploymentSpec<M> invariants(Supplier<List<Invariant>> factory) {
     invariants.add(factory);
+    return this;
+  }
+
+  /**
+   * Draws a table on the report page, with each node's latest fact of this class in its own words.
+   * For other shapes, let the deployment implement {@link StateView.Provider} instead.
+   */
+  public DeploymentSpec<M> drawsLatest(Class<? extends Fact> fact) {
+    drawn.add(fact);
     return this;
   }
 
