@@ -68,7 +68,7 @@ test('the report follows an edit, and keeps its scroll position and selection', 
     await page.getByRole('button', { name: 'Everything' }).click();
     await page.locator('#events input[type=search]').fill('vote');
     await page.locator('#events .rows [role=option]').nth(3).click();
-    await page.getByRole('button', { name: 'Show less time' }).first().click();
+    await page.getByRole('button', { name: 'Zoom in' }).click();
     const range = () => page.locator('.everything canvas').getAttribute('aria-label');
     await page.evaluate(() => scrollTo(0, 900));
     const [time, zoom] = [await selectedTime(page), await range()];
@@ -104,18 +104,18 @@ test('an error appears as text beside the earlier result, and so does the end of
 
 test('a comparison keeps the run that was chosen', () =>
   watching('compare', ['--with', 'network.loss=1%'], async ({ page, rerun }) => {
-    await page.getByLabel('Which run').selectOption({ index: 1 });
+    await page.locator('.run-table .open').last().click();
     await rerun(SLOWER);
 
     assert.equal(await page.getByLabel('Which run').inputValue(), '1');
   }));
 
-test('a sweep shows its summary and its charts', () =>
+test('a sweep shows its conclusion and its charts', () =>
   watching('sweep', ['--vary', 'workload.rate=10/s,20/s'], async ({ page, rerun }) => {
     const printed = await rerun(SLOWER);
 
-    const summary = printed.slice(0, printed.indexOf('  changed')).trim();
-    assert.match(summary, /^DONE/);
-    assert.ok((await page.locator('.watch-output pre').innerText()).includes(summary));
+    const words = (text: string) => text.replace(/\s+/g, ' ');
+    const conclusion = await page.locator('.campaign h1').innerText();
+    assert.ok(words(printed).startsWith(`DONE ${words(conclusion)}`), `${conclusion}\n${printed}`);
     await page.waitForFunction(() => document.images[0]?.naturalWidth > 0);
   }));

@@ -58,6 +58,7 @@ class LinkTargetsTest {
   @ValueSource(
       strings = {
         "at: 1s, clog: { from: leader, to: follower }",
+        "at: 1s, clog: { from: leader, to: follower, message: AppendEntries }",
         "at: 1s, network: { to: leader, loss: 50% }",
         "at: 1s, drop: { from: leader, message: AppendEntries }",
         "at: 1s, delay: { from: follower, to: leader, by: 100ms }",

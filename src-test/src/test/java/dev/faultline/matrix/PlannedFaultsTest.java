@@ -126,6 +126,7 @@ class PlannedFaultsTest {
         nemesis(4, 2),
         nemesis(7, 3),
         raft("clog: { from: n1, to: n2 }", 0),
+        raft("clog: { from: leader, message: AppendEntries }", 0),
         raft("network: { from: n1, loss: 5% }", 0),
         raft("drop: { from: n1 }", 0),
         raft("delay: { from: n1, by: 50ms }", 0),

@@ -301,4 +301,19 @@ class ExploreCommandTest {
     assertThat(answer.out()).isEmpty();
     assertThat(answer.code()).isEqualTo(64);
   }
+
+  @Test
+  void theFirstLineSaysThatAdminCommandsWereNotSearched() {
+    String scenario =
+        """
+        system: { protocol: raft, nodes: 2, spares: 1 }
+        explore: { timeouts: 1, crashes: 0, operations: 0 }
+        """;
+    String command = "faults: [{ at: 1s, add: { target: n3 } }]";
+
+    assertThat(exploreText(scenario + command).out().lines().findFirst().orElseThrow())
+        .startsWith("PASS")
+        .contains("admin commands were not searched");
+    assertThat(exploreText(scenario).out()).startsWith("PASS").doesNotContain("admin commands");
+  }
 }

@@ -6,6 +6,8 @@ import dev.faultline.cli.Shell.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -286,5 +288,41 @@ class ShrinkCommandTest {
     assertThat(answer.code()).isZero();
     assertThat(folder.resolve("run/minimal.yaml")).exists();
     assertThat(recorded).hasSameTextualContentAs(MATCH_SET_BACK);
+  }
+
+  @Test
+  void fuzzShrinksAFailureAsShrinkDoesWithTheSameLimit() throws IOException {
+    shell.run(
+        "fuzz",
+        MATCH_SET_BACK.resolveSibling("minority-partition.yaml").toString(),
+        "--set",
+        "system.flaw=R13",
+        "--seeds",
+        "2..2",
+        "--shrink-runs",
+        "400",
+        "--no-canary",
+        "--no-likelihood",
+        "--out",
+        folder.toString());
+    Path minimal;
+    try (Stream<Path> files = Files.walk(folder)) {
+      minimal = files.filter(file -> file.endsWith("minimal.yaml")).findFirst().orElseThrow();
+    }
+    Path again = folder.resolve("again.yaml");
+
+    shell.run(
+        "shrink",
+        minimal.resolveSibling("found.yaml").toString(),
+        "--shrink-runs",
+        "400",
+        "--out",
+        again.toString());
+
+    assertThat(withoutComments(again)).isEqualTo(withoutComments(minimal));
+  }
+
+  private static List<String> withoutComments(Path file) throws IOException {
+    return Files.readAllLines(file).stream().filter(line -> !line.startsWith("#")).toList();
   }
 }

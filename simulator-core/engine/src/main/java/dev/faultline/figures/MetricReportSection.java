@@ -72,7 +72,9 @@ public record MetricReportSection(
   /** A word of the general outputs that a system may replace, if the usual one would mislead. */
   public enum Term {
     /** What the operations are that a fault kept from succeeding. */
-    LOST_OPERATIONS("lost");
+    LOST_OPERATIONS("lost"),
+    /** No output uses it, but the sweep journals of release b8376b95 name it. */
+    LEADERSHIP("leads term");
 
     final String usual;
 
