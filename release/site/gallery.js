@@ -1,14 +1,46 @@
 /** Passing runs, each with a question that its page answers. */
 const protocolsAtWork = [
-  ['paxos/roles-apart', 'Paxos with separate roles', 'How does it keep deciding when a server of each role is down?'],
-  ['paxos/chaotic', 'Paxos on a chaotic network', 'How does a key get a single value although messages are lost?'],
-  ['raft/isolated-leader', 'Raft: an isolated leader', 'What becomes of the entries that the old leader appends?'],
-  ['raft/majority-lost', 'Raft without a majority', 'Why is nothing committed, although servers keep standing for election?'],
-  ['two-phase-commit/coordinator-dies-late', 'Two-phase commit: the coordinator crashes', 'How does a participant learn the outcome without its coordinator?'],
-  ['two-phase-commit/lost-decision', 'Two-phase commit: a lost decision', 'How long is a participant in doubt, and who tells it?'],
-  ['saga/service-dies', 'A saga: a service crashes', 'What happens to an order that waits for the service?'],
+  [
+    'paxos/roles-apart',
+    'Paxos with separate roles',
+    'How does it keep deciding when a server of each role is down?',
+  ],
+  [
+    'paxos/chaotic',
+    'Paxos on a chaotic network',
+    'How does a key get a single value although messages are lost?',
+  ],
+  [
+    'raft/isolated-leader',
+    'Raft: an isolated leader',
+    'What becomes of the entries that the old leader appends?',
+  ],
+  [
+    'raft/majority-lost',
+    'Raft without a majority',
+    'Why is nothing committed, although servers keep standing for election?',
+  ],
+  [
+    'two-phase-commit/coordinator-dies-late',
+    'Two-phase commit: the coordinator crashes',
+    'How does a participant learn the outcome without its coordinator?',
+  ],
+  [
+    'two-phase-commit/lost-decision',
+    'Two-phase commit: a lost decision',
+    'How long is a participant in doubt, and who tells it?',
+  ],
+  [
+    'saga/service-dies',
+    'A saga: a service crashes',
+    'What happens to an order that waits for the service?',
+  ],
   ['saga/nobody-can-undo', 'A saga: a compensation fails', 'Why is an order set aside?'],
-  ['balancer/passive-checks', 'A balancer: passive health checks', 'When does the balancer stop using a dead server?'],
+  [
+    'balancer/passive-checks',
+    'A balancer: passive health checks',
+    'When does the balancer stop using a dead server?',
+  ],
   ['balancer/draining', 'A balancer: a rolling restart', 'Why does no request fail?'],
 ].map(([scenario, title, question]) => ({
   name: scenario.replace('/', '-'),

@@ -151,20 +151,28 @@ final class DirectedRun {
     return added.stream().map(FaultAction::id).toList();
   }
 
-  /** Returns the faults that only the test can end. */
+  /** Returns the faults that have not been ended, and whose own time has not run out. */
   List<FaultAction> activeFaults() {
-    return faults.stream().filter(fault -> fault.lasts().isEmpty()).toList();
+    return faults.stream().filter(this::isActive).toList();
+  }
+
+  private boolean isActive(FaultAction fault) {
+    return fault.lasts().filter(lasts -> lasts.compareTo(ageAtNextInstant(fault)) <= 0).isEmpty();
+  }
+
+  private Duration ageAtNextInstant(FaultAction fault) {
+    return interventions.nextInstant().minus(((Anchor.At) fault.anchor()).time());
   }
 
   /** Ends the selected active faults at one instant. */
   void end(Predicate<FaultAction> selects) {
-    Duration end = nextInstant();
+    requireIdle();
     faults.replaceAll(fault -> {
-      if (fault.lasts().isPresent() || !selects.test(fault)) {
+      if (!isActive(fault) || !selects.test(fault)) {
         return fault;
       }
       interventions.end(fault.id());
-      Duration lasts = end.minus(((Anchor.At) fault.anchor()).time());
+      Duration lasts = ageAtNextInstant(fault);
       return new FaultAction(fault.id(), fault.anchor(), Optional.of(lasts), fault.effect());
     });
     runFor(TICK);

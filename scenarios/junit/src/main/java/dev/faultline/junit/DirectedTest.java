@@ -1,5 +1,7 @@
 package dev.faultline.junit;
 
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
@@ -11,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.opentest4j.TestAbortedException;
 
@@ -34,6 +38,11 @@ import org.opentest4j.TestAbortedException;
  */
 @API(status = API.Status.STABLE)
 public final class DirectedTest {
+  /** The settings of generated load, of the phases and of campaigns. */
+  private static final Pattern FOR_CAMPAIGNS =
+      Pattern.compile(
+          "^(duration|recovery|pacing|fuzz|diagnostics|workload\\.(rate|arrivals|think|keys|mix))[.=]");
+
   private final ScenarioUnderTest subject;
   private final List<String> overrides = new ArrayList<>();
 
@@ -70,7 +79,11 @@ public final class DirectedTest {
    */
   public void run(Consumer<TestCluster> steps) {
     Scenario base = base();
-    take(steps, base.withSeed(SeedSystemProperties.only().orElse(base.seed())));
+    overrides.stream()
+        .filter(FOR_CAMPAIGNS.asPredicate())
+        .forEach(setting ->
+            ScenarioUnderTest.remark(setting + " has no effect on the steps of a directed test"));
+    take(steps, base.withSeed(SeedSystemProperties.only().orElse(base.seed())), demanded(base));
   }
 
   /**
@@ -79,13 +92,26 @@ public final class DirectedTest {
    */
   public Simulations continuations(Consumer<TestCluster> steps) {
     String yaml =
-        new ScenarioWriter(subject.protocols()).print(take(steps, base()), Optional.empty());
+        new ScenarioWriter(subject.protocols())
+            .print(take(steps, base(), List.of()), Optional.empty());
     return Simulations.of(ScenarioUnderTest.parsing(subject.protocols(), yaml, "prefix"))
         .in(CallingTest.name());
   }
 
-  /** Returns the steps as a prefix. */
-  private Scenario take(Consumer<TestCluster> steps, Scenario base) {
+  /** Returns the single checks that the test has selected itself. */
+  private List<String> demanded(Scenario base) {
+    List<Check> usual = new ScenarioWriter(subject.protocols()).defaults(base).checks();
+    return base.checks().stream()
+        .filter(check -> !base.checks().equals(usual))
+        .flatMap(check ->
+            check instanceof Check.Rule(String name)
+                ? Stream.of(name)
+                : check.consistencyModel().map(ConsistencyModel::key).stream())
+        .toList();
+  }
+
+  /** Returns the steps as a prefix. They fail unless each demanded check reaches a verdict. */
+  private Scenario take(Consumer<TestCluster> steps, Scenario base, List<String> demanded) {
     DirectedRun run = new DirectedRun(base, subject.protocols());
     Optional<Throwable> thrown = Optional.empty();
     try {
@@ -96,7 +122,7 @@ public final class DirectedTest {
     } catch (AssertionError | RuntimeException e) {
       thrown = Optional.of(e);
     }
-    new DirectedTestVerdict(run, thrown).raise();
+    new DirectedTestVerdict(run, thrown).raise(demanded);
     return run.prefix();
   }
 

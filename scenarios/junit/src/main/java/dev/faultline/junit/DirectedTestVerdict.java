@@ -2,6 +2,8 @@ package dev.faultline.junit;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.check.CheckResult;
+import dev.faultline.check.Verdict;
 import dev.faultline.cli.debug.NodeState;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
@@ -17,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 
@@ -56,13 +59,22 @@ final class DirectedTestVerdict {
     return lines;
   }
 
-  void raise() {
+  /** Fails the test if it has to; a {@code demanded} check must not be undecided. */
+  void raise(List<String> demanded) {
     if (!result.violations().isEmpty()) {
       throw failure(violation());
     }
-    Optional<String> problem = undecided().or(() -> thrown.map(DirectedTestVerdict::describe));
+    Optional<String> problem =
+        undecided()
+            .or(() -> thrown.map(DirectedTestVerdict::describe))
+            .or(() -> unchecked(demanded));
     if (problem.isPresent()) {
       throw failure(explain(problem.get()));
+    }
+    if (undecidedChecks().findAny().isPresent()) {
+      ScenarioUnderTest.remark(
+          "not checked: "
+              + undecidedChecks().map(CheckResult::name).collect(Collectors.joining(", ")));
     }
     idleFaults().forEach(fault -> ScenarioUnderTest.remark("never acted: " + fault));
   }
@@ -76,6 +88,22 @@ final class DirectedTestVerdict {
                 .map(check -> check.name() + ": " + check.why().orElse("it gave up")))
         .findFirst()
         .map("undecided: "::concat);
+  }
+
+  private Stream<CheckResult> undecidedChecks() {
+    return result.checks().stream().filter(check -> check.verdict() == Verdict.UNDECIDED);
+  }
+
+  private Optional<String> unchecked(List<String> demanded) {
+    return undecidedChecks()
+        .filter(check -> demanded.contains(check.name()))
+        .findFirst()
+        .map(check ->
+            "undecided: "
+                + check.name()
+                + ": "
+                + check.why().orElse("it had nothing to evaluate")
+                + "; only continuations have a recovery phase");
   }
 
   private static String describe(Throwable thrown) {

@@ -112,7 +112,11 @@ public final class TestCluster {
     List<Effect> crashes = ids(List.of(nodes)).stream().map(TestCluster::crashOf).toList();
     for (int i = 0; i < nodes.length; i++) {
       if (!run.activeFaults().stream().map(FaultAction::effect).toList().contains(crashes.get(i))) {
-        throw new IllegalArgumentException(run.node(nodes[i]) + " has not been crashed");
+        throw new IllegalArgumentException(
+            nodes[i]
+                + (isUp(nodes[i])
+                    ? " is not down"
+                    : " was not stopped by crash; end the fault that stopped it"));
       }
     }
     run.end(fault -> crashes.contains(fault.effect()));
@@ -124,7 +128,7 @@ public final class TestCluster {
 
   /**
    * Injects any other fault or admin command, written as in a scenario but without a trigger:
-   * {@code "pause: { target: leader }"}. With {@code for} it ends only by itself.
+   * {@code "pause: { target: leader }"}.
    */
   public InjectedFault inject(String fault) {
     FaultAction parsed = ((Fault.Once) faultParser.apply(fault)).action();

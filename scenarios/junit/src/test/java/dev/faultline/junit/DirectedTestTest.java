@@ -226,6 +226,40 @@ class DirectedTestTest {
   }
 
   @Test
+  void aFifoLinkKeepsItsOrderIfTwoHoldsSelectDifferentMessages() {
+    copies
+        .with("network.fifo=true")
+        .run(cluster -> {
+          cluster.hold(Messages.of("Notice"));
+          cluster.hold(Messages.all().from("n1").to("n2"));
+          cluster.call("c1", WRITE);
+          cluster.runFor(SECOND);
+
+          cluster.heal();
+
+          assertThat(received(cluster)).containsExactly("Copy", "Notice");
+        });
+  }
+
+  @Test
+  void aFaultWithATimeCanBeEndedEarlier() {
+    copies.run(cluster -> {
+      InjectedFault crash = cluster.inject("crash: { target: n1 }, for: 10s");
+      cluster.runFor(SECOND);
+
+      crash.end();
+
+      assertThat(cluster.isUp("n1")).isTrue();
+    });
+  }
+
+  @Test
+  void aNamedCheckThatCannotBeJudgedFailsTheTest() {
+    assertThat(failureOf(copies.with("checks=[eventual]"), cluster -> cluster.call("c1", WRITE)))
+        .startsWith("undecided: eventual");
+  }
+
+  @Test
   void aDroppedMessageNeverArrives() {
     copies.run(cluster -> {
       cluster.drop(Messages.of("Copy"));
@@ -245,7 +279,7 @@ class DirectedTestTest {
         mistake(cluster -> cluster.call("n1", READ), "there is no client 'n1'"),
         mistake(cluster -> cluster.call("c1", new KvOperation.Get("k")), "service 'register'"),
         mistake(cluster -> cluster.hold(Messages.of("Copi")), "'Copy'"),
-        mistake(cluster -> cluster.restart("n1"), "n1 has not been crashed"),
+        mistake(cluster -> cluster.restart("n1"), "n1 is not down"),
         mistake(cluster -> cluster.state("n1", "valeu"), "[value, received]"),
         mistake(cluster -> cluster.inject("paus: { target: n1 }"), "'pause'"),
         mistake(cluster -> cluster.runUntil(() -> cluster.call("c1", READ) == null), "only read"));

@@ -281,7 +281,7 @@ public final class FaultInjector {
     return () -> scheduled.set(index, until.apply(engine.now()));
   }
 
-  /** Ends a fault without a duration at a later time, as if it had been planned to end then. */
+  /** Ends a fault at a later time, as if it had been planned to end then. */
   public void planEnd(String id, long time) {
     engine.scheduleFaultEnd(
         time,

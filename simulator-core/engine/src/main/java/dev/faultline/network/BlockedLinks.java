@@ -2,8 +2,12 @@ package dev.faultline.network;
 
 import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
+import dev.faultline.values.Hash;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class BlockedLinks {
   /**
    * @param type the only type of message that it holds; null for all
+   * @param heldLinks the keys of the links of the held messages; never iterated
    */
-  private record Clog(LinkFilter links, @Nullable String type, List<Event> held) {
+  private record Clog(
+      LinkFilter links, @Nullable String type, List<Event> held, Set<Long> heldLinks) {
     Clog(LinkFilter links, @Nullable String type) {
-      this(links, type, new ArrayList<>());
+      this(links, type, new ArrayList<>(), new HashSet<>());
     }
 
     boolean blocks(Endpoint from, Endpoint to) {
@@ -26,11 +32,6 @@ final class BlockedLinks {
           && (type == null
               || (message.subject != null
                   && type.equals(NamedMessage.typeNameOf(message.subject))));
-    }
-
-    boolean holdsAny(Endpoint from, Endpoint to) {
-      return held.stream()
-          .anyMatch(each -> each.destination == to && Network.origin(each).equals(from.id()));
     }
   }
 
@@ -107,23 +108,24 @@ final class BlockedLinks {
 
   /** Holds a message in the first clog that covers its link, and returns whether there is one. */
   boolean hold(Event message, Endpoint from, Endpoint to, boolean isFifo) {
-    Clog first = null;
-    for (int i = 0; i < clogs.size(); i++) {
-      Clog clog = clogs.get(i);
-      // On a fifo link, a message must wait in the same clog as those before it.
-      if (isFifo && clog.type() != null && clog.holdsAny(from, to)) {
-        first = clog;
-        break;
-      }
-      if (first == null && clog.holds(message, from, to)) {
-        first = clog;
-      }
+    if (clogs.isEmpty()) {
+      return false;
     }
-    if (first != null) {
-      first.held().add(message);
+    long link = Hash.combine(from.key(), to.key());
+    // Clogs of single types would split the messages of a fifo link among them, and so reorder
+    // them.
+    boolean keepsTogether = isFifo && clogs.stream().anyMatch(clog -> clog.type() != null);
+    Optional<Clog> holder =
+        clogs.stream()
+            .filter(clog -> keepsTogether && clog.heldLinks().contains(link))
+            .findFirst()
+            .or(() -> clogs.stream().filter(clog -> clog.holds(message, from, to)).findFirst());
+    holder.ifPresent(clog -> {
+      clog.held().add(message);
+      clog.heldLinks().add(link);
       message.keep();
-    }
-    return first != null;
+    });
+    return holder.isPresent();
   }
 
   List<Event> heldMessages() {

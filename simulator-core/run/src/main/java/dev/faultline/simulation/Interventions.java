@@ -38,6 +38,11 @@ public record Interventions(Simulation simulation) {
     Objects.requireNonNull(simulation.workload(), "the run has no clients").plan(operation);
   }
 
+  /** Keeps the values of the generated load apart from those of this many earlier operations. */
+  public void generateAfter(long operations) {
+    Optional.ofNullable(simulation.workload()).ifPresent(load -> load.skipNumbers(operations));
+  }
+
   /** Passes each operation to a listener when it ends. */
   public void onOperationEnd(Consumer<Operation> listener) {
     Optional.ofNullable(simulation.workload()).ifPresent(load -> load.ledger().onEnd(listener));

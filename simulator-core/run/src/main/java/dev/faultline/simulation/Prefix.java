@@ -20,7 +20,7 @@ public record Prefix(
   }
 
   /** Returns the source of a run's random decisions; {@code now} tells its virtual time. */
-  static Choices choices(RunSettings settings, LongSupplier now) {
+  public static Choices choices(RunSettings settings, LongSupplier now) {
     Choices own = settings.chance().choices(settings.seed(), settings.duration());
     Prefix prefix = settings.extensions().get(Prefix.class).orElse(null);
     if (prefix == null || prefix.seed.isEmpty()) {

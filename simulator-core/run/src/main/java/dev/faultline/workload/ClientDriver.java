@@ -218,6 +218,12 @@ final class ClientDriver {
     startOrQueue(due, event);
   }
 
+  void skipNumbers(long count) {
+    if (source instanceof RandomOperationSource generated) {
+      generated.skipNumbers(count);
+    }
+  }
+
   /** Adds an explicit operation, which starts as if it had been listed. */
   void plan(PlannedOperation planned) {
     engine.scheduleOperation(

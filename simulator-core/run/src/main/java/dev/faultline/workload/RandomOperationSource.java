@@ -65,6 +65,10 @@ final class RandomOperationSource implements OperationSource {
     this.timed = number;
   }
 
+  void skipNumbers(long count) {
+    number += count;
+  }
+
   @Override
   public long next(long lastEnded) {
     // An open loop that begins after a set-up leaves out the earlier arrivals.

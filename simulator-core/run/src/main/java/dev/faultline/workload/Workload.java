@@ -165,6 +165,11 @@ public final class Workload {
     drivers.forEach(ClientDriver::begin);
   }
 
+  /** Numbers the generated operations from above this count, and so their unique values. */
+  public void skipNumbers(long count) {
+    drivers.forEach(driver -> driver.skipNumbers(count));
+  }
+
   /** Adds an explicit operation to a run that has begun. */
   public void plan(PlannedOperation operation) {
     driver(operation.client()).plan(operation);

@@ -7,6 +7,7 @@ import dev.faultline.random.Decision;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
+import dev.faultline.simulation.Prefix;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
@@ -34,7 +35,8 @@ final class EventIndex {
   RunResult run(Scenario scenario, Protocols protocols, SimulationStartListener listener) {
     SimulationFactory factory = new SimulationFactory(scenario, protocols, listener);
     RunSettings settings = factory.prepared().settings();
-    Choices source = settings.chance().choices(settings.seed(), settings.duration());
+    Choices source =
+        Prefix.choices(settings, () -> simulation == null ? 0 : simulation.now().toNanos());
     Simulation started =
         factory.start(
             Options.DEFAULT.choosing((decision, who, when, ordinal) -> {

@@ -11,13 +11,16 @@ import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.form.Roster;
+import dev.faultline.simulation.Interventions;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Prefix;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
+import dev.faultline.values.Durations;
 import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.FinalReadPlan;
@@ -58,12 +61,27 @@ final class Continuations implements LongFunction<Scenario> {
   Continuations(
       Scenario base, LongFunction<Scenario> draws, Protocols protocols, ProbeRunner probes) {
     Prefix stated = base.prefix().orElseThrow();
+    requireUsable(base, stated);
     this.base = base;
     this.prefix = new Prefix(stated.until(), stated.seed().or(() -> Optional.of(base.seed())));
     this.draws = draws;
     this.protocols = protocols;
     this.probes = probes;
-    this.ownRun = new Lazy<>(() -> runUntil(base, stated.until()));
+    this.ownRun = new Lazy<>(() -> runUntil(base, 0, stated.until()));
+  }
+
+  private static void requireUsable(Scenario base, Prefix prefix) {
+    if (prefix.until().compareTo(base.duration()) >= 0) {
+      throw new ScenarioException(
+          base.name()
+              + ": prefix.until: expected a time before the end of the run, "
+              + Durations.format(base.duration()));
+    }
+    if (base.fuzz().filter(fuzz -> fuzz.keep().contains(Kept.FAULTS)).isPresent()) {
+      throw new ScenarioException(
+          base.name()
+              + ": fuzz.keep: expected no 'faults', because 'prefix' decides which are kept");
+    }
   }
 
   /** A shrunk failure may still need the random decisions of its prefix, but has no such state. */
@@ -80,9 +98,8 @@ final class Continuations implements LongFunction<Scenario> {
           draft.operations = List.of();
         });
     Stream<Kept> needed = Stream.of(Kept.SYSTEM, Kept.NETWORK, Kept.DISK, Kept.CLOCKS);
-    Stream<Kept> wanted = listed.stream().filter(section -> section != Kept.FAULTS);
     return new PinnedScenarioSections(
-        calm, Stream.concat(needed, wanted).distinct().toList(), Optional.empty());
+        calm, Stream.concat(needed, listed.stream()).distinct().toList(), Optional.empty());
   }
 
   @Override
@@ -112,12 +129,14 @@ final class Continuations implements LongFunction<Scenario> {
     return prefix.until().plus(TICK);
   }
 
-  private RunResult runUntil(Scenario scenario, Duration end) {
+  /** Runs without checks, with other unique values than so many earlier operations have. */
+  private RunResult runUntil(Scenario scenario, long earlier, Duration end) {
     Scenario listed = scenario.keeping(Retention.FULL);
     return probes.run(listener -> {
       Simulation simulation =
           SimulationFactory.withoutChecks(listed, protocols, listener)
               .start(Options.DEFAULT.checking(Optional.of(List.of()), List.of()));
+      new Interventions(simulation).generateAfter(earlier);
       simulation.runUntil(end);
       return simulation.finish();
     });
@@ -144,7 +163,9 @@ final class Continuations implements LongFunction<Scenario> {
         });
     Stream<PlannedOperation> later =
         Stream.concat(
-                runUntil(calm, drawn.duration().minus(TICK)).operations().stream(),
+                runUntil(calm, ownRun.get().operations().size(), drawn.duration().minus(TICK))
+                    .operations()
+                    .stream(),
                 readsOfPrefix(drawn.duration(), random))
             .sorted(Comparator.comparing(PlannedOperation::at))
             .map(each ->
