@@ -126,8 +126,9 @@ class DirectedTestTest {
         failureOf(
             copies,
             cluster ->
-                catchThrowable(
-                    () -> cluster.call("c1", new RegisterOperation.CompareAndSet("a", "b"))));
+                assertThatThrownBy(
+                        () -> cluster.call("c1", new RegisterOperation.CompareAndSet("a", "b")))
+                    .isInstanceOf(AssertionFailedError.class));
 
     assertThat(message).contains("n1 threw", "no compare-and-set").doesNotContain("differs");
     assertThat(replay(message).violations()).map(Violation::check).containsExactly("exception");
