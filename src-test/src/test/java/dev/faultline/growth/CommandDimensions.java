@@ -37,11 +37,12 @@ final class CommandDimensions {
                 n ->
                     runWithFiles(
                         "raft/calm",
-                        "duration=" + n + "s",
+                        // A page tells every operation only up to 200, so each size has more.
+                        "duration=" + (25 + n) + "s",
                         "workload.rate=10/s",
                         "checks=[raft]",
                         "system.config.snapshotEvery=4",
-                        "faults=[{ every: 1s, for: 500ms, crash: { target: { random: 1 } } }]"))
+                        "faults=[{ every: 1s, from: 25s, for: 500ms, crash: { target: { random: 1 } } }]"))
             .withoutFixedCost(),
         new Dimension(
                 "files/servers",
