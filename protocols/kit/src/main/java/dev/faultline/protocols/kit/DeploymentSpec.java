@@ -13,6 +13,7 @@ import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ServerTraits;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.stateview.StateView;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
