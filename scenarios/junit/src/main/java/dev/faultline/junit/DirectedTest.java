@@ -74,8 +74,8 @@ public final class DirectedTest {
   /**
    * Starts the cluster, and takes the steps.
    *
-   * @throws AssertionFailedError if a check is violated, a handler throws, an await fails, or the
-   *     steps throw. The message explains it, and names a page and a scenario that replays the run
+   * @throws AssertionError if a check is violated, a handler throws, an await fails, or the steps
+   *     throw. The message explains it, and names a page and a scenario that replays the run
    */
   public void run(Consumer<TestCluster> steps) {
     Scenario base = base();

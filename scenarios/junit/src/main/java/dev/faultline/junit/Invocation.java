@@ -26,7 +26,7 @@ public final class Invocation {
   /**
    * Runs until the operation ends, and returns its result.
    *
-   * @throws AssertionFailedError if it fails, or exceeds {@code workload.timeout}
+   * @throws AssertionError if it fails, or exceeds {@code workload.timeout}
    */
   public Object await() {
     return switch (awaitOutcome()) {

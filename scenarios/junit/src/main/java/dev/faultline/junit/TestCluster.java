@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * {@code c1}. Virtual time passes only inside the methods that run or await; each other step takes
  * one nanosecond.
  *
- * <p>Every step throws {@link AssertionFailedError} once a check is violated or a handler has
- * thrown, and {@link IllegalArgumentException} for a node or message type that does not exist.
+ * <p>Every step throws {@link AssertionError} once a check is violated or a handler has thrown, and
+ * {@link IllegalArgumentException} for a node or message type that does not exist.
  */
 @API(status = API.Status.STABLE)
 public final class TestCluster {
@@ -159,7 +159,7 @@ public final class TestCluster {
   /**
    * Runs until a condition holds. It is tested after every event, and may only read the cluster.
    *
-   * @throws AssertionFailedError if it does not hold within the timeout
+   * @throws AssertionError if it does not hold within the timeout
    */
   public void runUntil(BooleanSupplier condition, Duration timeout) {
     Require.notNegative("the timeout", timeout);
