@@ -76,7 +76,7 @@ test('the report follows an edit, and keeps its scroll position and selection', 
     const fingerprint = (await rerun(SLOWER)).match(/fingerprint +(\w+)\n/)?.[1] ?? 'none';
 
     await page.locator('.watched:not([style*=min-height])').waitFor();
-    assert.match(await page.locator('.panels').innerText(), new RegExp(fingerprint));
+    assert.ok((await page.locator('.summary-text').textContent())?.includes(fingerprint));
     assert.match(await page.locator('.watch-status').innerText(), /p50 of successes .* → /);
     assert.equal(await page.evaluate(() => scrollY), 900);
     assert.equal(await page.locator('#events input[type=search]').inputValue(), 'vote');
