@@ -114,7 +114,7 @@ class ServiceTypesPageTest {
 
   private static boolean isStable(Class<?> type) {
     API api = type.getNestHost().getAnnotation(API.class);
-    return api != null && api.status() == API.Status.STABLE;
+    return type == String.class || (api != null && api.status() == API.Status.STABLE);
   }
 
   private static String artifact(Class<?> type) throws IOException {
