@@ -5,6 +5,7 @@ import dev.faultline.simulation.RunResult;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Draws the charts of a single run or of a comparison of runs. Works without a display. */
@@ -68,18 +69,26 @@ public final class Charts {
    */
   public static List<Path> compare(String title, List<Subject> subjects, Path directory) {
     try (ParallelTasks tasks = new ParallelTasks()) {
-      return startComparison(subjects, ChartContext.of(title), tasks).write(directory);
+      return startComparison(subjects, Optional.empty(), ChartContext.of(title), tasks)
+          .write(directory);
     }
   }
 
-  /** Like {@link #start}, for the charts of a comparison. */
+  /**
+   * Like {@link #start}, for the charts of a comparison.
+   *
+   * @param conclusion the title; charts rank no runs themselves
+   */
   public static ChartFiles startComparison(
-      List<Subject> subjects, ChartContext context, ParallelTasks tasks) {
+      List<Subject> subjects,
+      Optional<String> conclusion,
+      ChartContext context,
+      ParallelTasks tasks) {
     return new ChartFiles(
         context.name(),
         tasks,
         files -> {
-          files.add("comparison", ComparisonChart.of(subjects, context));
+          files.add("comparison", ComparisonChart.of(subjects, conclusion, context));
           for (List<MetricReportSection.Chart> charts : sharedCharts(subjects)) {
             files.add(
                 charts.getFirst().file(),

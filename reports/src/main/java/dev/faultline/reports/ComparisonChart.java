@@ -63,7 +63,8 @@ final class ComparisonChart {
   }
 
   /** Builds the chart for 1 to {@link #MAX_RUNS} runs. */
-  static ChartWithHeight of(List<Subject> subjects, ChartContext context) {
+  static ChartWithHeight of(
+      List<Subject> subjects, Optional<String> conclusion, ChartContext context) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
       throw new IllegalArgumentException(
           "a comparison chart needs 1 to " + MAX_RUNS + " runs, got " + subjects.size());
@@ -90,7 +91,11 @@ final class ComparisonChart {
         LabelTextFitter.shorten(
             LabelTextFitter.printable(context.name()), MAX_NAME_LENGTH, String::length);
     String windows = NumberFormats.scaledDuration(chart.timeline.windows().length());
-    return new ChartLayout(ChartHeading.of(subjects, headline(subjects), context), annotations)
+    String title =
+        conclusion
+            .filter(text -> ChartHeading.titleWidth(text) <= ChartStyle.PLOT_WIDTH)
+            .orElseGet(() -> ComparisonHeadline.of(subjects));
+    return new ChartLayout(ChartHeading.of(subjects, title, context), annotations)
         .chart(
             ChartHeading.join(
                 name,
@@ -98,17 +103,6 @@ final class ComparisonChart {
                     + " windows; operations count when they were scheduled, and for throughput when they ended"),
             plots,
             legend(subjects));
-  }
-
-  /** Calls the runs by their numbers if their names do not fit. */
-  private static String headline(List<Subject> subjects) {
-    String named = ComparisonHeadline.of(subjects);
-    return ChartHeading.titleWidth(named) <= ChartStyle.PLOT_WIDTH
-        ? named
-        : ComparisonHeadline.of(
-            IntStream.range(0, subjects.size())
-                .mapToObj(i -> subjects.get(i).named("run " + (i + 1)))
-                .toList());
   }
 
   private XYPlot latency(String quantile, ToLongFunction<Latency> nanos, ChartThresholds all) {

@@ -35,8 +35,7 @@ final class LaneSpans {
     for (int i = 0; i < runs.size(); i++) {
       List<Span> own = new ArrayList<>(outages.get(i));
       if (own.isEmpty() && outages.stream().anyMatch(other -> !other.isEmpty())) {
-        boolean isMeasured = runs.get(i).traffic().serviceLevels().measuresOutages();
-        own.add(new Span(SpanType.NO_OUTAGE, "", isMeasured ? "none" : "not measured", 0, 0));
+        own.add(new Span(SpanType.NO_OUTAGE, "", withoutOutage(runs.get(i)), 0, 0));
       }
       if (showsLeaders) {
         own.addAll(ofLeaders(runs.get(i).leaders(), scale));
@@ -52,6 +51,15 @@ final class LaneSpans {
       }
     }
     return spans;
+  }
+
+  /** Scattered losses are no outage, but "none" alone would make their run look like the best. */
+  private static String withoutOutage(RunResult run) {
+    if (!run.traffic().serviceLevels().measuresOutages()) {
+      return "not measured";
+    }
+    long lost = run.availability().due() - run.availability().succeeded();
+    return lost == 0 ? "none" : "none, but " + NumberFormats.count(lost, "operation") + " lost";
   }
 
   static List<Span> ofOutages(MeasuredOutages outages, TimeAxisScale scale) {

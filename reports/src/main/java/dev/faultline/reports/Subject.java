@@ -19,8 +19,4 @@ public record Subject(
   public Subject(String name, RunResult result) {
     this(name, result, List.of(), false);
   }
-
-  Subject named(String other) {
-    return new Subject(other, result, differentWork, hasUncheckedProblems);
-  }
 }

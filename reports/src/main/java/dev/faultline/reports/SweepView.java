@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param gates the per-window and per-fault gates that were measured at every point
  * @param cases present if the lines differ only in their faults, so that all of them must pass
  * @param worstCase describes the worst point, if only faults vary, so that none is a best choice
+ * @param conclusion what the sweep shows, as its summary says; charts rank no settings themselves
  */
 public record SweepView(
     String scenario,
@@ -38,7 +39,8 @@ public record SweepView(
     Optional<Double> availabilityLimit,
     List<Gate> gates,
     Optional<Cases> cases,
-    Optional<String> worstCase) {
+    Optional<String> worstCase,
+    Optional<String> conclusion) {
 
   /** Creates a view without an availability limit and without per-window or per-fault gates. */
   public SweepView(
@@ -61,6 +63,7 @@ public record SweepView(
         limits,
         Optional.empty(),
         List.of(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

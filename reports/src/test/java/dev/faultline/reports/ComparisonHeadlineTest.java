@@ -38,44 +38,11 @@ class ComparisonHeadlineTest {
   }
 
   @Test
-  void aFewFailuresMoreNameNoWinner() {
-    assertThat(headline(run("a", 1_000, 89), run("b", 1_000, 86)))
-        .isEqualTo("No clear difference: availability 91.1 % to 91.4 %, p99 10 ms");
-    assertThat(headline(run("a", 1_000, 3), run("b", 1_000, 0))).startsWith("No clear difference");
-  }
-
-  @Test
-  void aSlightlyLongerOutageNamesNoWinnerHoweverManyOperationsItHit() {
-    assertThat(headline(run("a", 40_000, 4_400), run("b", 40_000, 4_000)))
-        .startsWith("No clear difference");
-  }
-
-  @Test
-  void allThatAreAsAvailableAsTheBestAreNamed() {
-    assertThat(headline(run("a", 1_000, 200), run("with n=2", 1_000, 2), run("with n=3", 1_000, 0)))
-        .isEqualTo("Highest availability, 99.8 % to 100 %: n=2, 3");
+  void itGivesTheRangeOfTheFiguresAndNamesNoWinner() {
+    assertThat(headline(run("a", 1_000, 200, 10, 100), run("b", 1_000, 0, 10, 60)))
+        .isEqualTo("Availability 80 % to 100 %, p99 60 ms to 100 ms");
     assertThat(headline(run("a", 5, 5), run("b", 5, 0)))
-        .isEqualTo("Highest availability, 100 %: b");
-  }
-
-  @Test
-  void latencyDecidesWhereAvailabilityDoesNot() {
-    Subject base = run("a", 2_000, 0, 10, 100);
-
-    assertThat(headline(base, run("b", 2_000, 0, 10, 60)))
-        .isEqualTo("Availability 100 %; lowest p99, 60 ms: b");
-    assertThat(headline(base, run("b", 2_000, 0, 5, 90)))
-        .isEqualTo("Availability 100 %; lowest p50, 5 ms: b");
-    assertThat(headline(base, run("b", 2_000, 0, 9, 90)))
-        .isEqualTo("No clear difference: availability 100 %, p99 90 ms to 100 ms");
-  }
-
-  @Test
-  void theTailOfFewOperationsNeedsAGreaterDifference() {
-    Subject base = run("a", 200, 0, 10, 100);
-
-    assertThat(headline(base, run("b", 200, 0, 10, 60))).startsWith("No clear difference");
-    assertThat(headline(base, run("b", 200, 0, 10, 40))).endsWith("lowest p99, 40 ms: b");
+        .isEqualTo("Availability 0 % to 100 %, p99 10 ms");
   }
 
   @Test

@@ -42,15 +42,11 @@ class SweepChartsTest {
   }
 
   private static String headline(Entry... entries) {
-    return headline(3, entries);
-  }
-
-  private static String headline(int seeds, Entry... entries) {
     return SweepHeadline.of(
         new SweepView(
             "s",
             List.of(),
-            seeds,
+            3,
             Optional.empty(),
             List.of(),
             List.of(entries),
@@ -59,26 +55,12 @@ class SweepChartsTest {
   }
 
   @Test
-  void theHeadlineClaimsNoMoreThanTheSeedsShow() {
+  void withoutAConclusionTheHeadlineNamesNoWinner() {
     Entry best = entry("a", false, 14, 9, 10);
 
-    assertThat(headline(best, entry("b", false, 15, 20, 30))).isEqualTo("Lowest p99: a, 10 ms");
-    assertThat(headline(best, entry("b", false, 13, 20, 30))).endsWith("b is about as good");
-    assertThat(headline(best, entry("b", true, 1)))
-        .isEqualTo("Lowest p99 without a broken rule: a, 10 ms");
-    assertThat(headline(entry("a", false, 1, FAILED, FAILED))).startsWith("None completes 99 %");
-  }
-
-  @Test
-  void aCandidateThatMissesACheckIsNoTie() {
-    Measured equal = entry("b", false, 10).point();
-    Measured missing =
-        new Measured(
-            0, equal.latency(), 10_000, equal.availability(), equal.outage(), false, false);
-
-    assertThat(
-            headline(entry("a", false, 10), new Entry("b", 1, missing, "missed", Optional.empty())))
-        .isEqualTo("Lowest p99: a, 10 ms");
+    assertThat(headline(best, entry("b", false, 15, 20, 30))).isEqualTo("p99 from 10 ms to 20 ms");
+    assertThat(headline(best, entry("b", false, 1, FAILED, FAILED)))
+        .isEqualTo("p99 from 10 ms, not reached by all");
   }
 
   @Test
@@ -89,20 +71,6 @@ class SweepChartsTest {
         .isEqualTo("All checks hold with rate up to 700/s");
     assertThat(SweepHeadline.ofLine("rate", new Line("", 0, List.of(), "at no load tried")))
         .isEqualTo("Where all checks hold by rate: at no load tried");
-  }
-
-  @Test
-  void threePercentAreNoDifferenceOnAnyNumberOfSeeds() {
-    assertThat(headline(entry("a", false, 487), entry("b", false, 500)))
-        .endsWith("b is about as good");
-  }
-
-  @Test
-  void oneSeedNeedsAGreaterDifference() {
-    Entry best = entry("a", false, 10);
-
-    assertThat(headline(1, best, entry("b", false, 11))).endsWith("b is about as good");
-    assertThat(headline(1, best, entry("b", false, 13))).isEqualTo("Lowest p99: a, 10 ms");
   }
 
   @Test

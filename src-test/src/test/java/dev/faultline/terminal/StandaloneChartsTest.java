@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An image that is pasted into a document says what ran, and does not contradict itself. */
@@ -162,5 +163,43 @@ class StandaloneChartsTest {
                 texts("sweep", "sweep", TWO_REGIONS, "--vary", "system.nodes=3,5", "--seeds", "2")))
         .contains("raft", "one-way latency 1 ms", "0.1 % of messages lost", "seeds 1 to 2")
         .doesNotContain("3 servers");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "comparison, compare, --with=system.nodes=5, --seed=1",
+    "sweep, sweep, '--vary=network.latency=1ms,2ms', --seeds=2"
+  })
+  void theTitleIsTheTerminalsConclusion(String image, String command, String change, String seeds)
+      throws IOException {
+    String answer =
+        terminal
+            .type(
+                command,
+                terminal.write(TWO_REGIONS),
+                change,
+                seeds,
+                "--quiet",
+                "--out",
+                terminal.out())
+            .text();
+
+    assertThat(texts(image, command, TWO_REGIONS, change, seeds))
+        .contains(answer.strip().replaceFirst("^DONE +", ""));
+  }
+
+  @Test
+  void aRunWithScatteredLossesDoesNotLookBetterThanOneWithAnOutage() throws IOException {
+    String oneServer =
+        """
+        duration: 6s
+        system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
+        workload: { clients: 2, rate: 100/s, work: 1ms, timeout: 200ms }
+        faults: [{ at: 2s, for: 1s, crash: { target: s1 } }]
+        """;
+    String errors = "faults=[{ at: 1s, for: 4s, errors: { target: s1, share: 40% } }]";
+
+    assertThat(texts("comparison", "compare", oneServer, "--with", errors))
+        .anyMatch(text -> text.matches("none, but 1\\d\\d operations lost"));
   }
 }

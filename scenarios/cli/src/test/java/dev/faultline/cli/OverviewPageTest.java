@@ -88,6 +88,19 @@ class OverviewPageTest {
   }
 
   @Test
+  void aWhatIfReplayHasTheTerminalsDifferences() throws IOException {
+    run("run commit");
+    Answer answer = run("replay " + shell.file("out/commit/seed-1") + " --set faults=[]");
+    JsonNode table = overview(answer).at("/tables/0");
+
+    assertThat(table.get("headings").toString()).contains("recorded", "modified", "difference");
+    assertThat(table.get("rows"))
+        .extracting(row -> String.join(" ", cells(row)).strip())
+        .anyMatch(row -> row.matches("available 0 % 100 % \\+100.00 points"))
+        .allSatisfy(row -> assertThat(answer.out().replaceAll(" +", " ")).contains(row));
+  }
+
+  @Test
   void eachPointOfASweepHasTheCommandOfItsOwnRun() throws IOException {
     JsonNode overview = overview(run("sweep commit --vary network.latency=1ms,9ms --seeds=1"));
 

@@ -100,7 +100,7 @@ class PicturesTest {
     assertThat(find("comparison.svg"))
         .content()
         .contains(">limit 99.9 %<", ">p99 limit 3 s<")
-        .containsPattern("Highest availability, 100 %: [^<]*attempts=3<");
+        .containsPattern(">[^<]* violates availability \\(one seed\\)<");
   }
 
   @Test

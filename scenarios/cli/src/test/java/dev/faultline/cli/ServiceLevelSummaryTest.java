@@ -102,8 +102,30 @@ class ServiceLevelSummaryTest {
     String slow = "faults=[{ at: 4s, for: 4s, slow: { target: s1, factor: %s } }]";
 
     assertThat(text(SERVERS, CLOSED_LOOP, slow.formatted("5x")))
-        .containsPattern("(19.5|20)/s before and [34](\\.5)?/s during the fault at 4 s");
+        .containsPattern("[34](\\.5)?/s instead of (19.5|20)/s during the fault at 4 s");
     assertThat(text(SERVERS, CLOSED_LOOP, slow.formatted("1.2x"))).doesNotContain("/s during");
+  }
+
+  @Test
+  void aFallOfThroughputWithoutADipIsInTheFaultsLineAndWarnsTheGate() {
+    String quick = "workload={ clients: 2, work: 8ms }";
+    String gate = "checks=[{ timeToRecover: < 1s }]";
+    String slow = "faults=[{ at: 4s, for: 4s, slow: { target: s1, factor: 5x } }]";
+    String crash = "faults=[{ at: 4s, for: 4s, crash: { target: s1 } }]";
+
+    assertThat(concise(quick, gate, slow))
+        .containsPattern("slow s1 .*throughput was 4\\d(\\.\\d)?/s instead of 200/s,")
+        .containsPattern("timeToRecover held on weak evidence: .* instead of 200/s for 4s");
+    assertThat(concise(quick, "checks=[{ timeToRecover: < 5s }]", slow)).doesNotContain("weak");
+    assertThat(concise(quick, crash)).contains("outage").doesNotContain("throughput was");
+  }
+
+  private String concise(String... settings) {
+    return Shell.in(folder)
+        .concise()
+        .runText(SERVERS, List.of(), settings)
+        .out()
+        .replaceAll("\\s+", " ");
   }
 
   @Test

@@ -95,8 +95,8 @@ class SweepCommandTest {
         .startsWith("system.config.policy,workload.rate_per_s,seed,result,")
         .contains("\nrandom,100,1,hold,,", "\nleast-requests,600,2,missed,latency.p99,");
     assertThat(Shell.read(result("sweep.svg")))
-        .containsPattern("Lowest p99 at rate 200/s \\([45]. % load\\): least-requests")
-        .contains("limit 400 ms");
+        .containsPattern(">at rate 200/s \\([45]. % load\\)<")
+        .contains("2 seeds do not show which setting is best", "limit 400 ms");
     for (String chart : List.of("sweep", "latency", "distribution", "availability", "servers")) {
       assertThat(result(chart + ".png")).isNotEmptyFile();
       assertThat(Shell.read(result(chart + ".svg"))).contains(">random<", ">least-requests<");

@@ -94,6 +94,16 @@ final class FaultTimeCaveatFinder {
               + ThresholdResultBuilder.time(slowdown.get() - slowdown.get() % MILLISECOND)
               + "; state slo.latency to decide whether that counts");
     }
+    Optional<ThroughputFall> fall =
+        levels.objective().isStated() ? Optional.empty() : ThroughputFall.of(impact, ending);
+    if (fall.isPresent() && fall.get().exceedsOutages() && fall.get().nanos() > limit) {
+      return Optional.of(
+          "throughput was "
+              + fall.get().inWords()
+              + " for "
+              + ThresholdResultBuilder.time(fall.get().nanos())
+              + "; state slo.latency to decide whether the slower responses count");
+    }
     long served = levels.firstSuccessFrom(impact.fault().from()).orElse(Long.MAX_VALUE);
     if (served > deadline && deadline < Math.min(impact.until(), undisturbed)) {
       return Optional.of(

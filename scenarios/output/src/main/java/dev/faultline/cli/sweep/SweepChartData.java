@@ -116,7 +116,8 @@ final class SweepChartData {
         common(scenarios().map(SweepChartData::availabilityLimit)).flatMap(limit -> limit),
         gates,
         report.answerForAllCases().map(this::cases),
-        result.worstFaults().stream().findFirst().map(this::describe));
+        result.worstFaults().stream().findFirst().map(this::describe),
+        Optional.of(SweepConclusion.of(report, /* failsOnMiss= */ false).sentence()));
   }
 
   private String describe(PointResult point) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Says in one sentence what a comparison shows. It claims no more than one seed can. */
-final class ComparisonConclusion {
+public final class ComparisonConclusion {
   private static final String ONE_SEED = " (one seed)";
 
   private ComparisonConclusion() {}
@@ -43,7 +43,8 @@ final class ComparisonConclusion {
     return run.result().verdict() == verdict && !run.scenario().expect().metBy(run.result());
   }
 
-  static String of(List<Side> sides, int planned) {
+  /** Returns the sentence, for the runs that have ended of so many planned. */
+  public static String of(List<Side> sides, int planned) {
     return violation(sides, side -> isUnexpected(side.run(), Verdict.VIOLATION), "")
         .or(() -> failure(sides))
         .or(() ->

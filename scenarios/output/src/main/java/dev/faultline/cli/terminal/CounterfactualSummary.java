@@ -1,19 +1,14 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.comparison.Measures;
-import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.execution.FirstDifference;
-import dev.faultline.metrics.Latency;
-import dev.faultline.metrics.OutageExtent;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 
 /** Formats a what-if replay: the recorded run next to the modified one. */
 public final class CounterfactualSummary {
@@ -28,21 +23,15 @@ public final class CounterfactualSummary {
 
   private static final int LABEL_WIDTH = 10;
 
-  private static final String NO_CHANGE = "the same";
-
   private final Ink ink;
   private final CompletedRun recorded;
   private final CompletedRun modified;
-  private final Measures before;
-  private final Measures after;
   private final Rows rows;
 
   private CounterfactualSummary(CompletedRun recorded, CompletedRun modified, Rows rows, Ink ink) {
     this.ink = ink;
     this.recorded = recorded;
     this.modified = modified;
-    this.before = Measures.of(recorded.result());
-    this.after = Measures.of(modified.result());
     this.rows = rows;
   }
 
@@ -84,7 +73,7 @@ public final class CounterfactualSummary {
       failure.get().addTo(layout);
     }
     if (!hasNoEffect) {
-      layout.evidence(rows -> new CounterfactualSummary(recorded, modified, rows, ink).measures());
+      layout.evidence(rows -> new CounterfactualTable(recorded, modified).write(rows));
     }
     return layout.evidence(rows -> {
       int inAnswer = modified.result().violations().isEmpty() ? 1 : 0;
@@ -124,7 +113,7 @@ public final class CounterfactualSummary {
     String seed = "  seed " + recorded.result().seed();
     rows.line(0, ink.strong(recorded.scenario().name()) + seed + "  " + String.join(" ", whatIf));
     rows.gap();
-    measures();
+    new CounterfactualTable(recorded, modified).write(rows);
     rows.gap();
     rows.row("verdict", List.of(verdict(RECORDED, recorded), verdict(MODIFIED, modified)));
     UncheckedProblemPrinter.compared(
@@ -133,101 +122,6 @@ public final class CounterfactualSummary {
     parting.ifPresent(this::parting);
     rows.row("network", NetworkLossFormatter.of(recorded));
     new InjectedFaultPrinter(rows, recorded.result(), recorded.names()).write();
-  }
-
-  private void measures() {
-    line("", RECORDED, MODIFIED, "difference");
-    if (recorded.result().readings().isAboutLoad()) {
-      latency("latency mean", before.meanLatency(), after.meanLatency());
-    }
-    latency("latency p50", Latency::p50);
-    latency("latency p99", Latency::p99);
-    latency("latency max", Latency::max);
-    line(
-        "available",
-        ComparisonTable.availability(before),
-        ComparisonTable.availability(after),
-        points(after.availability().share() - before.availability().share()));
-    if (recorded.result().traffic().serviceLevels().measuresOutages()) {
-      line(
-          "longest outage",
-          outage(before),
-          outage(after),
-          span(after.longestOutage() - before.longestOutage()));
-      outageShares();
-    }
-    perOperation("messages per op", before.messagesPerOperation(), after.messagesPerOperation());
-    perOperation("syncs per op", before.syncsPerOperation(), after.syncsPerOperation());
-    long more = after.availability().succeeded() - before.availability().succeeded();
-    line(
-        "succeeded",
-        NumberFormats.count(before.availability().succeeded()),
-        NumberFormats.count(after.availability().succeeded()),
-        more == 0 ? NO_CHANGE : sign(more > 0) + NumberFormats.count(Math.abs(more)));
-  }
-
-  private void outageShares() {
-    OutageExtent was = new Side(RECORDED, recorded, before).longestOutage();
-    OutageExtent is = new Side(MODIFIED, modified, after).longestOutage();
-    if (was.isPartial() || is.isPartial()) {
-      line("  share of load", share(was), share(is), "");
-    }
-  }
-
-  private static String share(OutageExtent outage) {
-    return outage.nanos() == 0 ? MetricTable.NONE : outage.shareInWords();
-  }
-
-  private void latency(String name, ToLongFunction<Latency> quantile) {
-    latency(
-        name,
-        before.latency().map(quantile::applyAsLong),
-        after.latency().map(quantile::applyAsLong));
-  }
-
-  private void latency(String name, Optional<Long> recorded, Optional<Long> modified) {
-    String difference =
-        recorded.isPresent() && modified.isPresent() ? span(modified.get() - recorded.get()) : "";
-    line(name, ComparisonTable.duration(recorded), ComparisonTable.duration(modified), difference);
-  }
-
-  private void perOperation(String name, Optional<Double> recorded, Optional<Double> modified) {
-    String difference =
-        recorded.isPresent() && modified.isPresent()
-            ? difference(modified.get() - recorded.get())
-            : "";
-    line(name, ComparisonTable.number(recorded), ComparisonTable.number(modified), difference);
-  }
-
-  private static String difference(double value) {
-    String text = String.format(Locale.ROOT, "%.1f", Math.abs(value));
-    return text.equals("0.0") ? NO_CHANGE : sign(value > 0) + text;
-  }
-
-  private static String points(double share) {
-    String text = String.format(Locale.ROOT, "%.2f", Math.abs(share) * 100);
-    return text.equals("0.00") ? NO_CHANGE : sign(share > 0) + text + " points";
-  }
-
-  private static String outage(Measures measures) {
-    return measures.longestOutage() == 0
-        ? "none"
-        : NumberFormats.duration(measures.longestOutage());
-  }
-
-  private static String span(long nanos) {
-    return nanos == 0 ? NO_CHANGE : sign(nanos > 0) + NumberFormats.duration(Math.abs(nanos));
-  }
-
-  private static String sign(boolean more) {
-    return more ? "+" : "-";
-  }
-
-  private void line(String name, String before, String after, String difference) {
-    rows.line(
-        2,
-        String.format(Locale.ROOT, "%-18s  %-12s  %-12s  %s", name, before, after, difference)
-            .stripTrailing());
   }
 
   private String verdict(String name, CompletedRun run) {

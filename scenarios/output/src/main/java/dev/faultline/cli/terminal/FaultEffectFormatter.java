@@ -7,6 +7,7 @@ import dev.faultline.metrics.AddedOutage;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.OutageExtent;
+import dev.faultline.metrics.ThroughputFall;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -16,6 +17,7 @@ import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes what the system did about a fault, and what clients noticed. */
@@ -56,16 +58,16 @@ final class FaultEffectFormatter {
     if (above != null && haveSameOutage(impact, above)) {
       return List.of("shares the outage above");
     }
-    Optional<String> latency = LatencyPhaseFormatter.briefly(impact, result);
-    // Latency is not net of other faults.
-    List<String> effects = effects(impact, latency.filter(any -> !impact.overlaps()));
+    List<String> slowdown = slowdown(impact);
+    // A slowdown is not net of other faults.
+    List<String> effects = effects(impact, impact.overlaps() ? List.of() : slowdown);
     if (isShared(impact)) {
       effects.add(
           (effects.isEmpty() ? "effect unknown" : effects.removeLast())
               + " "
               + FaultImpactTable.SHARED);
     } else if (effects.isEmpty()) {
-      withoutEffects(impact, latency.isPresent()).ifPresent(effects::add);
+      withoutEffects(impact, !slowdown.isEmpty()).ifPresent(effects::add);
     }
     List<String> clauses = new ArrayList<>();
     leaders
@@ -79,6 +81,16 @@ final class FaultEffectFormatter {
     return clauses;
   }
 
+  private List<String> slowdown(FaultImpact impact) {
+    return Stream.concat(
+            ThroughputFall.of(impact, result.ending())
+                .filter(ThroughputFall::exceedsOutages)
+                .map(fall -> "throughput was " + fall.inWords())
+                .stream(),
+            LatencyPhaseFormatter.briefly(impact, result).stream())
+        .toList();
+  }
+
   private boolean isShared(FaultImpact impact) {
     return FaultImpactAnalysis.isShared(impact, result.ending());
   }
@@ -89,16 +101,16 @@ final class FaultEffectFormatter {
         && isShared(above)
         && !impact.outages().isEmpty()
         && impact.outages().equals(above.outages())
-        && effects(impact, Optional.empty()).equals(effects(above, Optional.empty()))
+        && effects(impact, List.of()).equals(effects(above, List.of()))
         && (result.readings().symptoms().writesLost().isEmpty()
             || impact.writesLost().equals(Optional.of(0L)));
   }
 
-  private Optional<String> withoutEffects(FaultImpact impact, boolean latencyChanged) {
+  private Optional<String> withoutEffects(FaultImpact impact, boolean isSlower) {
     if (!impact.recover().equals(TimeTo.NO_DIP)) {
       return Optional.of("effect not measured").filter(any -> levels.measuresOutages());
     }
-    if (latencyChanged) {
+    if (isSlower) {
       return Optional.of("no outage or loss");
     }
     // The model of a real system has clients beyond the workload, such as consumers.
@@ -111,7 +123,7 @@ final class FaultEffectFormatter {
         : impact.detect().measured().map(time -> "detected after " + NumberFormats.duration(time));
   }
 
-  private List<String> effects(FaultImpact impact, Optional<String> latency) {
+  private List<String> effects(FaultImpact impact, List<String> slowdown) {
     List<String> effects = new ArrayList<>();
     outage(impact).ifPresent(effects::add);
     count(
@@ -127,7 +139,7 @@ final class FaultEffectFormatter {
     if (impact.writesLost().isEmpty() && result.readings().symptoms().writesLost().isPresent()) {
       effects.add("lost writes unknown");
     }
-    latency.ifPresent(effects::add);
+    effects.addAll(slowdown);
     recovery(impact).ifPresent(effects::add);
     return effects;
   }

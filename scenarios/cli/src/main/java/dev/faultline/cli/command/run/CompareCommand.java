@@ -308,6 +308,7 @@ public final class CompareCommand implements Callable<Integer> {
                   classPath,
                   protocols,
                   conciseSummary(sides, Ink.PAGE),
+                  List.of(),
                   command(sides),
                   steps.verbose(),
                   written -> announce(written, steps))

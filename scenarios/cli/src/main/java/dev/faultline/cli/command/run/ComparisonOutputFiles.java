@@ -7,6 +7,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.support.RunRecorder;
+import dev.faultline.cli.terminal.ComparisonConclusion;
 import dev.faultline.cli.terminal.ComparisonTable;
 import dev.faultline.cli.terminal.ConditionsFormatter;
 import dev.faultline.cli.terminal.DelayedProgressBar;
@@ -35,12 +36,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Writes and lists the files of a comparison. Errors here do not change a verdict.
  *
  * @param summary the answer, for the page
+ * @param differences tables that the page shows before that of the runs
  * @param command repeats the comparison
  * @param rows receives the list of files
  * @param onWritten receives the folder, which is not the one asked for if that holds an input
@@ -50,6 +51,7 @@ record ComparisonOutputFiles(
     ClassPathOption classPath,
     Protocols protocols,
     SummaryLayout summary,
+    List<Overview.Table> differences,
     String command,
     Rows rows,
     Consumer<Path> onWritten) {
@@ -123,9 +125,9 @@ record ComparisonOutputFiles(
                 ComparisonTable.forPage(
                     sides,
                     (i, cells) -> new Overview.Row(cells, label(sides.get(i)), replays.get(i)));
-            List<Overview.Table> tables =
-                Stream.concat(Stream.of(table), DifferingFigureTable.forPage(sides).stream())
-                    .toList();
+            List<Overview.Table> tables = new ArrayList<>(differences);
+            tables.add(table);
+            DifferingFigureTable.forPage(sides).ifPresent(tables::add);
             Overview overview =
                 summary
                     .overview(command, tables, protocols.secrets()::redacted)
@@ -173,6 +175,7 @@ record ComparisonOutputFiles(
     String conditions = ConditionsFormatter.of(sides.stream().map(Side::run).toList());
     return Charts.startComparison(
         subjects,
+        Optional.of(ComparisonConclusion.of(sides, sides.size())),
         new ChartContext(title, conditions, Optional.empty(), limits, Side.commonNames(sides)),
         tasks);
   }

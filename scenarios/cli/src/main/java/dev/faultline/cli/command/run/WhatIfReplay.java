@@ -11,6 +11,7 @@ import dev.faultline.cli.support.ResultPrinter;
 import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.cli.terminal.CounterfactualSummary;
+import dev.faultline.cli.terminal.CounterfactualTable;
 import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.cli.terminal.FailureSummary;
 import dev.faultline.cli.terminal.Ink;
@@ -161,6 +162,7 @@ record WhatIfReplay(
             classPath,
             protocols,
             summary,
+            List.of(new CounterfactualTable(recorded, labelled.getLast().run()).forPage()),
             command,
             next.verbose(),
             written -> present(written.resolve(ReportPage.FILE), next))

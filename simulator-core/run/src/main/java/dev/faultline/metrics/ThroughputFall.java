@@ -1,0 +1,71 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.servicelevel.PhaseFigures;
+import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.values.NumberFormats;
+import java.util.Optional;
+
+/**
+ * A throughput that a fault at least halved in a closed loop. Slower responses are no dip, but such
+ * a loop then sends less, so its few slow operations understate what the fault costs. In an open
+ * loop, the lost and slow operations show that.
+ *
+ * @param nanos for how long the fault was active
+ * @param during successes per second in that time
+ * @param normal the same without the fault: in the baseline, or before the fault if that is less
+ * @param exceedsOutages whether it was also halved outside the fault's outages
+ */
+public record ThroughputFall(long nanos, double during, double normal, boolean exceedsOutages) {
+  /** Fewer successes say nothing about a rate. */
+  public static final int MIN_SUCCESSES = 20;
+
+  private static final double NOTABLE_FALL = 0.5;
+
+  public static Optional<ThroughputFall> of(FaultImpact impact, Ending ending) {
+    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    long from = Math.max(impact.fault().from(), levels.measuredFrom());
+    long to = Math.min(impact.fault().spent(), levels.faults().until());
+    if (!levels.isClosedLoop() || from >= to) {
+      return Optional.empty();
+    }
+    // A blocked loop may send nothing during a fault, so FaultPhases has no figures for it.
+    PhaseFigures during = PhaseFigures.of(levels, Optional.empty(), from, to);
+    double before =
+        new FaultPhases(impact, ending)
+            .of(FaultPhases.Phase.BEFORE)
+            .filter(figures -> figures.completed() >= MIN_SUCCESSES)
+            .map(PhaseFigures::throughput)
+            .orElse(0.0);
+    if (!isHalved(during, before, to - from)) {
+      return Optional.empty();
+    }
+    double normal =
+        Math.min(
+            before, PhaseFigures.of(levels.baseline(), Optional.empty(), from, to).throughput());
+    boolean exceedsOutages = isHalved(during, normal, to - from - impact.outageNanos());
+    return Optional.of(new ThroughputFall(to - from, during.throughput(), normal, exceedsOutages))
+        .filter(any -> isHalved(during, normal, to - from));
+  }
+
+  private static boolean isHalved(PhaseFigures during, double normal, long nanos) {
+    double expected = normal * (double) nanos / 1e9;
+    return expected >= MIN_SUCCESSES && (double) during.completed() <= NOTABLE_FALL * expected;
+  }
+
+  /** Returns how many fewer operations succeeded. */
+  public double shortfall() {
+    return (normal - during) * (double) nanos / 1e9;
+  }
+
+  /** Returns a phrase such as {@code 61.4/s instead of 844/s}. */
+  public String inWords() {
+    return rate(during) + " instead of " + rate(normal);
+  }
+
+  public static String rate(double perSecond) {
+    return perSecond > 0 && perSecond < 0.1
+        ? NumberFormats.rate(perSecond)
+        : NumberFormats.significant(perSecond) + "/s";
+  }
+}
