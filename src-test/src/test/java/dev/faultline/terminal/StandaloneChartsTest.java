@@ -190,16 +190,15 @@ class StandaloneChartsTest {
 
   @Test
   void aRunWithScatteredLossesDoesNotLookBetterThanOneWithAnOutage() throws IOException {
-    String oneServer =
+    String crash =
         """
         duration: 6s
-        system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
+        system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { policy: round-robin } }
         workload: { clients: 2, rate: 100/s, work: 1ms, timeout: 200ms }
-        faults: [{ at: 2s, for: 1s, crash: { target: s1 } }]
+        faults: [{ at: 2s, for: 3s, crash: { target: s1 } }]
         """;
-    String errors = "faults=[{ at: 1s, for: 4s, errors: { target: s1, share: 40% } }]";
 
-    assertThat(texts("comparison", "compare", oneServer, "--with", errors))
+    assertThat(texts("comparison", "compare", crash, "--with=system.nodes.servers=1"))
         .anyMatch(text -> text.matches("none, but 1\\d\\d operations lost"));
   }
 }

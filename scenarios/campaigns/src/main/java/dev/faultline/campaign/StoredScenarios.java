@@ -30,6 +30,11 @@ public final class StoredScenarios {
     return scenario.found().isPresent() || scenario.schedule().isPresent();
   }
 
+  /** A shrunk failure may still need the random decisions of its prefix, but has no such state. */
+  public static boolean hasPrefixToContinue(Scenario scenario) {
+    return scenario.prefix().isPresent() && !isRegressionTest(scenario);
+  }
+
   /** Returns the scenario without its witness and schedule, which other seeds cannot follow. */
   public static Scenario forOtherSeeds(Scenario scenario) {
     return isRegressionTest(scenario)

@@ -12,10 +12,6 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Recording;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioValidator;
-import dev.faultline.scenario.Vocabulary;
-import dev.faultline.scenario.tree.SpellingSuggester;
-import dev.faultline.service.Service;
 import dev.faultline.simulation.Interventions;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Prefix;
@@ -35,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The simulation of a {@link DirectedTest}, and the scenario that its steps add up to. */
@@ -49,6 +44,7 @@ final class DirectedRun {
   private final Protocols protocols;
   private final ThreadNamingTape threadName = new ThreadNamingTape();
   private final PreparedRun prepared;
+  private final StepValidator validator;
   private final Simulation simulation;
   private final Interventions interventions;
   private final List<FaultAction> faults = new ArrayList<>();
@@ -75,6 +71,7 @@ final class DirectedRun {
     SimulationFactory factory =
         new SimulationFactory(open, protocols, SimulationStartListener.NONE);
     this.prepared = factory.prepared();
+    this.validator = new StepValidator(base, protocols, prepared);
     try (threadName) {
       this.simulation = factory.start(Options.DEFAULT.taping(threadName));
     }
@@ -97,6 +94,10 @@ final class DirectedRun {
     return interventions;
   }
 
+  StepValidator validator() {
+    return validator;
+  }
+
   Protocols protocols() {
     return protocols;
   }
@@ -109,32 +110,6 @@ final class DirectedRun {
     return prepared.deployment().names();
   }
 
-  /** Returns the node of a name; throws with the valid names if there is none. */
-  NodeId node(String name) {
-    return among(
-        Stream.concat(servers().stream(), prepared.settings().clients().stream()).toList(),
-        name,
-        "node");
-  }
-
-  void requireMessageType(String name) {
-    List<String> known = Vocabulary.of(prepared.deployment()).messages();
-    if (!known.isEmpty() && !known.contains(name)) {
-      String hint = SpellingSuggester.hint(name, known);
-      throw new IllegalArgumentException(
-          "there is no message '" + name + "'" + (hint.isEmpty() ? "; there are " + known : hint));
-    }
-  }
-
-  private static NodeId among(List<NodeId> nodes, String name, String kind) {
-    return nodes.stream()
-        .filter(node -> node.name().equals(name))
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "there is no " + kind + " '" + name + "'; the " + kind + "s are " + nodes));
-  }
-
   // Interventions.
 
   /** Injects faults at one instant, and returns their ids. */
@@ -144,7 +119,7 @@ final class DirectedRun {
       String id = effect.kind() + "-" + (faults.size() + added.size() + 1);
       added.add(new FaultAction(id, new Anchor.At(nextInstant()), lasts, effect));
     }
-    requireValid(added, List.of());
+    validator.requireValid(added);
     faults.addAll(added);
     added.forEach(interventions::begin);
     runFor(TICK);
@@ -179,25 +154,13 @@ final class DirectedRun {
   }
 
   PlannedOperation invoke(String client, Record operation) {
-    NodeId id = among(prepared.settings().clients(), client, "client");
-    PlannedOperation planned = new PlannedOperation(nextInstant(), id, operation);
-    requireOffered(operation);
-    requireValid(List.of(), List.of(planned));
+    PlannedOperation planned =
+        new PlannedOperation(nextInstant(), validator.client(client), operation);
+    validator.requireValid(planned);
     operations.add(planned);
     interventions.invoke(planned);
     runFor(TICK);
     return planned;
-  }
-
-  private void requireOffered(Record operation) {
-    Service service = protocols.service(base).orElseThrow();
-    if (service.kinds().stream().noneMatch(kind -> kind.type().isInstance(operation))) {
-      throw new IllegalArgumentException(
-          operation.getClass().getName()
-              + " is no operation of the service '"
-              + service.name()
-              + "'; workload.service selects another");
-    }
   }
 
   Optional<Operation> ended(PlannedOperation planned) {
@@ -222,22 +185,6 @@ final class DirectedRun {
               ? "a condition may only read the cluster"
               : "the test of this cluster has ended");
     }
-  }
-
-  /** Applies the rules of a scenario file, so that the steps can be written as one. */
-  private void requireValid(List<FaultAction> moreFaults, List<PlannedOperation> moreOperations) {
-    Scenario step =
-        base.edited(draft -> {
-          draft.duration = MAX_DURATION.plus(TICK);
-          draft.faults = moreFaults.stream().<Fault>map(Fault.Once::new).toList();
-          draft.operations = moreOperations;
-        });
-    new ScenarioValidator(protocols)
-        .problemOfVariant(base, step)
-        .ifPresent(problem -> {
-          // The test has no list of faults or operations.
-          throw new IllegalArgumentException(problem.replaceFirst("^\\w+\\[\\d+]\\.", ""));
-        });
   }
 
   // Time.

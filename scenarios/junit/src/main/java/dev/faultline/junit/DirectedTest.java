@@ -142,7 +142,7 @@ public final class DirectedTest {
     return scenario;
   }
 
-  private Fault parseFault(String fault) {
+  Fault parseFault(String fault) {
     List<String> settings = new ArrayList<>(overrides);
     settings.add("faults=[{ at: 0s, " + fault + " }]");
     return subject.load(settings, repeated -> {}).faults().getFirst();

@@ -187,9 +187,7 @@ public final class Simulations {
   }
 
   private boolean isDrawn(Scenario scenario) {
-    return swarm
-        || scenario.fuzz().isPresent()
-        || (scenario.prefix().isPresent() && scenario.found().isEmpty());
+    return swarm || scenario.fuzz().isPresent() || StoredScenarios.hasPrefixToContinue(scenario);
   }
 
   /** Only the shrunk scenario's own seed must reach its witness; other seeds run differently. */

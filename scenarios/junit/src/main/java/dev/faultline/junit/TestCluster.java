@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apiguardian.api.API;
@@ -36,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.STABLE)
 public final class TestCluster {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
-  private static final Set<EffectKind> ON_LINKS =
-      Set.of(EffectKind.PARTITION, EffectKind.CLOG, EffectKind.NETWORK, EffectKind.DROP);
 
   private final DirectedRun run;
   private final Function<String, Fault> faultParser;
@@ -83,7 +80,7 @@ public final class TestCluster {
    * {@code fifo} link, later messages wait behind them. Ending the fault releases them in order.
    */
   public InjectedFault hold(Messages messages) {
-    messages.type().ifPresent(run::requireMessageType);
+    messages.type().ifPresent(run.validator()::requireMessageType);
     if (messages.type().isPresent() && run.interventions().isTcp()) {
       throw new IllegalArgumentException(
           "a TCP connection can be held only as a whole; use Messages.all()");
@@ -93,13 +90,13 @@ public final class TestCluster {
 
   /** Drops the selected messages that are sent from now on. TCP retransmits them. */
   public InjectedFault drop(Messages messages) {
-    messages.type().ifPresent(run::requireMessageType);
+    messages.type().ifPresent(run.validator()::requireMessageType);
     return inject(messages.dropped());
   }
 
   /** Ends all partitions, holds, drops and other faults on links. */
   public void heal() {
-    run.end(fault -> ON_LINKS.contains(EffectKind.of(fault.effect().kind())));
+    run.end(fault -> EffectKind.of(fault.effect().kind()).isOnLinks());
   }
 
   /** Crashes nodes, as a power loss does: they lose what they have not synced. */
@@ -188,7 +185,7 @@ public final class TestCluster {
 
   /** Returns whether a node is running or paused. */
   public boolean isUp(String node) {
-    return run.simulation().isUp(run.node(node));
+    return run.simulation().isUp(run.validator().node(node));
   }
 
   /**
@@ -199,7 +196,7 @@ public final class TestCluster {
   public <V extends Record> V state(String node, Class<V> type) {
     return type.cast(
         run.simulation()
-            .view(run.node(node))
+            .view(run.validator().node(node))
             .orElseThrow(() -> new IllegalStateException(node + " is down, and has no state")));
   }
 

@@ -6,33 +6,27 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Violation;
-import dev.faultline.execution.SimulationFactory;
-import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.raft.system.RaftProtocol;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.RegisterOperation;
 import dev.faultline.service.RegisterResult;
 import dev.faultline.simulation.Healing;
-import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.simulation.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,18 +46,27 @@ class DirectedTestTest {
   private static final Record READ = new RegisterOperation.Read();
   private static final Duration SECOND = Duration.ofSeconds(1);
 
+  private static final List<String> OTHER_FAULTS =
+      List.of(
+          "delay: { to: NODE, by: 30ms, count: 50 }",
+          "duplicate: { from: NODE, count: 50 }",
+          "network: { from: NODE, loss: 20% }",
+          "pause: { target: NODE }",
+          "slow: { target: NODE, factor: 3x }",
+          "transfer: { target: NODE }");
+
   @RegisterExtension private final FailureFolder failures = new FailureFolder();
 
   private final LateCopies protocol = new LateCopies();
   private final DirectedTest copies = DirectedTest.of(protocol).with("system.nodes=2");
 
-  private static void staleRead(TestCluster cluster) {
+  static void staleRead(TestCluster cluster) {
     cluster.partition(List.of("n1"), List.of("n2"));
     cluster.call("c1", WRITE);
     cluster.call("c2", READ);
   }
 
-  private String failureOf(DirectedTest test, Consumer<TestCluster> steps) {
+  static String failureOf(DirectedTest test, Consumer<TestCluster> steps) {
     Throwable thrown = catchThrowable(() -> test.run(steps));
     assertThat(thrown).isInstanceOf(AssertionFailedError.class);
     return thrown.getMessage();
@@ -273,6 +276,18 @@ class DirectedTestTest {
     });
   }
 
+  @Test
+  void healEndsADelay() {
+    copies.run(cluster -> {
+      cluster.inject("delay: { message: Copy, by: 1m, count: 100 }");
+      cluster.heal();
+      cluster.call("c1", WRITE);
+      cluster.runFor(SECOND);
+
+      assertThat(received(cluster)).contains("Copy");
+    });
+  }
+
   static Stream<Arguments> mistakes() {
     return Stream.of(
         mistake(cluster -> cluster.crash("n7"), "n7"),
@@ -282,6 +297,7 @@ class DirectedTestTest {
         mistake(cluster -> cluster.hold(Messages.of("Copi")), "'Copy'"),
         mistake(cluster -> cluster.restart("n1"), "n1 is not down"),
         mistake(cluster -> cluster.state("n1", "valeu"), "[value, received]"),
+        mistake(cluster -> cluster.inject("partitionNemesis: { interval: 1s }"), "use partition"),
         mistake(cluster -> cluster.inject("paus: { target: n1 }"), "'pause'"),
         mistake(cluster -> cluster.runUntil(() -> cluster.call("c1", READ) == null), "only read"));
   }
@@ -310,7 +326,9 @@ class DirectedTestTest {
       ScenarioUnderTest subject = ScenarioUnderTest.of(new RaftProtocol());
       DirectedRun run =
           new DirectedRun(subject.load(List.of(setting, "seed=" + seed)), subject.protocols());
-      takeRandomSteps(new TestCluster(run, fault -> null), new Random(seed));
+      takeRandomSteps(
+          new TestCluster(run, DirectedTest.of("raft").with(setting)::parseFault),
+          new Random(seed));
       RunResult live = run.finish();
       Scenario listed = run.scenario().edited(draft -> draft.recovery = Healing.NONE);
 
@@ -322,115 +340,35 @@ class DirectedTestTest {
   }
 
   private static void takeRandomSteps(TestCluster cluster, Random random) {
-    for (int step = 0; step < 60; step++) {
+    Set<String> crashed = new HashSet<>();
+    List<InjectedFault> injected = new ArrayList<>();
+    for (int step = 0; step < 80; step++) {
       String node = "n" + (1 + random.nextInt(3));
-      switch (random.nextInt(10)) {
+      switch (random.nextInt(12)) {
         case 0 -> cluster.isolate(node);
         case 1 -> cluster.hold(Messages.of("AppendEntries").to(node));
         case 2 -> cluster.drop(Messages.all().from(node));
         case 3, 4 -> cluster.heal();
         case 5 -> {
-          if (cluster.isUp(node)) {
+          if (crashed.add(node)) {
             cluster.crash(node);
           } else {
+            crashed.remove(node);
             cluster.restart(node);
           }
         }
+        case 8, 9 ->
+            injected.add(
+                cluster.inject(
+                    OTHER_FAULTS.get(random.nextInt(OTHER_FAULTS.size())).replace("NODE", node)));
+        case 10 ->
+            injected.stream()
+                .skip(random.nextInt(injected.size() + 1))
+                .limit(1)
+                .forEach(InjectedFault::end);
         case 6, 7 -> cluster.runFor(Duration.ofMillis(random.nextInt(400)));
         default -> cluster.invoke("c" + node.substring(1), new KvOperation.Put("k1", "v" + step));
       }
     }
-  }
-
-  @Test
-  void aDebuggedSeedRunsOnceOnTheTestsThreadWhichNamesNodeAndTime() {
-    System.setProperty("faultline.seed", "7");
-    String ownName = Thread.currentThread().getName();
-
-    String message = failureOf(copies, DirectedTestTest::staleRead);
-
-    assertThat(message).startsWith("VIOLATION").contains("seed 7");
-    assertThat(protocol.writeThreads()).singleElement().asString().matches("n1 at 0\\.\\d+ s");
-    assertThat(Thread.currentThread().getName()).isEqualTo(ownName);
-  }
-
-  @Test
-  void theRunsThatExplainAFailureAreNamedAsReplays() {
-    failureOf(copies, DirectedTestTest::staleRead);
-
-    assertThat(protocol.writeThreads().get(0)).startsWith("n1 at ");
-    assertThat(protocol.writeThreads().get(1)).isEqualTo("replay of seed 1");
-  }
-
-  @Test
-  void aDrawnSeedThatFailedIsDebuggedWithoutDrawingItAgain() {
-    Simulations drawn =
-        Simulations.of(protocol)
-            .with("workload.mix={ read: 50%, write: 50% }")
-            .from(2)
-            .stopAfter(1);
-    TestResult failed = drawn.findings().toList().getFirst();
-    System.setProperty("faultline.seed", failed.title().substring("seed ".length()));
-    protocol.writeThreads().clear();
-
-    TestResult debugged = drawn.findings().toList().getFirst();
-
-    assertThat(debugged.problem().orElseThrow().lines().findFirst())
-        .isEqualTo(failed.problem().orElseThrow().lines().findFirst());
-    assertThat(protocol.writeThreads()).isNotEmpty().allMatch(name -> name.matches("n\\d+ at .*"));
-  }
-
-  @Test
-  void everySeedOfACampaignBeginsWithTheSavedPrefix() {
-    Path file = failures.path().resolve("prefix.yaml");
-    DirectedTest.of("raft")
-        .with("seed=5")
-        .run(cluster -> {
-          cluster.call("c1", new KvOperation.Put("mine", "a"));
-          cluster.crash(cluster.awaitLeader());
-          cluster.awaitLeader();
-          cluster.savePrefix(file);
-        });
-    Protocols protocols = Protocols.installed();
-    Scenario prefix = new ScenarioLoader(protocols).load(file, List.of());
-    Duration end = prefix.prefix().orElseThrow().until();
-    LongFunction<Scenario> scenarios = new Swarm(protocols).scenarios(prefix);
-    Set<Long> endings = new HashSet<>();
-
-    for (long seed = 1; seed <= 10; seed++) {
-      Scenario scenario = scenarios.apply(seed);
-      assertThat(new ScenarioValidator(protocols).problem(scenario)).isEmpty();
-      assertThat(fingerprintAt(end, scenario)).isEqualTo(fingerprintAt(end, prefix));
-      RunResult result = new SeedRunner(protocols).run(scenario).result();
-      assertThat(result.violations()).isEmpty();
-      assertThat(result.history()).map(Operation::operation).contains(new KvOperation.Get("mine"));
-      endings.add(result.fingerprint());
-    }
-    assertThat(endings).hasSize(10);
-  }
-
-  private static long fingerprintAt(Duration time, Scenario scenario) {
-    Simulation simulation =
-        new SimulationFactory(scenario, Protocols.installed(), SimulationStartListener.NONE)
-            .start(Options.DEFAULT);
-    simulation.runUntil(time);
-    return simulation.fingerprint();
-  }
-
-  @Test
-  void aContinuationFindsWhatThePrefixHasPrepared() {
-    Simulations campaign =
-        copies
-            .with("workload.mix={ read: 100% }", "fuzz.faults=[]")
-            .continuations(cluster -> {
-              cluster.drop(Messages.of("Copy"));
-              cluster.call("c1", WRITE);
-            });
-
-    TestResult first = campaign.seeds(5).stopAfter(1).findings().toList().getFirst();
-
-    assertThat(first.problem().orElseThrow())
-        .contains("(linearizable)")
-        .doesNotContain("no replay");
   }
 }

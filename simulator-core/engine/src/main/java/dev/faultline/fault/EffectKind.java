@@ -56,6 +56,7 @@ public enum EffectKind {
   private enum Category {
     OUTAGE,
     ADMIN_COMMAND,
+    LINK_FAULT,
     IMPAIRMENT
   }
 
@@ -63,7 +64,7 @@ public enum EffectKind {
     return switch (this) {
       case CRASH, WIPE, KILL, STOP, UPGRADE -> Category.OUTAGE;
       case ADD, REMOVE, REPLACE, MEMBERS, TRANSFER, ROLLOUT, DRAIN -> Category.ADMIN_COMMAND;
-      case PARTITION, CLOG, NETWORK, DROP, DELAY, DUPLICATE, CORRUPT, RESET -> Category.IMPAIRMENT;
+      case PARTITION, CLOG, NETWORK, DROP, DELAY, DUPLICATE, CORRUPT, RESET -> Category.LINK_FAULT;
       case PAUSE, STALL, SLOW, DISK, CLOCK, ERRORS, TRAITOR, OTHER -> Category.IMPAIRMENT;
     };
   }
@@ -74,6 +75,10 @@ public enum EffectKind {
 
   public boolean isAdminCommand() {
     return category() == Category.ADMIN_COMMAND;
+  }
+
+  public boolean isOnLinks() {
+    return category() == Category.LINK_FAULT;
   }
 
   /** Returns whether the targets handle no events while the fault lasts. */

@@ -6,7 +6,6 @@ import dev.faultline.values.Hash;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -112,20 +111,28 @@ final class BlockedLinks {
       return false;
     }
     long link = Hash.combine(from.key(), to.key());
-    // Clogs of single types would split the messages of a fifo link among them, and so reorder
-    // them.
-    boolean keepsTogether = isFifo && clogs.stream().anyMatch(clog -> clog.type() != null);
-    Optional<Clog> holder =
-        clogs.stream()
-            .filter(clog -> keepsTogether && clog.heldLinks().contains(link))
-            .findFirst()
-            .or(() -> clogs.stream().filter(clog -> clog.holds(message, from, to)).findFirst());
-    holder.ifPresent(clog -> {
-      clog.held().add(message);
-      clog.heldLinks().add(link);
-      message.keep();
-    });
-    return holder.isPresent();
+    Clog holder = isFifo ? holderOfFifoLink(link) : null;
+    for (int i = 0; holder == null && i < clogs.size(); i++) {
+      holder = clogs.get(i).holds(message, from, to) ? clogs.get(i) : null;
+    }
+    if (holder == null) {
+      return false;
+    }
+    holder.held().add(message);
+    holder.heldLinks().add(link);
+    message.keep();
+    return true;
+  }
+
+  /** Clogs of single types would split a link's messages among them, and so reorder them. */
+  private @Nullable Clog holderOfFifoLink(long link) {
+    Clog holder = null;
+    boolean hasTypes = false;
+    for (Clog clog : clogs) {
+      hasTypes |= clog.type() != null;
+      holder = holder == null && clog.heldLinks().contains(link) ? clog : holder;
+    }
+    return hasTypes ? holder : null;
   }
 
   List<Event> heldMessages() {

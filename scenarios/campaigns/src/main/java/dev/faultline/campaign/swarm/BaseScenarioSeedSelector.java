@@ -1,5 +1,6 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Scenario;
 
@@ -25,7 +26,7 @@ public final class BaseScenarioSeedSelector {
 
   /** Returns whether the scenario has faults or a workload that drawn scenarios would replace. */
   public static boolean applies(Scenario base) {
-    if (Continuations.applyTo(base)) {
+    if (StoredScenarios.hasPrefixToContinue(base)) {
       return false;
     }
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base);

@@ -1,11 +1,9 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.execution.SimulationFactory;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
-import dev.faultline.fault.FaultRule;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection.Kept;
@@ -84,11 +82,6 @@ final class Continuations implements LongFunction<Scenario> {
     }
   }
 
-  /** A shrunk failure may still need the random decisions of its prefix, but has no such state. */
-  static boolean applyTo(Scenario base) {
-    return base.prefix().isPresent() && !StoredScenarios.isRegressionTest(base);
-  }
-
   /** Keeps all that the prefix depends on, and leaves its faults and operations to this class. */
   static PinnedScenarioSections pin(Scenario base, List<Kept> listed) {
     Scenario calm =
@@ -120,9 +113,22 @@ final class Continuations implements LongFunction<Scenario> {
           draft.operations = operations;
           draft.faults = kept;
         });
-    List<Fault> all = Stream.concat(kept.stream(), laterFaults(drawn, kept)).toList();
-    Scenario faulty = calm.edited(draft -> draft.faults = all);
-    return new ScenarioValidator(protocols).acceptsCombination(faulty) ? faulty : calm;
+    return withValid(calm, laterFaults(drawn, kept).toList());
+  }
+
+  /** Adds the drawn faults, except those that the loader refuses beside the prefix's. */
+  private Scenario withValid(Scenario scenario, List<Fault> faults) {
+    Scenario faulty =
+        scenario.edited(
+            draft -> draft.faults = Stream.concat(draft.faults.stream(), faults.stream()).toList());
+    if (new ScenarioValidator(protocols).acceptsCombination(faulty)) {
+      return faulty;
+    }
+    int half = faults.size() / 2;
+    return half == 0
+        ? scenario
+        : withValid(
+            withValid(scenario, faults.subList(0, half)), faults.subList(half, faults.size()));
   }
 
   private Duration start() {
@@ -199,44 +205,12 @@ final class Continuations implements LongFunction<Scenario> {
     boolean hasLastingChange = kept.stream().anyMatch(Continuations::changesMembersOrDisks);
     return drawn.faults().stream()
         .filter(fault -> !hasLastingChange || !changesMembersOrDisks(fault))
-        .flatMap(fault -> delayed(fault).stream())
+        .map(fault -> FaultTimes.shifted(fault, start()))
         .map(fault -> fault.named("later-" + fault.id()));
   }
 
   private static boolean changesMembersOrDisks(Fault fault) {
     EffectKind kind = EffectKind.of(fault.effect().kind());
     return kind == EffectKind.WIPE || kind.isAdminCommand();
-  }
-
-  /** Returns empty for a trigger that counts occurrences, as it could fire within the prefix. */
-  private Optional<Fault> delayed(Fault fault) {
-    return switch (fault) {
-      case Fault.Once(FaultAction action) ->
-          action.anchor() instanceof Anchor.At(Duration time)
-              ? Optional.of(
-                  new Fault.Once(
-                      new FaultAction(
-                          action.id(),
-                          new Anchor.At(start().plus(time)),
-                          action.lasts(),
-                          action.effect())))
-              : Optional.empty();
-      case Fault.Repeated(FaultRule rule) ->
-          Optional.of(
-              new Fault.Repeated(
-                  new FaultRule(rule.id(), delayed(rule.schedule()), rule.lasts(), rule.effect())));
-    };
-  }
-
-  private FaultRule.Schedule delayed(FaultRule.Schedule schedule) {
-    Duration from = start().plus(schedule.from());
-    Optional<Duration> until = schedule.until().map(start()::plus);
-    return switch (schedule) {
-      case FaultRule.Every every -> new FaultRule.Every(every.period(), from, until);
-      case FaultRule.AtRandom random ->
-          new FaultRule.AtRandom(random.rate(), random.stability(), from, until);
-      case FaultRule.Each each ->
-          new FaultRule.Each(each.trigger(), each.chance(), each.stability(), from, until);
-    };
   }
 }

@@ -162,7 +162,7 @@ final class ExplicitFaultRescheduler {
     Duration start = free == 0 ? Duration.ZERO : ValueRangeSampler.duration(share * (double) free);
     Duration shift = start.plusNanos(first).minus(start(sequence));
     return sequence.stream()
-        .map(fault -> shifted(fault, shift))
+        .map(fault -> FaultTimes.shifted(fault, shift))
         .filter(fault -> start(fault).orElse(Duration.ZERO).compareTo(duration) < 0)
         .toList();
   }
@@ -212,29 +212,6 @@ final class ExplicitFaultRescheduler {
       case Fault.Once(FaultAction action) ->
           action.anchor() instanceof Anchor.At at ? Optional.of(at.time()) : Optional.empty();
       case Fault.Repeated(FaultRule rule) -> Optional.of(rule.schedule().from());
-    };
-  }
-
-  private static Fault shifted(Fault fault, Duration by) {
-    return switch (fault) {
-      case Fault.Once(
-              FaultAction(String id, Anchor.At(Duration time), var faultDuration, Effect effect)) ->
-          new Fault.Once(new FaultAction(id, new Anchor.At(time.plus(by)), faultDuration, effect));
-      case Fault.Once triggered -> triggered;
-      case Fault.Repeated(
-              FaultRule(String id, Schedule schedule, var faultDuration, Effect effect)) ->
-          new Fault.Repeated(new FaultRule(id, shifted(schedule, by), faultDuration, effect));
-    };
-  }
-
-  private static Schedule shifted(Schedule schedule, Duration by) {
-    return switch (schedule) {
-      case Every(Duration period, Duration from, var until) ->
-          new Every(period, from.plus(by), until.map(by::plus));
-      case AtRandom(var rate, Duration stability, Duration from, var until) ->
-          new AtRandom(rate, stability, from.plus(by), until.map(by::plus));
-      case Each(var trigger, var chance, Duration stability, Duration from, var until) ->
-          new Each(trigger, chance, stability, from.plus(by), until.map(by::plus));
     };
   }
 }

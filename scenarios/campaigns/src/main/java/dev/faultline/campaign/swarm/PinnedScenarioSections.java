@@ -32,7 +32,7 @@ public record PinnedScenarioSections(
 
   static PinnedScenarioSections of(Scenario base) {
     List<Kept> listed = base.fuzz().map(fuzz -> fuzz.keep()).orElse(List.of());
-    return Continuations.applyTo(base)
+    return StoredScenarios.hasPrefixToContinue(base)
         ? Continuations.pin(base, listed)
         : new PinnedScenarioSections(base, listed, Optional.empty());
   }

@@ -1,5 +1,6 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.GuidedScenarios;
@@ -122,7 +123,7 @@ public final class Swarm {
   /** Returns the {@link #scenario} of each seed, and analyzes the base only once. */
   public LongFunction<Scenario> scenarios(Scenario base) {
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
-    if (simulates && Continuations.applyTo(base)) {
+    if (simulates && StoredScenarios.hasPrefixToContinue(base)) {
       return new Continuations(base, scenarios(pinned, this::draw), protocols, probes);
     }
     if (!simulates || !pinned.hasLearningGenerator()) {
@@ -155,7 +156,7 @@ public final class Swarm {
 
   /** Returns the scenario of each seed unless it is drawn again, without simulating its start. */
   public LongFunction<Scenario> firstDraws(Scenario base) {
-    return Continuations.applyTo(base)
+    return StoredScenarios.hasPrefixToContinue(base)
         ? scenarios(base)
         : scenarios(PinnedScenarioSections.of(base, protocols), this::firstDraw);
   }
