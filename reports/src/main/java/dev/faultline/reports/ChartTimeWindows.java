@@ -4,9 +4,12 @@ import dev.faultline.history.Operation;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
+import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.Period;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -95,6 +98,22 @@ record ChartTimeWindows(Windows windows, long until) {
           return new Availability.Counts(all.due(), all.succeeded() - slow[i], all.completed());
         })
         .toList();
+  }
+
+  /**
+   * Returns the {@link #counts} without successes in the windows of a total outage. Those waited
+   * for its end, and would show service back one timeout too early.
+   */
+  List<Availability.Counts> withoutWaitsInOutages(
+      RunResult result, List<Availability.Counts> counts) {
+    List<Availability.Counts> served = new ArrayList<>(counts);
+    for (SubjectOutage outage : MeasuredOutages.of(result.traffic().serviceLevels()).total()) {
+      int first = (int) Math.ceilDiv(outage.from(), windows.length());
+      for (int i = first; i < served.size() && end(i) <= outage.to(); i++) {
+        served.set(i, new Availability.Counts(counts.get(i).due(), 0, counts.get(i).completed()));
+      }
+    }
+    return served;
   }
 
   /** Unlike the service levels, the history also has the recovery phase. */

@@ -100,7 +100,7 @@ final class ComparisonChart {
             ChartHeading.join(
                 name,
                 windows
-                    + " windows; operations count when they were scheduled, and for throughput when they ended"),
+                    + " windows; the success share is 0 during an outage, even if its operations succeed later"),
             plots,
             legend(subjects));
   }
@@ -139,13 +139,22 @@ final class ComparisonChart {
   private XYPlot availability(List<ChartThresholds.Line> limits) {
     SuccessRateAxis axis =
         SuccessRateAxis.of(
-            subjects.stream().flatMap(subject -> counts(subject).stream()).toList(), limits);
-    XYPlot plot = plot(axis.axis(), subject -> window -> axis.at(counts(subject).get(window)));
+            subjects.stream().flatMap(subject -> served(subject).stream()).toList(), limits);
+    XYPlot plot =
+        plot(
+            axis.axis(),
+            subject -> {
+              List<Availability.Counts> served = served(subject);
+              return window -> axis.at(served.get(window));
+            });
     ThresholdLinePainter.add(plot, limits, axis::at);
     return plot;
   }
 
-  /** Unlike the share of successes, this does not rise before an outage has ended. */
+  private List<Availability.Counts> served(Subject subject) {
+    return timeline.withoutWaitsInOutages(subject.result(), counts(subject));
+  }
+
   private XYPlot throughput() {
     double highest =
         subjects.stream()

@@ -67,10 +67,15 @@ record SweepLineCharts(SweepView view, Along along) {
             left - 2 * GAP - SweepChartLayout.LEFT,
             HEIGHT);
     SweepChartMetric latency = SweepChartMetric.latency(view);
-    LinePanel panel = new LinePanel(pen, room, along, scale(List.of(latency)));
+    // Where every p99 is a failure, only availability tells the lines apart.
+    boolean hasLatency =
+        view.pointsOfLines().anyMatch(point -> Double.isFinite(latency.at(point).middle()));
+    SweepChartMetric plotted = hasLatency ? latency : SweepChartMetric.availability(view);
+    LinePanel panel =
+        new LinePanel(pen, room, along, hasLatency ? scale(List.of(latency)) : shareScale(plotted));
     panel.highlight(view.compared().getFirst().point().place());
-    draw(panel, latency);
-    panel.number(Curve.of(view, latency::at));
+    draw(panel, plotted);
+    panel.number(Curve.of(view, plotted::at));
     pen.bold()
         .text(view.where().strip(), left, SweepChartTable.headY(), numbers + NUMBER / 2.0 - left);
     table.rules(left);
@@ -152,10 +157,12 @@ record SweepLineCharts(SweepView view, Along along) {
   private void drawAvailability(ChartPainter pen, Rectangle2D room) {
 
     SweepChartMetric share = SweepChartMetric.availability(view);
+    draw(new LinePanel(pen, room, along, shareScale(share)), share);
+  }
+
+  private MetricAxisScale shareScale(SweepChartMetric share) {
     List<SeedSpread> shares = view.pointsOfLines().map(share::at).toList();
-    draw(
-        new LinePanel(pen, room, along, MetricAxisScale.availability(shares, share.limit(), 1)),
-        share);
+    return MetricAxisScale.availability(shares, share.limit(), 1);
   }
 
   private void drawOutages(ChartPainter pen, Rectangle2D room) {

@@ -116,7 +116,7 @@ class CommonDiagnosticIdsTest {
 
     assertThat(ofRun(Base.RAFT, faults + " checks=[{ availability: { atLeast: 100% } }]"))
         .map(Diagnostic::text)
-        .contains("the faults can stop 1 of 1 nodes from 1 s on; raft needs all of them");
+        .contains("the faults can stop 1 of 1 nodes from 1 s on; raft may not tolerate that");
   }
 
   private static List<String> ofLibrary(String name, boolean keepGoing, String... overrides) {

@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -115,6 +116,42 @@ class FutureLawTest {
     assertThat(recover.kind())
         .as(yaml)
         .isEqualTo(percent > 100 ? TimeTo.Kind.NEVER : TimeTo.Kind.MEASURED);
+  }
+
+  @Test
+  void aSmallBacklogWhoseWaitsRiseSteadilyIsNoRecovery() {
+    String yaml =
+        """
+        duration: 60s
+        system:
+          protocol: balancer
+          nodes: { servers: 3, balancers: 1 }
+          config: { workers: 2, health: { check: true } }
+        workload: { clients: 4, rate: %s/s, arrivals: constant, work: 2s, timeout: 120s }
+        faults: [{ at: 5s, kill: { target: s1 } }]
+        """;
+
+    assertThat(recovery(yaml.formatted("2.8"))).isEqualTo(TimeTo.Kind.NEVER);
+    assertThat(recovery(yaml.formatted("1.9"))).isIn(TimeTo.Kind.MEASURED, TimeTo.Kind.NO_DIP);
+  }
+
+  private static TimeTo.Kind recovery(String yaml) {
+    return Scenarios.run(Scenarios.parse(yaml)).impacts().getFirst().recover().kind();
+  }
+
+  @Test
+  void aLaterOutageDoesNotLowerTheShareThatAnEarlierFaultServed() {
+    String yaml =
+        """
+        duration: 20s
+        system: { protocol: raft, nodes: 3, config: { electionTimeout: 1s..2s } }
+        workload: { service: kv, clients: 4, rate: 60/s, open: unlimited, timeout: 700ms, keys: { count: 300 } }
+        faults: [{ at: 3s, for: 16s, crash: { target: leader } }%s]
+        """;
+    String later = ", { at: 7s, for: 12s, crash: { target: leader } }";
+
+    assertThat(Scenarios.run(Scenarios.parse(yaml.formatted(later))).impacts().getFirst().share())
+        .isEqualTo(Scenarios.run(Scenarios.parse(yaml.formatted(""))).impacts().getFirst().share());
   }
 
   /** The slow operations accumulate with the load, but each waits as long as the one before. */

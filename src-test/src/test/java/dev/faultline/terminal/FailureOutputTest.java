@@ -59,6 +59,38 @@ class FailureOutputTest {
   }
 
   @Test
+  void theStepsFollowTheOrderThatTheViolationNames() {
+    List<String> steps = steps(terminal.type("explain", "saga/outside-payment"));
+
+    assertThat(steps).filteredOn(step -> step.contains("payment gets Do")).hasSize(2);
+    assertThat(steps).noneMatch(step -> step.matches(".*T1\\.(?!27)\\d.*"));
+  }
+
+  @Test
+  void anOverloadThatEjectionsSustainIsBlamedOnThem() {
+    assertThat(terminal.type("explain", "balancer/ejection-cascade").text())
+        .containsPattern(
+            "b1 marks s\\d+ as unhealthy, although it is up; that happens \\d\\d times")
+        .contains("Ejecting it leaves more load to the others")
+        .doesNotContain("retries");
+  }
+
+  @Test
+  void aFaultWithoutAnEndIsNotToldAsTemporary() {
+    String file =
+        terminal.write(
+            """
+            duration: 4s
+            system: { protocol: balancer, nodes: 2 }
+            workload: { clients: 2, rate: 50/s, work: 5ms }
+            faults: [{ at: 2s, kill: { target: s1 } }]
+            """);
+
+    assertThat(terminal.type("explain", file, "--fault", "1").text())
+        .contains("s1 is killed, and stays down until the recovery phase");
+  }
+
+  @Test
   void exploreShowsTheCrashWithoutTimes() {
     Screen screen =
         terminal.type("explore", "raft/exhaustive", "--set", "system.flaw=R04", "--no-files");

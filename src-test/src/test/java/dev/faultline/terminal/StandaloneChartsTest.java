@@ -201,4 +201,30 @@ class StandaloneChartsTest {
     assertThat(texts("comparison", "compare", crash, "--with=system.nodes.servers=1"))
         .anyMatch(text -> text.matches("none, but 1\\d\\d operations lost"));
   }
+
+  @Test
+  void aSweepThatPassesWithManyLossesShowsThemInsteadOfALimitThatItSeemsToMiss()
+      throws IOException {
+    String deadServer =
+        """
+        duration: 4s
+        system: { protocol: balancer, nodes: 4 }
+        workload: { clients: 4, rate: 100/s, work: 5ms, timeout: 1s }
+        faults: [{ at: 1s, kill: { target: s1 } }]
+        checks: [{ latency: { p99: "< 100ms" } }]
+        """;
+    String policies = "--vary=system.config.policy=round-robin,random";
+    String rates = "--vary=workload.rate=100/s,200/s";
+
+    assertThat(texts("sweep", "sweep", deadServer, policies, rates, "--seeds=1"))
+        .contains("operations that succeeded")
+        .doesNotContain("limit 100 ms");
+    assertThat(
+            terminal
+                .type(
+                    "sweep", terminal.write(deadServer), policies, rates, "--seeds=1", "--no-files")
+                .text())
+        .containsPattern("All checks hold;.* availability falls to [78]\\d")
+        .contains("available by rate");
+  }
 }

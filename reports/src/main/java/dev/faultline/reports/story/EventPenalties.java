@@ -100,7 +100,12 @@ final class EventPenalties {
             && !dependencies.isCause(handler)
             && !dependencies.isDirectInput(handler);
     boolean isUninvolved = !context.past().nodes().contains(handler.node()) && !hasValue;
-    return isOldRoutine || isNoise || isUninvolved;
+    // Without a fault, nothing unusual has happened to the other transactions.
+    boolean isOfOtherSubject =
+        context.faults().isEmpty()
+            && !hasValue
+            && context.identifier().filter(own -> own.excludes(handler)).isPresent();
+    return isOldRoutine || isNoise || isUninvolved || isOfOtherSubject;
   }
 
   private boolean precedesOnset(Handler handler) {

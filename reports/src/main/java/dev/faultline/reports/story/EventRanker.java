@@ -14,6 +14,8 @@ import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +39,8 @@ final class EventRanker {
     LATE,
     STORES_VALUE,
     LOSES_MESSAGE,
-    REPEATS_REQUEST
+    REPEATS_REQUEST,
+    IS_ABOUT_SUBJECT
   }
 
   private record Occurrence(
@@ -67,6 +70,7 @@ final class EventRanker {
       add(handler.event(), valueScore(handler) + noveltyScore(handler) + networkScore(handler));
       scoreRepeatedRequests(handler, context.repeatedRequests());
     }
+    context.identifier().ifPresent(identifier -> scoreMessagesAbout(identifier, context));
     scoreRecoveries();
     scoreUnsyncedEvents();
     context.criterion().related().forEach(event -> add(event, RELATED));
@@ -119,6 +123,22 @@ final class EventRanker {
       score += RELATED * countOccurrence(handler, Reason.LOSES_MESSAGE);
     }
     return score * faultFactor;
+  }
+
+  /** Scores the messages about the violation's subject that a deciding node received. */
+  private void scoreMessagesAbout(SharedIdentifier identifier, SliceContext context) {
+    Set<NodeId> deciders =
+        graph.handlers().stream()
+            .filter(context::isDeciding)
+            .map(Handler::node)
+            .collect(Collectors.toSet());
+    for (Handler handler : graph.handlers()) {
+      if (deciders.contains(handler.node()) && identifier.isSubjectOf(handler)) {
+        add(
+            handler.event(),
+            ANOMALY * Math.sqrt(countOccurrence(handler, Reason.IS_ABOUT_SUBJECT)));
+      }
+    }
   }
 
   /** Scores both events in which a node reported the same request. */

@@ -185,6 +185,9 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
     if (account.hasSchedule()) {
       return ", and starts again";
     }
+    if (fault.to() == account.result().duration() && start.getAsLong() >= fault.to()) {
+      return verb(", and stays", ", and stay") + " down until the recovery phase";
+    }
     long downtime = start.getAsLong() - fault.from();
     return verb(", and starts again ", ", and start again ")
         + (downtime < MIN_STATED_DOWNTIME_NANOS

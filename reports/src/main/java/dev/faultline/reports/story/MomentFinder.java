@@ -123,7 +123,10 @@ public final class MomentFinder {
             .sorted(Comparator.comparingLong(RecordedOperations::length))
             .toList();
     // Of a run that kept only its last events, these are no sample of the whole.
-    String among = recording.forgotten() > 0 ? " of those kept" : "";
+    String among =
+        recording.forgotten() > 0
+            ? " of those kept"
+            : account.result().readings().period().from() > 0 ? " after the warm-up" : "";
     if (!byLength.isEmpty()) {
       Operation typical = byLength.get(byLength.size() / 2);
       Operation slowest = byLength.getLast();

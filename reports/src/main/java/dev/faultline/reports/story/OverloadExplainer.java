@@ -3,6 +3,7 @@ package dev.faultline.reports.story;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessageTimeEditor;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.recording.Recording;
@@ -29,9 +30,12 @@ import java.util.stream.IntStream;
 final class OverloadExplainer {
   private static final String OVERLOAD_REASON =
       "The backlog, retries and work for requests that already timed out can keep a system overloaded long after a fault has ended.";
+  private static final String EJECTION_REASON =
+      "An overloaded server looks unhealthy. Ejecting it leaves more load to the others, which can keep a system overloaded long after a fault has ended.";
   private static final String FAILURE_REASON =
       "Each operation that fails or times out is a user who was not served.";
 
+  private static final int MIN_FALSE_SUSPICIONS = 3;
   private static final int MAX_FAULTS = 2;
 
   private final Account account;
@@ -82,11 +86,12 @@ final class OverloadExplainer {
       case StallExplainer.LIVENESS -> {
         describeFailures();
         describeRecovery();
+        boolean suspectsHealthy = describeFalseSuspicions();
         yield story(
             plugins.stream()
                 .flatMap(family -> family.whyNotRecovered(result).stream())
                 .findFirst()
-                .orElse(OVERLOAD_REASON));
+                .orElse(suspectsHealthy ? EJECTION_REASON : OVERLOAD_REASON));
       }
       case String check when isAboutFailures(check) -> {
         describePartialOutage();
@@ -224,14 +229,42 @@ final class OverloadExplainer {
    * may come long after the recovery deadline, when goodput has recovered after all.
    */
   private void describeRecovery() {
-    long over = account.faults().stream().mapToLong(FaultSpan::to).max().orElse(result.duration());
-    builder.add(over, 0, "All faults are over, and the load continues", Priority.SUBJECT);
+    builder.add(faultsEnd(), 0, "All faults are over, and the load continues", Priority.SUBJECT);
     builder.add(
         violation.time(),
         0,
         "The check fails: goodput had not recovered"
             + (violation.isOfOverload() ? ", and the system is overloaded" : " by the deadline"),
         Priority.CULPRIT);
+  }
+
+  /** Describes the suspicions after all faults, and returns whether there are several. */
+  private boolean describeFalseSuspicions() {
+    long over = faultsEnd();
+    List<Symptoms.Suspicion> later =
+        result.readings().symptoms().suspicions().orElse(List.of()).stream()
+            .filter(each -> each.time() > over && each.time() <= violation.time())
+            .toList();
+    if (later.size() < MIN_FALSE_SUSPICIONS) {
+      return false;
+    }
+    Symptoms.Suspicion first = later.getFirst();
+    builder.add(
+        first.time(),
+        0,
+        first.node()
+            + " marks "
+            + first.suspect()
+            + " as unhealthy, although it is up; that happens "
+            + NumberFormats.count(later.size(), "time")
+            + ", until "
+            + NumberFormats.moment(later.getLast().time()),
+        Priority.CAUSE);
+    return true;
+  }
+
+  private long faultsEnd() {
+    return account.faults().stream().mapToLong(FaultSpan::to).max().orElse(result.duration());
   }
 
   private void describeTotals() {

@@ -6,6 +6,7 @@ import dev.faultline.reports.story.CausalGraph.Handler;
 import dev.faultline.reports.story.CausalSlice.Criterion;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,7 +25,8 @@ record SliceContext(
     CausalPast past,
     EventNovelty novelty,
     TrackedValues values,
-    RepeatedRequests repeatedRequests) {
+    RepeatedRequests repeatedRequests,
+    Optional<SharedIdentifier> identifier) {
   /** Up to this many faults, as in a hand-written scenario, all fit into an explanation. */
   private static final int FEW_FAULTS = 4;
 
@@ -49,7 +51,10 @@ record SliceContext(
         graph.past(criterion.deciding()),
         new EventNovelty(graph, account.clients()),
         new TrackedValues(tracked, graph, account.result().history()),
-        repeated);
+        repeated,
+        account
+            .violation()
+            .flatMap(violation -> SharedIdentifier.of(criterion.contents(), violation.message())));
   }
 
   boolean isDeciding(Handler handler) {

@@ -58,6 +58,11 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     return runs.size() == seeds && standing() == Standing.HOLD;
   }
 
+  /** Returns whether its checks pass although so many operations fail that it has no p99. */
+  public boolean holdsWithLosses() {
+    return holds() && hasTraffic() && Double.isInfinite(latency(99).middle());
+  }
+
   /** Returns whether more runs are needed to decide if the point passes. */
   public boolean isOpen() {
     return runs.size() < seeds && standing() == Standing.HOLD;

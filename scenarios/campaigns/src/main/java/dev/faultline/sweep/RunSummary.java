@@ -273,6 +273,12 @@ public record RunSummary(
         : diagnostics.stream().map(StoredDiagnostic::restore).toList();
   }
 
+  /** Returns whether an entry of {@link #failed} names a check, rather than skipped operations. */
+  public static boolean isCheck(String name) {
+    return !name.equals(SweepRunClassifier.TOO_FEW_CLIENTS)
+        && !name.equals(SweepRunClassifier.SATURATED);
+  }
+
   public boolean measuresOutages() {
     return longestOutage >= 0;
   }

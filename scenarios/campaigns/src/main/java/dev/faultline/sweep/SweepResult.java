@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,9 +24,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
         case Expectation.Undecided undecided -> run.standing() == Standing.UNDECIDED;
         case Expectation.Broken broken ->
             run.standing() != Standing.UNDECIDED
-                && run.failed().stream()
-                    .filter(SweepRunClassifier::isCheck)
-                    .anyMatch(broken::covers);
+                && run.failed().stream().filter(RunSummary::isCheck).anyMatch(broken::covers);
       };
     }
   }
@@ -167,5 +166,10 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
   /** Returns the verbs of the {@link FaultTime}s that any run has. */
   public List<String> faultTimeVerbs() {
     return FaultTime.verbs(rows().flatMap(row -> row.run().faultTimes().stream()));
+  }
+
+  /** Returns whether a test is true of every point that had operations and passes its checks. */
+  public boolean allPassing(Predicate<PointResult> test) {
+    return points().filter(point -> point.holds() && point.hasTraffic()).allMatch(test);
   }
 }

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 /** Classifies a run of a sweep, telling missed thresholds from violated invariants. */
 final class SweepRunClassifier {
   /** Listed as a failed check if busy clients skipped operations: partial load proves nothing. */
-  private static final String TOO_FEW_CLIENTS = "too few clients";
+  static final String TOO_FEW_CLIENTS = "too few clients";
 
-  private static final String SATURATED = "saturated";
+  static final String SATURATED = "saturated";
 
   private final CompletedRun run;
   private final String limit;
@@ -75,11 +75,6 @@ final class SweepRunClassifier {
           run.scenario().expect() instanceof Expectation.Broken expected
               && broken.stream().map(Violation::check).anyMatch(expected::covers);
     };
-  }
-
-  /** Returns whether an entry of {@link #failed} names a check, rather than skipped operations. */
-  static boolean isCheck(String name) {
-    return !name.equals(TOO_FEW_CLIENTS) && !name.equals(SATURATED);
   }
 
   List<String> failed() {

@@ -51,7 +51,7 @@ class FuzzOptionsTest extends Fuzzing {
     Path kept = shell.scenario(SOUND, forGood, "fuzz: { keep: [faults] }");
     assertThat(fuzz(kept, "--seeds", "1", "--no-shrink").complaints())
         .isEqualTo(
-            "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe needs all of them\n");
+            "faultline: warning: the faults can stop 1 of 1 nodes at 1 s; probe may not tolerate that\n");
 
     Path drawn = shell.scenario(SOUND, forGood, "fuzz: { faults: [] }");
     assertThat(fuzz(drawn, "--seeds", "1", "--no-shrink").complaints())

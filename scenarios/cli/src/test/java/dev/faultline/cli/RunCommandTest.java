@@ -194,9 +194,9 @@ class RunCommandTest {
     Answer answer = run(scenario, "--no-files", "--json");
 
     assertThat(answer.err().lines())
-        .filteredOn(line -> line.endsWith("probe needs all of them [faults/beyond-budget]"))
+        .filteredOn(line -> line.endsWith("probe may not tolerate that [faults/beyond-budget]"))
         .hasSize(warnings);
-    assertThat(shell.probe("validate", scenario).err()).contains("probe needs all of them");
+    assertThat(shell.probe("validate", scenario).err()).contains("probe may not tolerate that");
   }
 
   @Test
@@ -207,7 +207,7 @@ class RunCommandTest {
     assertThat(shell.probe("validate", rule).err()).isEmpty();
 
     Path service = shell.scenario(SOUND, stop, found.formatted("liveness"));
-    assertThat(shell.probe("validate", service).err()).contains("probe needs all of them");
+    assertThat(shell.probe("validate", service).err()).contains("probe may not tolerate that");
   }
 
   // JSON.

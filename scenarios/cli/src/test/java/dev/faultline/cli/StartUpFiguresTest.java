@@ -133,4 +133,20 @@ class StartUpFiguresTest extends GatesFixture {
     assertThat(result.get("availability").has("startUp")).isFalse();
     assertThat(result.at("/availability/outages/0/fromMillis").asDouble()).isLessThan(100);
   }
+
+  @Test
+  void lossesThatNoStartUpExcusesAreAnOutage() {
+    JsonNode result =
+        result(
+            """
+            duration: 20s
+            system: { protocol: balancer, nodes: { servers: 2, balancers: 1 }, config: { workers: 8, errors: { s1..s2: 99.8% } } }
+            workload: { clients: 4, rate: 100/s, work: 5ms }
+            checks: [{ timeToRecover: "< 3s" }]
+            """);
+
+    assertThat(result.at("/availability/share").asDouble()).isPositive();
+    assertThat(result.at("/availability/outages/0/fromMillis").asDouble()).isBetween(1.0, 100.0);
+    assertThat(Verdicts.of(result)).startsWith("violation");
+  }
 }

@@ -69,12 +69,13 @@ final class CausedCounts {
         .orElse(end);
   }
 
+  /** Like the losses, it leaves out the harm that later faults do. */
   long served(int fault) {
-    long inPeriod = levels.succeeded(faults.get(fault).from(), periodEnds[fault]);
-    long end = ends[fault];
-    return end == periodEnds[fault]
-        ? inPeriod
-        : inPeriod + earlier.withoutLater(fault).succeeded(periodEnds[fault], end);
+    long from = faults.get(fault).from();
+    long until = periodEnds[fault];
+    ServiceLevels withoutLater = earlier.withoutLater(fault);
+    return Math.max(levels.succeeded(from, until), withoutLater.succeeded(from, until))
+        + withoutLater.succeeded(until, ends[fault]);
   }
 
   /** A loss that is open when a fault starts counts from that start. */

@@ -23,6 +23,9 @@ final class Backlog {
   /** Waits have grown if they are this many times as long as before. */
   private static final double LONGER = 1.25;
 
+  /** A random walk rises in so many steps in a row about once in two thousand times. */
+  private static final int STEPS = 12;
+
   private final long objective;
   private final FaultTimeline faults;
   private final long until;
@@ -181,6 +184,9 @@ final class Backlog {
     if (from >= to) {
       return false;
     }
+    if (!isDrained && waitsRiseSteadily(from, to)) {
+      return true;
+    }
     // A run has many chances for an excursion that ends, and only one for that at its end.
     double variance = (isDrained ? 2.0 : 1.0) * (entered(to) - entered(from));
     double early = meanSize(from, from + (to - from) / 3) - sizeAt(from);
@@ -189,6 +195,21 @@ final class Backlog {
         && late > 2 * early
         && late - early > Z_SCORE * StrictMath.sqrt(2 * Math.max(late, late + early))
         && waitsLonger(from, to, 0);
+  }
+
+  /**
+   * Regular arrivals and work vary much less than a random walk, so that even a small queue can
+   * show its growth.
+   */
+  private boolean waitsRiseSteadily(long from, long to) {
+    long step = (to - from) / STEPS;
+    double[] waits =
+        IntStream.range(0, STEPS)
+            .mapToDouble(i -> mean(from + i * step, from + (i + 1) * step, this::oldestAgeAt))
+            .toArray();
+    return exited(to) - exited(from) >= MIN_SIZE
+        && IntStream.range(1, STEPS).allMatch(i -> waits[i] > waits[i - 1])
+        && waitsLonger(from, to, 1);
   }
 
   /** Returns whether waits are longer in the last third of a period than in an earlier one. */

@@ -96,7 +96,8 @@ final class DipFinder {
       return all;
     }
     long first = baseline.get().table().firstSuccess();
-    long from = Math.max(levels.measuredFrom(), first == OperationTable.NEVER ? 0 : first);
+    boolean hasStarted = first != OperationTable.NEVER && !baseline.get().isDownAtFirst();
+    long from = Math.max(levels.measuredFrom(), hasStarted ? first : 0);
     return Dip.merged(all).stream()
         .filter(dip -> dip.to() > from)
         .map(dip -> new Dip(Math.max(from, dip.from()), dip.to(), dip.hasOutage(), dip.lost()))

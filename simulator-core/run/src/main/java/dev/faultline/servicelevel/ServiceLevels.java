@@ -25,6 +25,9 @@ import java.util.stream.IntStream;
  * run, that is not thread-safe. Periods select operations by their scheduled time.
  */
 public final class ServiceLevels implements Supplier<Disruptions> {
+  /** Fewer losses before the first success may be a start-up in a run too short to show one. */
+  private static final int MIN_LOSSES_AT_FIRST = 20;
+
   private final Settings settings;
   private final FaultTimeline faults;
   private final Optional<Tally.Span> onlyRefusals;
@@ -331,8 +334,13 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         .toList();
   }
 
+  /** Returns whether many losses precede the first success, and no start-up excuses them. */
+  boolean isDownAtFirst() {
+    return startUp.isEmpty() && table().lost(0, table().firstSuccess()) >= MIN_LOSSES_AT_FIRST;
+  }
+
   private OutageFinder findOutages() {
-    long startedAt = Math.max(faults.first(), startUpEnd());
+    long startedAt = isDownAtFirst() ? 0 : Math.max(faults.first(), startUpEnd());
     return new OutageFinder(table(), objective, faults, startedAt, settings.isClosedLoop());
   }
 

@@ -197,7 +197,7 @@ public final class FaultBudgetPrecheck {
                         + nodes
                         + at(stop.begun())
                         + (stop.tolerated() == 0
-                            ? " needs all of them"
+                            ? " may not tolerate that"
                             : " tolerates " + stop.tolerated()))
                 .withSubject(stop.of()));
       }

@@ -439,7 +439,7 @@ class FaultBudgetPrecheckTest {
 
     at(35, 1, order(new Ask.Remove(), "n3"));
     assertThat(warnings())
-        .containsExactly("the faults can stop 1 of 2 nodes at 40 s; raft needs all of them");
+        .containsExactly("the faults can stop 1 of 2 nodes at 40 s; raft may not tolerate that");
   }
 
   @Test
@@ -472,7 +472,7 @@ class FaultBudgetPrecheckTest {
     at(7, 1, crash(new Target.Follower()));
     assertThat(warnings())
         .containsExactly(
-            "the faults can stop 1 of 1 coordinators at 7 s; raft needs all of them",
+            "the faults can stop 1 of 1 coordinators at 7 s; raft may not tolerate that",
             "the faults can stop 2 of 3 participants at 5 s; raft tolerates 1");
   }
 
@@ -487,7 +487,8 @@ class FaultBudgetPrecheckTest {
 
     groups.put("participants", group(2, "n4", "n5"));
     assertThat(warnings())
-        .containsExactly("the faults can stop 1 of 2 participants at 4 s; raft needs all of them");
+        .containsExactly(
+            "the faults can stop 1 of 2 participants at 4 s; raft may not tolerate that");
   }
 
   @Test

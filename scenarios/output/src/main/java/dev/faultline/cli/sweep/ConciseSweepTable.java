@@ -111,6 +111,7 @@ final class ConciseSweepTable {
           result
               .rows()
               .flatMap(row -> row.run().failed().stream())
+              .filter(RunSummary::isCheck)
               .filter(check -> !check.equals(shown.getFirst().check()))
               .collect(Collectors.toCollection(TreeSet::new));
       if (!others.isEmpty()) {
@@ -194,7 +195,8 @@ final class ConciseSweepTable {
 
   /** Returns the figure whose gate fails most often, or else the one that ranks the lines. */
   private Column deciding() {
-    Column usual = grid.hasFaultCases() ? availability() : latency(99);
+    boolean passesWithLosses = result.points().anyMatch(PointResult::holdsWithLosses);
+    Column usual = grid.hasFaultCases() || passesWithLosses ? availability() : latency(99);
     return Stream.concat(Stream.of(usual, latency(99), availability(), latency(50)), spans())
         .max(Comparator.comparingLong(this::misses))
         .orElseThrow();
@@ -316,10 +318,7 @@ final class ConciseSweepTable {
     return limits.stream()
         .filter(limit -> limit.figure().equals(figure))
         .filter(limit ->
-            result
-                .points()
-                .filter(point -> point.holds() && point.hasTraffic())
-                .allMatch(point -> limit.threshold().admits(amount.applyAsDouble(point))))
+            result.allPassing(point -> limit.threshold().admits(amount.applyAsDouble(point))))
         .findFirst()
         .map(limit -> new Column(heading, limit.check(), limit.cell(), value))
         .orElseGet(() -> new Column(heading, "", "", value));

@@ -337,8 +337,18 @@ final class SweepChartData {
   }
 
   /** Returns the latency limits by percentile, if all points have the same ones. */
+  /**
+   * A gate leaves out errors, which a sweep counts as slow, so a passing curve can cross a limit.
+   */
   private Map<Double, Double> limits() {
-    return common(scenarios().map(SweepChartData::limits)).orElse(Map.of());
+    Map<Double, Double> limits =
+        new TreeMap<>(common(scenarios().map(SweepChartData::limits)).orElse(Map.of()));
+    limits
+        .entrySet()
+        .removeIf(limit ->
+            !result.allPassing(
+                point -> point.latency(limit.getKey()).middle() <= limit.getValue()));
+    return limits;
   }
 
   private static Map<Double, Double> limits(Scenario scenario) {

@@ -3,6 +3,7 @@ package dev.faultline.cli.sweep;
 import dev.faultline.cli.terminal.GateLimit;
 import dev.faultline.comparison.Lead;
 import dev.faultline.comparison.RankedFigure;
+import dev.faultline.reports.ChartThresholds;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.sweep.Axis;
@@ -14,6 +15,7 @@ import dev.faultline.sweep.Series;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.SweepResult;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Rounding;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,7 +38,27 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
     SweepResult result = report.result();
     return badNews(report, failsOnMiss)
         .map(SweepConclusion::certain)
-        .orElseGet(() -> new Finder(result).find());
+        .orElseGet(() -> new Finder(result).find().withLosses(result));
+  }
+
+  /** "All checks hold" must not stand alone above curves that are all failures. */
+  private SweepConclusion withLosses(SweepResult result) {
+    boolean isUngated =
+        result.sweep().points().stream()
+            .allMatch(point ->
+                ChartThresholds.of(point.scenario().thresholds()).availability().isEmpty());
+    return result
+        .points()
+        .filter(point -> isUngated && point.holdsWithLosses())
+        .map(point -> point.availability().middle())
+        .min(Double::compare)
+        .filter(any -> !figure.equals(Optional.of(RankedFigure.AVAILABILITY)))
+        .map(least ->
+            new SweepConclusion(
+                sentence + "; availability falls to " + NumberFormats.percent(least, Rounding.DOWN),
+                needsMoreSeeds,
+                figure))
+        .orElse(this);
   }
 
   private static SweepConclusion certain(String sentence) {
@@ -62,9 +84,7 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
               .allMatch(row -> row.point().scenario().expect() instanceof Expectation.Pass);
       return Optional.of(
           ofAll(failed.size(), result)
-              + (areMisses
-                  ? " failed " + either(failedChecks(failed.stream()))
-                  : " did not end as expected"));
+              + (areMisses ? failing(failedChecks(failed.stream())) : " did not end as expected"));
     }
     return report
         .withErrors()
@@ -74,6 +94,15 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
             Optional.of(unexpected(result, Standing.UNDECIDED).size())
                 .filter(count -> count > 0)
                 .map(count -> ofAll(count, result) + " reached no verdict"));
+  }
+
+  private static String failing(List<String> failed) {
+    List<String> checks = failed.stream().filter(RunSummary::isCheck).toList();
+    String skipped = "left operations unstarted";
+    if (checks.isEmpty()) {
+      return " " + skipped + " (" + either(failed) + ")";
+    }
+    return " failed " + either(checks) + (checks.equals(failed) ? "" : " or " + skipped);
   }
 
   private static String either(List<String> checks) {
@@ -141,7 +170,7 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
       List<String> failed = failedChecks(result.rows());
       return ofAll(
               result.rows().filter(row -> row.run().standing() != Standing.HOLD).count(), result)
-          + (failed.isEmpty() ? " reached no verdict" : " failed " + either(failed));
+          + (failed.isEmpty() ? " reached no verdict" : failing(failed));
     }
 
     private String where(Series line) {

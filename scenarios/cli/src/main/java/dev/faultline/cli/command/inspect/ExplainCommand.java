@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
     name = "explain",
     description = {
       "Explains in a few sentences what led to a violation, or what a run did.",
-      "Without a violation it lists the run's key moments, and tells the first in steps.",
+      "Without a violation it lists the run's key moments, and tells the main one in steps.",
       "It reruns the scenario. --verbose adds the fields of messages and states; a run's",
       "report.html has them with a diagram."
     },
