@@ -136,7 +136,10 @@ final class ComparisonChart {
     return all.getMax() <= 0 ? LatencyScale.EMPTY : LatencyScale.of(all.getMin(), all.getMax());
   }
 
-  private XYPlot availability(List<ChartThresholds.Line> limits) {
+  private XYPlot availability(List<ChartThresholds.Line> gates) {
+    // A gate counts the successes that waited out an outage, so its limit is not this curve's.
+    boolean isAvailability = subjects.stream().allMatch(each -> served(each).equals(counts(each)));
+    List<ChartThresholds.Line> limits = isAvailability ? gates : List.of();
     SuccessRateAxis axis =
         SuccessRateAxis.of(
             subjects.stream().flatMap(subject -> served(subject).stream()).toList(), limits);

@@ -1,11 +1,9 @@
 package dev.faultline.reports;
 
-import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.ThroughputFall;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.values.NumberFormats;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,28 +15,27 @@ public final class ThroughputFormatter {
 
   /** Returns items for the row of operations; none if too few succeeded. */
   public static List<String> of(RunResult result) {
+    return overall(result).stream()
+        .flatMap(rate -> Stream.concat(Stream.of(rate), largestFall(result).stream()))
+        .toList();
+  }
+
+  /** Returns the throughput of the whole run, unless too few operations succeeded. */
+  public static Optional<String> overall(RunResult result) {
     if (result.endedInWarmUp()
         || result.availability().succeeded() < ThroughputFall.MIN_SUCCESSES) {
-      return List.of();
+      return Optional.empty();
     }
     ServiceLevels levels = result.traffic().serviceLevels();
     PhaseFigures measured =
         PhaseFigures.of(levels, Optional.empty(), levels.measuredFrom(), result.measured());
-    return Stream.concat(
-            Stream.of("throughput " + ThroughputFall.rate(measured.throughput())),
-            largestFall(result).stream())
-        .toList();
+    return Optional.of("throughput " + ThroughputFall.rate(measured.throughput()));
   }
 
   private static Optional<String> largestFall(RunResult result) {
-    record Fall(FaultImpact impact, ThroughputFall figures) {}
     return result.impacts().stream()
-        .flatMap(impact ->
-            ThroughputFall.of(impact, result.ending()).map(fall -> new Fall(impact, fall)).stream())
-        .max(Comparator.comparingDouble(fall -> fall.figures().shortfall()))
-        .map(fall ->
-            fall.figures().inWords()
-                + " during the fault at "
-                + NumberFormats.since(fall.impact().fault().from()));
+        .flatMap(impact -> ThroughputFall.of(impact, result.ending()).stream())
+        .max(Comparator.comparingDouble(ThroughputFall::shortfall))
+        .map(ThroughputFall::withFault);
   }
 }

@@ -135,6 +135,20 @@ class FutureLawTest {
     assertThat(recovery(yaml.formatted("1.9"))).isIn(TimeTo.Kind.MEASURED, TimeTo.Kind.NO_DIP);
   }
 
+  @Test
+  void waitsThatLevelOffInAClosedLoopAreNoGrowingBacklog() {
+    String yaml =
+        """
+        seed: 2
+        duration: 60s
+        system: { protocol: balancer, nodes: 1, config: { workers: 1 } }
+        workload: { clients: 100, think: { exponential: { mean: 10s } }, work: 20ms, timeout: 300s }
+        faults: [{ at: 30s, slow: { target: s1, factor: 10x } }]
+        """;
+
+    assertThat(recovery(yaml)).isEqualTo(TimeTo.Kind.NO_DIP);
+  }
+
   private static TimeTo.Kind recovery(String yaml) {
     return Scenarios.run(Scenarios.parse(yaml)).impacts().getFirst().recover().kind();
   }

@@ -67,12 +67,10 @@ class FailureOutputTest {
   }
 
   @Test
-  void anOverloadThatEjectionsSustainIsBlamedOnThem() {
+  void anOverloadThatEjectionsSustainShowsThem() {
     assertThat(terminal.type("explain", "balancer/ejection-cascade").text())
-        .containsPattern(
-            "b1 marks s\\d+ as unhealthy, although it is up; that happens \\d\\d times")
-        .contains("Ejecting it leaves more load to the others")
-        .doesNotContain("retries");
+        .containsPattern("b1 marks s\\d+ as unhealthy; .* at least \\d\\d times")
+        .contains("So can the ejection of overloaded servers");
   }
 
   @Test

@@ -31,11 +31,12 @@ final class OverloadExplainer {
   private static final String OVERLOAD_REASON =
       "The backlog, retries and work for requests that already timed out can keep a system overloaded long after a fault has ended.";
   private static final String EJECTION_REASON =
-      "An overloaded server looks unhealthy. Ejecting it leaves more load to the others, which can keep a system overloaded long after a fault has ended.";
+      OVERLOAD_REASON
+          + " So can the ejection of overloaded servers, which leaves more load to the others.";
   private static final String FAILURE_REASON =
       "Each operation that fails or times out is a user who was not served.";
 
-  private static final int MIN_FALSE_SUSPICIONS = 3;
+  private static final int MIN_LATE_SUSPICIONS = 3;
   private static final int MAX_FAULTS = 2;
 
   private final Account account;
@@ -86,12 +87,12 @@ final class OverloadExplainer {
       case StallExplainer.LIVENESS -> {
         describeFailures();
         describeRecovery();
-        boolean suspectsHealthy = describeFalseSuspicions();
+        boolean ejectsServers = describeLateSuspicions();
         yield story(
             plugins.stream()
                 .flatMap(family -> family.whyNotRecovered(result).stream())
                 .findFirst()
-                .orElse(suspectsHealthy ? EJECTION_REASON : OVERLOAD_REASON));
+                .orElse(ejectsServers ? EJECTION_REASON : OVERLOAD_REASON));
       }
       case String check when isAboutFailures(check) -> {
         describePartialOutage();
@@ -239,13 +240,13 @@ final class OverloadExplainer {
   }
 
   /** Describes the suspicions after all faults, and returns whether there are several. */
-  private boolean describeFalseSuspicions() {
+  private boolean describeLateSuspicions() {
     long over = faultsEnd();
     List<Symptoms.Suspicion> later =
         result.readings().symptoms().suspicions().orElse(List.of()).stream()
             .filter(each -> each.time() > over && each.time() <= violation.time())
             .toList();
-    if (later.size() < MIN_FALSE_SUSPICIONS) {
+    if (later.size() < MIN_LATE_SUSPICIONS) {
       return false;
     }
     Symptoms.Suspicion first = later.getFirst();
@@ -255,7 +256,7 @@ final class OverloadExplainer {
         first.node()
             + " marks "
             + first.suspect()
-            + " as unhealthy, although it is up; that happens "
+            + " as unhealthy; with no fault active, servers are marked so at least "
             + NumberFormats.count(later.size(), "time")
             + ", until "
             + NumberFormats.moment(later.getLast().time()),

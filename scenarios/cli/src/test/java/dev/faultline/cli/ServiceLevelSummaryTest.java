@@ -117,6 +117,10 @@ class ServiceLevelSummaryTest {
         .containsPattern("slow s1 .*throughput was 4\\d(\\.\\d)?/s instead of 200/s,")
         .containsPattern("timeToRecover held on weak evidence: .* instead of 200/s for 4s");
     assertThat(concise(quick, "checks=[{ timeToRecover: < 5s }]", slow)).doesNotContain("weak");
+    String drift = slow.replace("[", "[{ at: 3s, for: 6s, clock: { target: s1, drift: 1% } }, ");
+    assertThat(concise(quick, "checks=[{ timeToRecover: < 5s }]", drift))
+        .contains("instead of 200/s during the fault at 4 s")
+        .doesNotContain("weak");
     assertThat(concise(quick, crash)).contains("outage").doesNotContain("throughput was");
   }
 

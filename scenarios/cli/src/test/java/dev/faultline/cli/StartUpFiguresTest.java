@@ -149,4 +149,18 @@ class StartUpFiguresTest extends GatesFixture {
     assertThat(result.at("/availability/outages/0/fromMillis").asDouble()).isBetween(1.0, 100.0);
     assertThat(Verdicts.of(result)).startsWith("violation");
   }
+
+  @Test
+  void refusalsWhileTheFirstRequestsAreInProgressAreNoOutageFromTheStart() {
+    JsonNode result =
+        result(
+            """
+            duration: 5s
+            system: { protocol: balancer, nodes: 1, config: { workers: 200, queue: 0 } }
+            workload: { clients: 4, work: 500ms, timeout: 5s, arrivals: { curve: [{ at: 0s, rate: 900/s }, { at: 500ms, rate: 900/s }, { at: 600ms, rate: 200/s }] } }
+            checks: [{ timeToRecover: "< 400ms" }]
+            """);
+
+    assertThat(Verdicts.of(result)).isEqualTo("pass");
+  }
 }

@@ -7,6 +7,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
+import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ final class FaultTimeCaveatFinder {
   private final Map<FaultSpan, TimeTo> slowOperations;
   private final List<FaultImpact> impacts;
   private final ServiceLevels levels;
+  private final Lazy<Optional<ThroughputFall>> overlappingFall;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
 
   FaultTimeCaveatFinder(Threshold limit, Ending ending) {
@@ -38,6 +40,7 @@ final class FaultTimeCaveatFinder {
     this.slowOperations = analysis.map(all -> all.recoveryFromSlowdowns(true)).orElse(Map.of());
     this.impacts = FaultImpactAnalysis.perFault(analysis);
     this.levels = Traffic.of(ending).serviceLevels();
+    this.overlappingFall = new Lazy<>(() -> ThroughputFall.ofOverlapping(impacts, ending));
     this.suspicions = DetectionTimes.suspicionsByTime(ending);
   }
 
@@ -94,8 +97,7 @@ final class FaultTimeCaveatFinder {
               + ThresholdResultBuilder.time(slowdown.get() - slowdown.get() % MILLISECOND)
               + "; state slo.latency to decide whether that counts");
     }
-    Optional<ThroughputFall> fall =
-        levels.objective().isStated() ? Optional.empty() : ThroughputFall.of(impact, ending);
+    Optional<ThroughputFall> fall = levels.objective().isStated() ? Optional.empty() : fall(impact);
     if (fall.isPresent() && fall.get().exceedsOutages() && fall.get().nanos() > limit) {
       return Optional.of(
           "throughput was "
@@ -114,6 +116,12 @@ final class FaultTimeCaveatFinder {
           "operations were still waiting at the time limit, and too few others show that service was back; raise workload.rate");
     }
     return unobserved(impact, limit, levels);
+  }
+
+  private Optional<ThroughputFall> fall(FaultImpact impact) {
+    return impact.overlaps()
+        ? overlappingFall.get().filter(fall -> fall.impact().equals(impact))
+        : ThroughputFall.of(impact, ending);
   }
 
   /** At a low rate, a few successes can end the dip of a fault that spares some operations. */

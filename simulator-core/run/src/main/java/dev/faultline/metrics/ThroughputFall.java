@@ -4,6 +4,8 @@ import dev.faultline.check.Ending;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NumberFormats;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,7 +18,8 @@ import java.util.Optional;
  * @param normal the same without the fault: in the baseline, or before the fault if that is less
  * @param exceedsOutages whether it was also halved outside the fault's outages
  */
-public record ThroughputFall(long nanos, double during, double normal, boolean exceedsOutages) {
+public record ThroughputFall(
+    FaultImpact impact, long nanos, double during, double normal, boolean exceedsOutages) {
   /** Fewer successes say nothing about a rate. */
   public static final int MIN_SUCCESSES = 20;
 
@@ -44,8 +47,17 @@ public record ThroughputFall(long nanos, double during, double normal, boolean e
         Math.min(
             before, PhaseFigures.of(levels.baseline(), Optional.empty(), from, to).throughput());
     boolean exceedsOutages = isHalved(during, normal, to - from - impact.outageNanos());
-    return Optional.of(new ThroughputFall(to - from, during.throughput(), normal, exceedsOutages))
+    return Optional.of(
+            new ThroughputFall(impact, to - from, during.throughput(), normal, exceedsOutages))
         .filter(any -> isHalved(during, normal, to - from));
+  }
+
+  /** Of faults that overlap, that with the lowest throughput is the likeliest cause of a fall. */
+  public static Optional<ThroughputFall> ofOverlapping(List<FaultImpact> impacts, Ending ending) {
+    return impacts.stream()
+        .filter(FaultImpact::overlaps)
+        .flatMap(impact -> of(impact, ending).stream())
+        .min(Comparator.comparingDouble(ThroughputFall::during));
   }
 
   private static boolean isHalved(PhaseFigures during, double normal, long nanos) {
@@ -61,6 +73,11 @@ public record ThroughputFall(long nanos, double during, double normal, boolean e
   /** Returns a phrase such as {@code 61.4/s instead of 844/s}. */
   public String inWords() {
     return rate(during) + " instead of " + rate(normal);
+  }
+
+  /** Returns {@link #inWords}, and which fault it is about. */
+  public String withFault() {
+    return inWords() + " during the fault at " + NumberFormats.since(impact.fault().from());
   }
 
   public static String rate(double perSecond) {

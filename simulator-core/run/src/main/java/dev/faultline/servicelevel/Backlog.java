@@ -23,12 +23,16 @@ final class Backlog {
   /** Waits have grown if they are this many times as long as before. */
   private static final double LONGER = 1.25;
 
-  /** A random walk rises in so many steps in a row about once in two thousand times. */
+  /** The waits of a queue that can keep up hardly rise in so many steps in a row. */
   private static final int STEPS = 12;
+
+  /** A rise is levelling off if its second half is less than this share of its first. */
+  private static final double STEADY = 0.75;
 
   private final long objective;
   private final FaultTimeline faults;
   private final long until;
+  private final boolean isClosedLoop;
 
   /** When operations entered the backlog, and when they left it; each in time order. */
   private final long[] entries;
@@ -38,7 +42,8 @@ final class Backlog {
   /** A period in which the backlog kept growing until a peak, and was then worked off. */
   record Growth(Dip dip, long peak) {}
 
-  Backlog(OperationTable table, LatencyObjective latency, FaultTimeline faults) {
+  Backlog(
+      OperationTable table, LatencyObjective latency, FaultTimeline faults, boolean isClosedLoop) {
     int[] late =
         IntStream.range(table.rowAt(table.firstSuccess()), table.size())
             .filter(row -> latency.isMissedBy(table.latency(row)))
@@ -57,6 +62,7 @@ final class Backlog {
             .toArray();
     this.objective = rows.length == 0 ? 0 : latency.nanos();
     this.faults = faults;
+    this.isClosedLoop = isClosedLoop;
     this.until = faults.until();
     this.entries = IntStream.of(rows).mapToLong(row -> table.scheduled(row) + objective).toArray();
     this.exits =
@@ -184,7 +190,7 @@ final class Backlog {
     if (from >= to) {
       return false;
     }
-    if (!isDrained && waitsRiseSteadily(from, to)) {
+    if (!isDrained && !isClosedLoop && waitsRiseSteadily(from, to)) {
       return true;
     }
     // A run has many chances for an excursion that ends, and only one for that at its end.
@@ -209,6 +215,7 @@ final class Backlog {
             .toArray();
     return exited(to) - exited(from) >= MIN_SIZE
         && IntStream.range(1, STEPS).allMatch(i -> waits[i] > waits[i - 1])
+        && waits[STEPS - 1] - waits[STEPS / 2] >= STEADY * (waits[STEPS / 2 - 1] - waits[0])
         && waitsLonger(from, to, 1);
   }
 

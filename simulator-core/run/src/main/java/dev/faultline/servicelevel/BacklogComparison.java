@@ -20,9 +20,11 @@ final class BacklogComparison {
 
   BacklogComparison(
       ServiceLevels levels, Supplier<ServiceLevels> baseline, LatencyObjective objective) {
-    this.backlog = new Backlog(levels.table(), objective, levels.faults());
+    this.backlog = new Backlog(levels.table(), objective, levels.faults(), levels.isClosedLoop());
     this.baseline = baseline;
-    this.usual = new Lazy<>(() -> new Backlog(baseline.get().table(), objective, levels.faults()));
+    this.usual =
+        new Lazy<>(() ->
+            new Backlog(baseline.get().table(), objective, levels.faults(), levels.isClosedLoop()));
     this.usualSize = backlog.isEmpty() ? 0 : usual.get().usualSize();
     this.until = levels.faults().until();
   }

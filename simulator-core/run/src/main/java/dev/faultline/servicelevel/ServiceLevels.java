@@ -334,9 +334,12 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         .toList();
   }
 
-  /** Returns whether many losses precede the first success, and no start-up excuses them. */
+  /** Returns whether the first operations are all lost, and no start-up excuses them. */
   boolean isDownAtFirst() {
-    return startUp.isEmpty() && table().lost(0, table().firstSuccess()) >= MIN_LOSSES_AT_FIRST;
+    OperationTable all = table();
+    return startUp.isEmpty()
+        && all.size() >= MIN_LOSSES_AT_FIRST
+        && IntStream.range(0, MIN_LOSSES_AT_FIRST).allMatch(all::isLost);
   }
 
   private OutageFinder findOutages() {

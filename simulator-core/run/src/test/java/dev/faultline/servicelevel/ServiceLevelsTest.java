@@ -136,7 +136,7 @@ class ServiceLevelsTest {
             new Dip(18 * SECOND, 19 * SECOND, false, 10),
             new Dip(33 * SECOND, 35 * SECOND, false, 10));
     ServiceLevels levels = openLoop();
-    Backlog backlog = new Backlog(levels.table(), levels.objective(), levels.faults());
+    Backlog backlog = new Backlog(levels.table(), levels.objective(), levels.faults(), false);
 
     Dip rise = backlog.growths(0, List.of(), losses).getLast().dip();
 

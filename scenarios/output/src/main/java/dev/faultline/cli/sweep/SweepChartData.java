@@ -336,9 +336,9 @@ final class SweepChartData {
         .orElse("server");
   }
 
-  /** Returns the latency limits by percentile, if all points have the same ones. */
   /**
-   * A gate leaves out errors, which a sweep counts as slow, so a passing curve can cross a limit.
+   * Returns the latency limits by percentile, if all points have the same ones. A gate leaves out
+   * errors, which a sweep counts as slow, so a limit that a passing curve crosses is left out.
    */
   private Map<Double, Double> limits() {
     Map<Double, Double> limits =

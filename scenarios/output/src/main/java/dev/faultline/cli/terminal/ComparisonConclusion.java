@@ -123,7 +123,7 @@ public final class ComparisonConclusion {
             "No clear winner in availability or latency"
                 + ONE_SEED
                 + (sides.stream().anyMatch(ComparisonConclusion::hasProblems)
-                    ? "; see the problems"
+                    ? "; unchecked problems"
                     : ""));
   }
 

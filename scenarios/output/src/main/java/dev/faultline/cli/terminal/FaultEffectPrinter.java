@@ -4,6 +4,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
+import dev.faultline.metrics.ThroughputFall;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
@@ -79,6 +80,9 @@ final class FaultEffectPrinter {
     List<FaultImpact> overlapping = measured.stream().filter(FaultImpact::overlaps).toList();
     LatencyPhaseFormatter.of(FaultImpactTable.worst(overlapping, SHOWN), result)
         .ifPresent(words -> rows.row("latency", words));
+    ThroughputFall.ofOverlapping(overlapping, result.ending())
+        .filter(ThroughputFall::exceedsOutages)
+        .ifPresent(fall -> rows.row("throughput", fall.withFault()));
     FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));
     injected.writeIdle();
   }

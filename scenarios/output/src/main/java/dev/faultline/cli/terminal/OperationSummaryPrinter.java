@@ -62,7 +62,7 @@ record OperationSummaryPrinter(Rows rows, CompletedRun run) {
           }
         });
     if (result().readings().isAboutLoad()) {
-      items.addAll(ThroughputFormatter.of(result()));
+      ThroughputFormatter.overall(result()).ifPresent(items::add);
     }
     return items;
   }
