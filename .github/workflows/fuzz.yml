@@ -42,7 +42,7 @@ jobs:
       # All shards need the same base seed, so it must not depend on the clock.
       - run: |
           read -ra scenarios <<<"$SCENARIOS"
-          ./faultline fuzz "${scenarios[@]}" --seeds "$SEEDS" --base-seed "$GITHUB_SHA-$GITHUB_RUN_ID" --time 30m --shard "$SHARD"
+          ./faultline fuzz "${scenarios[@]}" --seeds "$SEEDS" --base-seed "$GITHUB_SHA-$GITHUB_RUN_ID" --time 30m --canary --shard "$SHARD"
         env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
       - uses: actions/upload-artifact@v7

@@ -137,6 +137,28 @@ class ShardedFuzzTest extends Sharding {
     assertThat(merged.code()).isEqualTo(3);
   }
 
+  @ParameterizedTest
+  @CsvSource({"--no-shrink, 0", "--canary, 3"})
+  void aBuiltInProtocolHasACanaryOnlyOnRequest(String option, int code) throws IOException {
+    shell.write(
+        "library/own.yaml",
+        "{ duration: 1s, system: { protocol: paxos }, fuzz: { duration: 1s } }");
+    for (int shard = 1; shard <= 2; shard++) {
+      shell.run(
+          "fuzz",
+          "own",
+          "--seeds=4",
+          option,
+          "--shard=" + shard + "/2",
+          "--out=" + path("machines/" + shard));
+    }
+    replaceInPart(2, "\"fingerprint\" : -?\\d+", "\"fingerprint\" : 1");
+
+    Answer merged = shell.run("merge", path("machines"), "--out=" + path("out"));
+
+    assertThat(merged.code()).as(merged.out() + merged.err()).isEqualTo(code);
+  }
+
   @Test
   void aFailureThatRunsDifferentlyInTheMergeIsNondeterminism() throws IOException {
     allShards(fuzz(Behaviour.THROWING, "--seeds=2", "--no-shrink"), 2);

@@ -111,7 +111,7 @@ public final class ClassPathOption {
   /** Returns the execution of a scenario, which knows whether any code in it is the user's. */
   public Execution execution(Scenario scenario, Protocols protocols, boolean keepGoing) {
     Execution execution = new Execution(scenario, protocols, keepGoing);
-    if (path == null && isBuiltIn(protocols.require(scenario.system().protocol()))) {
+    if (isBuiltIn(scenario, protocols)) {
       if (scenario.system().hasExternalProcesses()) {
         listener.onUserCode();
       }
@@ -119,6 +119,15 @@ public final class ClassPathOption {
     }
     listener.onUserCode();
     return execution;
+  }
+
+  /** Returns whether a scenario runs the user's code: in this JVM, or as its own processes. */
+  public boolean runsUserCode(Scenario scenario, Protocols protocols) {
+    return !isBuiltIn(scenario, protocols) || scenario.system().hasExternalProcesses();
+  }
+
+  private boolean isBuiltIn(Scenario scenario, Protocols protocols) {
+    return path == null && isBuiltIn(protocols.require(scenario.system().protocol()));
   }
 
   /** Users' protocols and extensions may also be on the class path of the JVM. */

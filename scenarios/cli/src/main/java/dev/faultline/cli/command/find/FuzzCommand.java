@@ -300,6 +300,10 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
   /** Validates all options before any work starts. */
   private void validateOptions() {
     BrowserLauncher.requireFiles(options.open, options.noFiles, spec);
+    if (options.canary && options.noCanary) {
+      throw new ParameterException(
+          spec.commandLine(), "--canary and --no-canary exclude each other");
+    }
     try {
       options.time();
       options.maxUndecided();
@@ -474,7 +478,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
         options.maxUndecided(),
         corpus,
         shrinking,
-        canary(protocols));
+        canary(scenario, protocols));
   }
 
   private Optional<FuzzPlan.Shrinking> shrinking(int jobs, int campaigns) {
@@ -487,8 +491,9 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
             new FuzzPlan.Shrinking(environment.version(), options.shrinkOptions.effort(), budget));
   }
 
-  private Optional<CampaignDeterminismChecker> canary(Protocols protocols) {
-    if (options.noCanary) {
+  private Optional<CampaignDeterminismChecker> canary(Scenario scenario, Protocols protocols) {
+    if (options.noCanary
+        || !(options.canary || options.classPath.runsUserCode(scenario, protocols))) {
       return Optional.empty();
     }
     return Optional.of(

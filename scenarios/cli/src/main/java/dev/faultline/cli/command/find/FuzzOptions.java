@@ -132,6 +132,12 @@ final class FuzzOptions {
   boolean noCanary;
 
   @Option(
+      names = "--canary",
+      description =
+          "also checks the determinism of a built-in protocol; by default only your own code's is checked")
+  boolean canary;
+
+  @Option(
       names = "--out",
       paramLabel = "DIR",
       description = "writes to DIR/<name>/fuzz/ (default: faultline-out)")
