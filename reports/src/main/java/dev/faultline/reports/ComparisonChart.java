@@ -99,8 +99,10 @@ final class ComparisonChart {
         .chart(
             ChartHeading.join(
                 name,
-                windows
-                    + " windows; the success share is 0 during an outage, even if its operations succeed later"),
+                windows + " windows",
+                chart.hasWaitsInOutages()
+                    ? "those within a total outage show no successes, even if their operations succeed later"
+                    : ""),
             plots,
             legend(subjects));
   }
@@ -138,8 +140,7 @@ final class ComparisonChart {
 
   private XYPlot availability(List<ChartThresholds.Line> gates) {
     // A gate counts the successes that waited out an outage, so its limit is not this curve's.
-    boolean isAvailability = subjects.stream().allMatch(each -> served(each).equals(counts(each)));
-    List<ChartThresholds.Line> limits = isAvailability ? gates : List.of();
+    List<ChartThresholds.Line> limits = hasWaitsInOutages() ? List.of() : gates;
     SuccessRateAxis axis =
         SuccessRateAxis.of(
             subjects.stream().flatMap(subject -> served(subject).stream()).toList(), limits);
@@ -152,6 +153,10 @@ final class ComparisonChart {
             });
     ThresholdLinePainter.add(plot, limits, axis::at);
     return plot;
+  }
+
+  private boolean hasWaitsInOutages() {
+    return subjects.stream().anyMatch(each -> !served(each).equals(counts(each)));
   }
 
   private List<Availability.Counts> served(Subject subject) {
