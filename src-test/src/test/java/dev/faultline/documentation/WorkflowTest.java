@@ -165,7 +165,7 @@ class WorkflowTest {
     CommandExecutor.Done last = new CommandExecutor.Done(-1, "no command was recorded");
     for (String command : Files.readAllLines(recorded)) {
       boolean isShard = command.contains("--shard");
-      last = executor.type(isShard ? command + " --no-canary" : command);
+      last = executor.type(command.replace(" --canary", ""));
       assertThat(isShard && last.exit() != 0).as("%s%n%s", command, last.output()).isFalse();
     }
     Files.delete(recorded);

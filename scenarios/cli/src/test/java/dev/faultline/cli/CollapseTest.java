@@ -84,7 +84,7 @@ class CollapseTest {
         .contains("with at least 4 servers");
     assertThat(shell.file("out/pool/sweep-servers/sweep.svg"))
         .content()
-        .contains("All checks hold with at least 4 servers, on one seed");
+        .contains("All checks hold with at least 4 servers (one seed)");
   }
 
   /** The server is cold at the start too, so the run without faults has a backlog as well. */

@@ -121,6 +121,15 @@ class ServiceLevelSummaryTest {
     assertThat(concise(quick, "checks=[{ timeToRecover: < 5s }]", drift))
         .contains("instead of 200/s during the fault at 4 s")
         .doesNotContain("weak");
+    for (String overlapping :
+        List.of(
+            "{ at: 5s, for: 200ms, crash: { target: s1 } }",
+            "{ at: 5s, for: 1s, slow: { target: s1, factor: 8x } }")) {
+      String both = slow.replace("[", "[" + overlapping + ", ");
+      assertThat(concise(quick, "checks=[{ timeToRecover: < 2s }]", both))
+          .as(overlapping)
+          .containsPattern("the slow fault at 4s: throughput was .* instead of 200/s for 4s");
+    }
     assertThat(concise(quick, crash)).contains("outage").doesNotContain("throughput was");
   }
 

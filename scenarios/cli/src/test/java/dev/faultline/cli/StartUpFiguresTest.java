@@ -163,4 +163,27 @@ class StartUpFiguresTest extends GatesFixture {
 
     assertThat(Verdicts.of(result)).isEqualTo("pass");
   }
+
+  @Test
+  void rareSuccessesDoNotSplitABurstOfLossesWithoutAFault() {
+    JsonNode result =
+        result(
+            """
+            duration: 20s
+            system: { protocol: balancer, nodes: 1, config: { workers: 80, queue: 0 } }
+            workload:
+              clients: 4
+              work: 3s
+              timeout: 20s
+              arrivals: { curve: [{ at: 0s, rate: 10/s }, { at: 7.9s, rate: 10/s }, { at: 8s, rate: 900/s }, { at: 10.8s, rate: 900/s }, { at: 10.9s, rate: 10/s }] }
+            checks: [{ timeToRecover: "< 2s" }]
+            """);
+
+    assertThat(Verdicts.of(result)).startsWith("violation");
+    JsonNode outages = result.at("/availability/outagesBySubject");
+    assertThat(outages).hasSizeGreaterThan(5);
+    assertThat(outages.valueStream().mapToLong(outage -> outage.get("lost").asLong()).sum())
+        .as("each loss counts for one outage")
+        .isBetween(1L, 900L * 3);
+  }
 }

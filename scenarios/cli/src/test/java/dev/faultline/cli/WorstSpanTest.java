@@ -129,7 +129,7 @@ class WorstSpanTest {
 
     assertThat(answer.out()).contains("1 point × 3 seeds");
     assertThat(json("sweep/sweep.json").get("runs")).hasSize(3);
-    assertThat(read("sweep/sweep.svg")).contains("All checks hold on 3 seeds");
+    assertThat(read("sweep/sweep.svg")).contains("All checks hold in 3 runs");
   }
 
   @ParameterizedTest

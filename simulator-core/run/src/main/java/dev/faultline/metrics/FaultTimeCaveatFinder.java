@@ -29,7 +29,7 @@ final class FaultTimeCaveatFinder {
   private final Map<FaultSpan, TimeTo> slowOperations;
   private final List<FaultImpact> impacts;
   private final ServiceLevels levels;
-  private final Lazy<Optional<ThroughputFall>> overlappingFall;
+  private final Lazy<List<ThroughputFall>> overlappingFalls;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
 
   FaultTimeCaveatFinder(Threshold limit, Ending ending) {
@@ -40,7 +40,7 @@ final class FaultTimeCaveatFinder {
     this.slowOperations = analysis.map(all -> all.recoveryFromSlowdowns(true)).orElse(Map.of());
     this.impacts = FaultImpactAnalysis.perFault(analysis);
     this.levels = Traffic.of(ending).serviceLevels();
-    this.overlappingFall = new Lazy<>(() -> ThroughputFall.ofOverlapping(impacts, ending));
+    this.overlappingFalls = new Lazy<>(() -> ThroughputFall.ofOverlapping(impacts, ending));
     this.suspicions = DetectionTimes.suspicionsByTime(ending);
   }
 
@@ -120,7 +120,7 @@ final class FaultTimeCaveatFinder {
 
   private Optional<ThroughputFall> fall(FaultImpact impact) {
     return impact.overlaps()
-        ? overlappingFall.get().filter(fall -> fall.impact().equals(impact))
+        ? overlappingFalls.get().stream().filter(fall -> fall.impact().equals(impact)).findFirst()
         : ThroughputFall.of(impact, ending);
   }
 

@@ -4,7 +4,6 @@ import dev.faultline.check.Ending;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NumberFormats;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,13 +12,14 @@ import java.util.Optional;
  * a loop then sends less, so its few slow operations understate what the fault costs. In an open
  * loop, the lost and slow operations show that.
  *
- * @param nanos for how long the fault was active
+ * @param from when the fault began, or else the measurement
+ * @param to when it ended, or else the fault phase
  * @param during successes per second in that time
  * @param normal the same without the fault: in the baseline, or before the fault if that is less
  * @param exceedsOutages whether it was also halved outside the fault's outages
  */
 public record ThroughputFall(
-    FaultImpact impact, long nanos, double during, double normal, boolean exceedsOutages) {
+    FaultImpact impact, long from, long to, double during, double normal, boolean exceedsOutages) {
   /** Fewer successes say nothing about a rate. */
   public static final int MIN_SUCCESSES = 20;
 
@@ -40,34 +40,67 @@ public record ThroughputFall(
             .filter(figures -> figures.completed() >= MIN_SUCCESSES)
             .map(PhaseFigures::throughput)
             .orElse(0.0);
-    if (!isHalved(during, before, to - from)) {
+    if (!isHalved(during.completed(), before, to - from)) {
       return Optional.empty();
     }
     double normal =
         Math.min(
             before, PhaseFigures.of(levels.baseline(), Optional.empty(), from, to).throughput());
-    boolean exceedsOutages = isHalved(during, normal, to - from - impact.outageNanos());
+    boolean exceedsOutages = isHalved(during.completed(), normal, to - from - impact.outageNanos());
     return Optional.of(
-            new ThroughputFall(impact, to - from, during.throughput(), normal, exceedsOutages))
-        .filter(any -> isHalved(during, normal, to - from));
+            new ThroughputFall(impact, from, to, during.throughput(), normal, exceedsOutages))
+        .filter(any -> isHalved(during.completed(), normal, to - from));
   }
 
-  /** Of faults that overlap, that with the lowest throughput is the likeliest cause of a fall. */
-  public static Optional<ThroughputFall> ofOverlapping(List<FaultImpact> impacts, Ending ending) {
-    return impacts.stream()
-        .filter(FaultImpact::overlaps)
-        .flatMap(impact -> of(impact, ending).stream())
-        .min(Comparator.comparingDouble(ThroughputFall::during));
+  /**
+   * Returns the falls of the faults that overlap, beyond their outages. A fall is left out if
+   * another fault explains it better.
+   */
+  public static List<ThroughputFall> ofOverlapping(List<FaultImpact> impacts, Ending ending) {
+    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    List<ThroughputFall> falls =
+        impacts.stream()
+            .filter(FaultImpact::overlaps)
+            .flatMap(impact -> of(impact, ending).stream())
+            .filter(ThroughputFall::exceedsOutages)
+            .toList();
+    return falls.stream()
+        .filter(fall -> falls.stream().noneMatch(other -> other.explains(fall, levels)))
+        .toList();
   }
 
-  private static boolean isHalved(PhaseFigures during, double normal, long nanos) {
+  /** If neither fall extends beyond the other, the lower throughput shows the likelier cause. */
+  private boolean explains(ThroughputFall other, ServiceLevels levels) {
+    return from < other.to
+        && other.from < to
+        && !other.isHalvedOutside(this, levels)
+        && (during < other.during || isHalvedOutside(other, levels));
+  }
+
+  private boolean isHalvedOutside(ThroughputFall other, ServiceLevels levels) {
+    long sharedFrom = Math.max(from, other.from);
+    long sharedTo = Math.min(to, other.to);
+    long outside = completed(levels, from, sharedFrom) + completed(levels, sharedTo, to);
+    return isHalved(outside, normal, nanos() - (sharedTo - sharedFrom));
+  }
+
+  private static long completed(ServiceLevels levels, long from, long to) {
+    return from < to ? PhaseFigures.of(levels, Optional.empty(), from, to).completed() : 0;
+  }
+
+  /** Returns for how long the fault was active. */
+  public long nanos() {
+    return to - from;
+  }
+
+  private static boolean isHalved(long completed, double normal, long nanos) {
     double expected = normal * (double) nanos / 1e9;
-    return expected >= MIN_SUCCESSES && (double) during.completed() <= NOTABLE_FALL * expected;
+    return expected >= MIN_SUCCESSES && (double) completed <= NOTABLE_FALL * expected;
   }
 
   /** Returns how many fewer operations succeeded. */
   public double shortfall() {
-    return (normal - during) * (double) nanos / 1e9;
+    return (normal - during) * (double) nanos() / 1e9;
   }
 
   /** Returns a phrase such as {@code 61.4/s instead of 844/s}. */

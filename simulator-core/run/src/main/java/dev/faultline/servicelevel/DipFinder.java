@@ -105,7 +105,8 @@ final class DipFinder {
   }
 
   /**
-   * Returns the bursts of losses that the baseline has too. A fault within one does not split it.
+   * Returns the bursts of losses that the baseline has too. A fault within one does not split it,
+   * and neither do the short outages between its rare successes.
    */
   private List<Dip> bursts() {
     Rule rule = new Rule(this::isBad, MIN_BURST_SHARE, MIN_BURST);
@@ -113,7 +114,8 @@ final class DipFinder {
         elevated(
             rule,
             () -> rateOfBaseline(rule).steady(levels.faults().until()),
-            levels.measuredFrom());
+            levels.measuredFrom(),
+            levels.faults().isEmpty() ? levels.outageFinder()::isInStartUp : isUnserved());
     return inRun.isEmpty() || baseline.get() == levels
         ? inRun
         : baseline.get().dipsOfBaseline().stream()
@@ -256,7 +258,11 @@ final class DipFinder {
   }
 
   private List<Dip> elevated(Rule rule) {
-    return elevated(rule, () -> rateOfBaseline(rule), levels.faults().first());
+    return elevated(rule, () -> rateOfBaseline(rule), levels.faults().first(), isUnserved());
+  }
+
+  private IntPredicate isUnserved() {
+    return levels.outageFinder()::isUnserved;
   }
 
   private BaselineRate rateOfBaseline(Rule rule) {
@@ -270,7 +276,8 @@ final class DipFinder {
     return BaselineRate.of(run, row -> rule.badness().test(run, row));
   }
 
-  private List<Dip> elevated(Rule rule, Supplier<BaselineRate> normal, long from) {
+  private List<Dip> elevated(
+      Rule rule, Supplier<BaselineRate> normal, long from, IntPredicate isExcluded) {
     OperationTable table = levels.table();
     long usual = longestRecentLatency(table);
     IntPredicate isInProgress =
@@ -280,7 +287,7 @@ final class DipFinder {
     int censored = firstCensored(table, isInProgress);
     int[] rows =
         IntStream.range(table.rowAt(from), table.size())
-            .filter(row -> !levels.outageFinder().isUnserved(row) && !isInterrupted(table, row))
+            .filter(row -> !isExcluded.test(row) && !isInterrupted(table, row))
             .filter(row ->
                 !isInProgress.test(row) && (row < censored || rule.badness().test(table, row)))
             .toArray();

@@ -216,7 +216,7 @@ final class OutageFinder {
 
   private void add(SubjectPartition partition, int subject, int[] rows, SuccessGap gap) {
     double lost = 0;
-    for (int i = gap.first(); i < gap.end(); i++) {
+    for (int i = firstUncounted(partition, subject, gap); i < gap.end(); i++) {
       inOutage.set(rows[i]);
       lost += table.isLost(rows[i]) ? table.weight(rows[i]) : 0;
     }
@@ -225,6 +225,19 @@ final class OutageFinder {
         gap.nextSuccess() < faults.until()
             || (!partition.subject(subject).isAll() && isUnused(rows, gap));
     found.add(new Found(partition, subject, gap, isOver, Math.round(lost)));
+  }
+
+  /** Where successes take long, consecutive gaps share operations. They count for the first. */
+  private int firstUncounted(SubjectPartition partition, int subject, SuccessGap gap) {
+    if (found.isEmpty()) {
+      return gap.first();
+    }
+    Found last = found.getLast();
+    boolean precedes =
+        last.partition() == partition
+            && last.subject() == subject
+            && last.gap().first() < gap.first();
+    return precedes ? Math.max(gap.first(), last.gap().end()) : gap.first();
   }
 
   /**
@@ -281,6 +294,10 @@ final class OutageFinder {
   /** Returns whether a row belongs to an outage. */
   boolean isInOutage(int row) {
     return inOutage.get(row);
+  }
+
+  boolean isInStartUp(int row) {
+    return inStartUp.get(row);
   }
 
   /** Returns whether a row belongs to an outage, or to the start-up of one of its subjects. */

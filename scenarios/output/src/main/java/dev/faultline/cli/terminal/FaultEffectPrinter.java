@@ -8,6 +8,7 @@ import dev.faultline.metrics.ThroughputFall;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,8 +81,8 @@ final class FaultEffectPrinter {
     List<FaultImpact> overlapping = measured.stream().filter(FaultImpact::overlaps).toList();
     LatencyPhaseFormatter.of(FaultImpactTable.worst(overlapping, SHOWN), result)
         .ifPresent(words -> rows.row("latency", words));
-    ThroughputFall.ofOverlapping(overlapping, result.ending())
-        .filter(ThroughputFall::exceedsOutages)
+    ThroughputFall.ofOverlapping(overlapping, result.ending()).stream()
+        .max(Comparator.comparingDouble(ThroughputFall::shortfall))
         .ifPresent(fall -> rows.row("throughput", fall.withFault()));
     FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));
     injected.writeIdle();
