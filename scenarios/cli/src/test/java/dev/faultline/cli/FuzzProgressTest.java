@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The line that names a campaign's first failure before it is shrunk. */
+/** The line that names a campaign's first failure as soon as it is found. */
 @Isolated("replaces System.err")
 class FuzzProgressTest extends Fuzzing {
   @Test
@@ -24,9 +24,16 @@ class FuzzProgressTest extends Fuzzing {
   }
 
   @Test
-  void nothingIsShownWithoutATerminalOrShrinkingOrAFailure() {
-    assertThat(announcements(() -> shell.run(command(Behaviour.THROWING)))).isEmpty();
-    assertThat(announcements(() -> shell.runOnTerminal(command(Behaviour.THROWING, "--no-shrink"))))
+  void aLogHasItAsALineOfProgress() {
+    assertThat(announcements(() -> shell.run(command(Behaviour.THROWING, "--no-shrink"))))
+        .singleElement()
+        .asString()
+        .matches("faultline: progress: seed 7 violates \\S+: .+");
+  }
+
+  @Test
+  void nothingIsShownWithQuietOrWithoutAFailure() {
+    assertThat(announcements(() -> shell.runOnTerminal(command(Behaviour.THROWING, "--quiet"))))
         .isEmpty();
     assertThat(announcements(() -> shell.runOnTerminal(command(Behaviour.SOUND)))).isEmpty();
   }

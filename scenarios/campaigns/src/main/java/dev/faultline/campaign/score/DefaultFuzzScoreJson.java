@@ -15,6 +15,12 @@ final class DefaultFuzzScoreJson {
     root.put("found", score.found());
     root.put("medianSeeds", score.medianSeeds());
     root.put("medianCpuSeconds", seconds(score.medianCpuNanos()));
+    if (score.judgesByHistory()) {
+      root.putObject("byHistory")
+          .put("seedsPerCampaign", score.plan().historySeeds())
+          .put("found", score.foundByHistory(score.plan().campaigns()))
+          .put("foundAtLeastOnce", score.foundByHistory(1));
+    }
     ScoreJson.write(score.correct(), root.putObject("correct"));
     ArrayNode flaws = root.putArray("flaws");
     score.tallies().forEach(tally -> flaw(tally, flaws.addObject()));
@@ -26,11 +32,15 @@ final class DefaultFuzzScoreJson {
     flaw.put("medianCpuSeconds", seconds(tally.cpuNanos()));
     ArrayNode campaigns = flaw.putArray("hunts");
     for (Encounter encounter : tally.encounters()) {
-      ScoreJson.write(encounter.hunt(), campaigns.addObject())
+      ObjectNode campaign = campaigns.addObject();
+      ScoreJson.write(encounter.hunt(), campaign)
           .put("differing", encounter.differing())
           .put("tried", encounter.tried())
           .put("failed", encounter.failed())
           .put("cpuSeconds", seconds(encounter.cpuNanos()));
+      encounter
+          .byHistory()
+          .ifPresent(hunt -> ScoreJson.write(hunt, campaign.putObject("byHistory")));
     }
   }
 

@@ -26,6 +26,9 @@ final class DefaultFuzzScoreTable {
       table.flaws();
     }
     table.correct();
+    if (score.judgesByHistory()) {
+      table.byHistory();
+    }
     return table.text.toString();
   }
 
@@ -76,7 +79,6 @@ final class DefaultFuzzScoreTable {
 
   private void flaw(DefaultTally flaw) {
     Tally hunts = flaw.hunts();
-    int missed = hunts.hunts().size() - hunts.caught();
     OptionalLong cpu = flaw.cpuNanos();
     double matters = flaw.differs(score.correct().total());
     text.row(
@@ -86,7 +88,7 @@ final class DefaultFuzzScoreTable {
         seeds(hunts.seedsAt(0.5)),
         seeds(hunts.seedsAt(0)),
         seeds(hunts.seedsAt(1)),
-        missed == 0 ? "" : Integer.toString(missed),
+        missed(hunts),
         cpu.isPresent() ? seconds(cpu.getAsLong()) : "",
         hunts.foundBy());
   }
@@ -100,7 +102,43 @@ final class DefaultFuzzScoreTable {
   }
 
   private String seeds(int count) {
-    return count > plan.seeds() ? "> " + plan.seeds() : Integer.toString(count);
+    return seeds(count, plan.seeds());
+  }
+
+  private static String seeds(int count, int limit) {
+    return count > limit ? "> " + limit : Integer.toString(count);
+  }
+
+  private void byHistory() {
+    int limit = plan.historySeeds();
+    text.paragraph("## By history and liveness alone");
+    text.paragraph(
+        "**Without the protocol's invariants, "
+            + score.foundByHistory(plan.campaigns())
+            + " of "
+            + score.tallies().size()
+            + " flaws are found in each of these campaigns within "
+            + limit
+            + " seeds, and "
+            + score.foundByHistory(1)
+            + " in at least one.**");
+    text.row("flaw", "median", "least", "most", "missed", "found by");
+    text.row("---", "--:", "--:", "--:", "--:", "---");
+    for (DefaultTally tally : score.tallies()) {
+      Tally hunts = tally.byHistory();
+      text.row(
+          tally.flaw().id(),
+          seeds(hunts.seedsAt(0.5), limit),
+          seeds(hunts.seedsAt(0), limit),
+          seeds(hunts.seedsAt(1), limit),
+          missed(hunts),
+          hunts.foundBy());
+    }
+    text.line("");
+  }
+
+  private static String missed(Tally hunts) {
+    return hunts.isCaught() ? "" : Integer.toString(hunts.hunts().size() - hunts.caught());
   }
 
   private void correct() {

@@ -6,6 +6,7 @@ import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.shrink.CpuTimeClock;
 import dev.faultline.execution.Progress;
+import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Flaw;
 import java.util.ArrayList;
@@ -122,10 +123,11 @@ public class DefaultFuzzScorer {
   }
 
   private Encounter encounter(Flaw flaw, long first, List<Long> differing) {
-    if (differing.isEmpty()) {
-      return new Encounter(new Hunt(plan.seeds(), Optional.empty(), 0, 0), 0, 0, 0);
-    }
     Scenario flawed = plan.with(flaw);
+    if (differing.isEmpty()) {
+      return new Encounter(
+          missed(plan.seeds()), 0, 0, 0, OptionalLong.empty(), byHistory(flawed, first, differing));
+    }
     // The campaign's seed is an index into the list of affected seeds.
     Strategy strategy =
         Search.RANDOM.over(place -> swarm.apply(flawed, differing.get((int) place)));
@@ -141,7 +143,46 @@ public class DefaultFuzzScorer {
         differing.size(),
         hunt.seeds() + more,
         Math.toIntExact(failed) + (hunt.isCaught() ? 1 : 0),
-        hunt.isCaught() ? OptionalLong.of(cpuNanos(flawed, first, seeds)) : OptionalLong.empty());
+        hunt.isCaught() ? OptionalLong.of(cpuNanos(flawed, first, seeds)) : OptionalLong.empty(),
+        byHistory(
+            flawed,
+            first,
+            hunt.isCaught() ? differing.subList(hunt.seeds() - 1, differing.size()) : List.of()));
+  }
+
+  /**
+   * Searches with the checks that a user has before knowing the bug: those of the clients' history,
+   * and liveness.
+   *
+   * @param candidates the seeds that the flaw changes, from the first that fails under all checks
+   */
+  private Optional<Hunt> byHistory(Scenario flawed, long first, List<Long> candidates) {
+    if (plan.historySeeds() == 0) {
+      return Optional.empty();
+    }
+    List<Long> seeds =
+        candidates.stream().filter(seed -> seed - first < plan.historySeeds()).toList();
+    if (seeds.isEmpty()) {
+      return Optional.of(missed(plan.historySeeds()));
+    }
+    Strategy strategy =
+        Search.RANDOM.over(place -> withoutInvariants(swarm.apply(flawed, seeds.get((int) place))));
+    Hunt hunt = campaigns.hunt(strategy, 0, seeds.size());
+    int needed =
+        hunt.isCaught()
+            ? Math.toIntExact(seeds.get(hunt.seeds() - 1) - first + 1)
+            : plan.historySeeds();
+    return Optional.of(new Hunt(needed, hunt.caught(), hunt.events(), hunt.wallNanos()));
+  }
+
+  private static Scenario withoutInvariants(Scenario scenario) {
+    List<Check> checks =
+        scenario.checks().stream().filter(check -> !(check instanceof Check.Rules)).toList();
+    return scenario.edited(draft -> draft.checks = checks);
+  }
+
+  private static Hunt missed(int seeds) {
+    return new Hunt(seeds, Optional.empty(), 0, 0);
   }
 
   /**

@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param seeds the number of seeds per campaign
  * @param baseSeed the first seed of the first campaign
  * @param jobs how many runs execute in parallel
+ * @param historySeeds how many of each campaign's first seeds are also judged without the
+ *     protocol's invariants
  */
 public record DefaultPlan(
     Protocol<?> protocol,
@@ -23,9 +25,22 @@ public record DefaultPlan(
     int campaigns,
     int seeds,
     long baseSeed,
-    int jobs) {
+    int jobs,
+    int historySeeds) {
   public DefaultPlan {
     flaws = List.copyOf(flaws);
+  }
+
+  /** Creates a plan whose seeds are judged only with all checks. */
+  public DefaultPlan(
+      Protocol<?> protocol,
+      List<Flaw> flaws,
+      Ordinary ordinary,
+      int campaigns,
+      int seeds,
+      long baseSeed,
+      int jobs) {
+    this(protocol, flaws, ordinary, campaigns, seeds, baseSeed, jobs, 0);
   }
 
   Scenario with(Flaw flaw) {

@@ -37,6 +37,16 @@ public record DefaultScore(
     return tallies.stream().filter(tally -> tally.hunts().isCaught()).count();
   }
 
+  /** Returns whether flaws were also searched for without the protocol's invariants. */
+  public boolean judgesByHistory() {
+    return plan.historySeeds() > 0 && !tallies.isEmpty();
+  }
+
+  /** Counts the flaws that at least so many campaigns found without the protocol's invariants. */
+  public long foundByHistory(int campaigns) {
+    return tallies.stream().filter(tally -> tally.byHistory().caught() >= campaigns).count();
+  }
+
   /**
    * Returns how many seeds it typically takes to find a flaw: the median over each flaw's
    * campaigns, and then the median over all flaws. It is 0 if there are no flaws.

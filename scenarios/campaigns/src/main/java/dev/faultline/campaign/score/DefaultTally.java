@@ -21,6 +21,16 @@ public record DefaultTally(Flaw flaw, List<Encounter> encounters) {
     return new Tally(flaw, Search.RANDOM, encounters.stream().map(Encounter::hunt).toList());
   }
 
+  /**
+   * Like {@link #hunts}, without the protocol's invariants; it has none unless that was planned.
+   */
+  public Tally byHistory() {
+    return new Tally(
+        flaw,
+        Search.RANDOM,
+        encounters.stream().flatMap(each -> each.byHistory().stream()).toList());
+  }
+
   /** Returns the share of all seeds whose run the flaw changes, in [0, 1]. */
   double differs(long seeds) {
     return (double) sum(Encounter::differing) / seeds;

@@ -1,5 +1,6 @@
 package dev.faultline.campaign.score;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -12,10 +13,17 @@ import java.util.OptionalLong;
  * @param failed how many of these runs failed
  * @param cpuNanos the CPU time to generate and run all seeds up to the first failure; empty if no
  *     seed failed
+ * @param byHistory the search without the protocol's invariants, if the plan has one
  */
-public record Encounter(Hunt hunt, int differing, int tried, int failed, OptionalLong cpuNanos) {
+public record Encounter(
+    Hunt hunt,
+    int differing,
+    int tried,
+    int failed,
+    OptionalLong cpuNanos,
+    Optional<Hunt> byHistory) {
   /** Creates a result without a CPU time. */
   public Encounter(Hunt hunt, int differing, int tried, int failed) {
-    this(hunt, differing, tried, failed, OptionalLong.empty());
+    this(hunt, differing, tried, failed, OptionalLong.empty(), Optional.empty());
   }
 }

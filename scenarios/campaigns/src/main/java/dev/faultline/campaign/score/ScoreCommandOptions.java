@@ -33,12 +33,14 @@ public record ScoreCommandOptions(
     @Nullable Integer campaigns,
     @Nullable Integer seeds,
     @Nullable Integer cleanSeeds,
+    @Nullable Integer historySeeds,
     @Nullable Long baseSeed,
     int jobs,
     boolean brief,
     boolean defaultOnly,
     boolean noShrink) {
   private static final int MAX_SEEDS = 2000;
+  private static final int HISTORY_SEEDS = 500;
   private static final int SHORT_CAMPAIGNS = 3;
   private static final int SHORT_CLEAN_SEEDS = 1000;
   private static final int SHORT_DEFAULT_SEEDS = 300;
@@ -67,14 +69,22 @@ public record ScoreCommandOptions(
 
   /** Returns the plan for measuring what {@code fuzz} finds with default settings. */
   public DefaultPlan defaultPlan(Protocol<?> scored, Ordinary ordinary) {
+    int most = seeds != null ? seeds : brief ? SHORT_DEFAULT_SEEDS : MAX_SEEDS;
+    int byHistory = historySeeds != null ? historySeeds : brief ? 0 : Math.min(most, HISTORY_SEEDS);
+    requireAtLeast(0, "--history-seeds", byHistory);
+    if (byHistory > most) {
+      throw new ScenarioException(
+          "--history-seeds must be at most --seeds, which is " + most + ", got " + byHistory);
+    }
     return new DefaultPlan(
         scored,
         chosen(scored),
         ordinary,
         campaigns != null ? campaigns : brief ? 1 : 5,
-        seeds != null ? seeds : brief ? SHORT_DEFAULT_SEEDS : MAX_SEEDS,
+        most,
         firstSeed(),
-        jobs);
+        jobs,
+        byHistory);
   }
 
   /**

@@ -64,6 +64,34 @@ class DefaultFuzzScorerTest {
     assertThat(runWithFlaw).containsExactly(FIRST_SEED, 12L, 13L, FAILING_SEED);
   }
 
+  /** No client sees R13, whereas R30 executes a command twice once its response is lost. */
+  @Test
+  void withoutInvariantsOnlyTheFlawThatClientsSeeIsFound() {
+    Protocol<?> raft = PROTOCOLS.require("raft");
+    List<Flaw> flaws = raft.flaws().stream().filter(flaw -> flaw.id().matches("R13|R30")).toList();
+    Scenario base =
+        new ScenarioLoader(PROTOCOLS)
+            .parse(
+                REORDERING + "  - { every: 100ms, drop: { message: Answer } }",
+                "base",
+                List.of("workload.mix={ append: 50%, get: 50% }", "workload.keys.count=1"));
+    DefaultPlan plan =
+        new DefaultPlan(raft, flaws, new Ordinary("base", base), 1, 6, FIRST_SEED, 1, 5);
+
+    DefaultScore score =
+        new DefaultFuzzScorer(
+                plan, () -> DefaultFuzzScorerTest::draw, new SeedRunner(PROTOCOLS), () -> false)
+            .score(Progress.NONE);
+
+    assertThat(score.found()).isEqualTo(2);
+    assertThat(score.isWanting(flaw -> false)).isFalse();
+    assertThat(DefaultFuzzScoreTable.of(score))
+        .contains(
+            "1 of 2 flaws are found in each of these campaigns within 5 seeds",
+            "| R13 | > 5 | > 5 | > 5 | 1 |  |",
+            "| R30 | 4 | 4 | 4 |  | linearizable 1× |");
+  }
+
   /** All seeds but one end before the first election, so the flaw does not change them. */
   private static Scenario draw(Scenario base, long seed) {
     return base.edited(draft -> {

@@ -217,8 +217,10 @@ class ScoreTest {
         new DefaultTally(
             R01,
             List.of(
-                new Encounter(caught(30, "a"), 40, 10, 2, OptionalLong.of(1_500_000_000)),
-                new Encounter(caught(7, "b"), 20, 10, 3, OptionalLong.of(42_000_000))));
+                new Encounter(
+                    caught(30, "a"), 40, 10, 2, OptionalLong.of(1_500_000_000), Optional.empty()),
+                new Encounter(
+                    caught(7, "b"), 20, 10, 3, OptionalLong.of(42_000_000), Optional.empty())));
     DefaultTally never =
         new DefaultTally(
             R04, List.of(new Encounter(missed(), 0, 0, 0), new Encounter(missed(), 1, 1, 0)));

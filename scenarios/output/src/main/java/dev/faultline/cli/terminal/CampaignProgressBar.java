@@ -110,10 +110,12 @@ public class CampaignProgressBar implements AutoCloseable {
     return nanos == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(nanos);
   }
 
+  /** Erases the bar. The next update draws it again. */
   @Override
   public void close() {
     if (bar != null) {
       ProgressBarRenderer.erase(bar);
+      bar = null;
     }
   }
 }

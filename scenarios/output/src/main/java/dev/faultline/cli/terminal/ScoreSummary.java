@@ -82,6 +82,10 @@ public record ScoreSummary(DefaultScore ordinary, Score targeted, Ink ink) {
     }
     MetricTable<Flaw> table =
         new MetricTable<>(flaws()).column("default", flaw -> seeds(byDefault(), flaw));
+    if (ordinary.judgesByHistory()) {
+      List<Tally> byHistory = ordinary.tallies().stream().map(DefaultTally::byHistory).toList();
+      table.column("without invariants", flaw -> seeds(byHistory, flaw));
+    }
     for (Search search : targeted.plan().searches()) {
       table.column("targeted, " + search, flaw -> seeds(targeted.of(search), flaw));
     }
@@ -120,6 +124,17 @@ public record ScoreSummary(DefaultScore ordinary, Score targeted, Ink ink) {
                     + run.seed()
                     + ": "
                     + FailureSummary.answer(run.violation().orElseThrow(), NodeNames.NONE)));
+    if (ordinary.judgesByHistory()) {
+      rows.row(
+          "history only",
+          "without the protocol's invariants, "
+              + ordinary.foundByHistory(ordinary.plan().campaigns())
+              + " of "
+              + NumberFormats.count(ordinary.tallies().size(), "bug")
+              + " found reliably within "
+              + NumberFormats.count(ordinary.plan().historySeeds(), "seed")
+              + "; this does not affect the verdict");
+    }
     if (correct().undecided() > 0) {
       rows.row(
           "undecided",

@@ -26,6 +26,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.terminal.FailureSummary;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.ModelScopes;
@@ -62,7 +63,7 @@ final class FuzzReporter extends TerminalFuzzListener {
   private final List<Diagnostic> beforeSearch = new ArrayList<>();
   private final List<Diagnostic> afterSearch = new ArrayList<>();
   private final Map<String, ExplainedFinding> explained = new HashMap<>();
-  private Optional<String> firstFailure = Optional.empty();
+  private boolean hasAnnouncedFailure;
   private boolean hasOwnSeedFailed;
   private Optional<CampaignHtmlReport> recorded = Optional.empty();
 
@@ -196,16 +197,11 @@ final class FuzzReporter extends TerminalFuzzListener {
 
   @Override
   public void found(FailureGroup group) throws IOException {
-    firstFailure = firstFailure.or(() -> Optional.of(FuzzFailureFormatter.headline(group)));
     writer.writeEarly(group);
-  }
-
-  /** Tells a waiting user of the failure now, because shrinking delays the summary. */
-  @Override
-  public void searchEnded() {
-    super.searchEnded();
-    if (environment.interactive() && plan.shrinking().isPresent() && !isCancelled()) {
-      firstFailure.map(environment.ink()::legible).ifPresent(CliEnvironment::printProgress);
+    // The rest of the search and the shrinking can delay the summary by hours.
+    if (!hasAnnouncedFailure && options.verbosity.in(environment) != Verbosity.QUIET) {
+      hasAnnouncedFailure = true;
+      announce(environment.ink().legible(FuzzFailureFormatter.headline(group)));
     }
   }
 

@@ -116,6 +116,14 @@ public final class ScoreCommand implements Callable<Integer> {
   private @Nullable Integer cleanSeeds;
 
   @Option(
+      names = "--history-seeds",
+      paramLabel = "N",
+      description =
+          "seeds of each default campaign that are also judged without the protocol's invariants,"
+              + " by history and liveness alone (default: 500; --short: 0)")
+  private @Nullable Integer historySeeds;
+
+  @Option(
       names = "--base-seed",
       paramLabel = "N",
       description =
@@ -172,6 +180,7 @@ public final class ScoreCommand implements Callable<Integer> {
             campaigns,
             seeds,
             cleanSeeds,
+            historySeeds,
             baseSeed,
             jobs,
             brief,

@@ -51,6 +51,12 @@ abstract class TerminalFuzzListener implements FuzzListener {
     }
   }
 
+  /** Prints a line of progress during the search, above its bar if there is one. */
+  final void announce(String line) {
+    bar.ifPresent(CampaignProgressBar::close);
+    CliEnvironment.printProgress(environment.interactive() ? line : "progress: " + line);
+  }
+
   @Override
   public boolean isCancelled() {
     return environment.isCancelled();
