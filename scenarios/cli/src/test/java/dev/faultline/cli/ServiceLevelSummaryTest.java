@@ -7,6 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The summary gives throughput, regions and the reasons of losses, and says nothing false. */
 @Tag("system")
@@ -131,6 +133,21 @@ class ServiceLevelSummaryTest {
           .containsPattern("the slow fault at 4s: throughput was .* instead of 200/s for 4s");
     }
     assertThat(concise(quick, crash)).contains("outage").doesNotContain("throughput was");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3900ms, 3x", "3900ms, 30x", "4s, 3x", "4s, 30x", "4500ms, 3x", "4500ms, 30x"})
+  void theLatencyIsThatOfTheSlowFaultAndNotOfAHarmlessOneThatOverlapsIt(String at, String factor) {
+    String faults =
+        "faults=[{ at: %s, for: 2s, clock: { target: s1, drift: 1%% } },"
+            + " { at: 4s, for: 4s, slow: { target: s1, factor: %s } }]";
+
+    assertThat(
+            concise(
+                "system.config.workers=100",
+                "workload={ clients: 2, rate: 100/s, open: unlimited, work: 8ms, timeout: 5s }",
+                faults.formatted(at, factor)))
+        .containsPattern("latency p99 .* during, 10 ms after the fault at 4 s");
   }
 
   private String concise(String... settings) {

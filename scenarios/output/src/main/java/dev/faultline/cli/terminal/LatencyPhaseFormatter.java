@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import static dev.faultline.metrics.FaultPhases.MIN_SAMPLE;
 
 import dev.faultline.metrics.FaultImpact;
+import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
 import dev.faultline.metrics.FaultPhases.Phase;
@@ -52,8 +53,23 @@ final class LatencyPhaseFormatter {
     return impacts.stream()
         .flatMap(
             impact -> formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
-        .max(Comparator.comparing(Finding::lasts).thenComparingLong(Finding::increase))
+        .max(
+            Comparator.comparing(Finding::lasts)
+                .thenComparing(
+                    found -> FaultImpactAnalysis.slow(found.impact(), result.ending()) > 0)
+                .thenComparing(found -> !formatter.continuesUnderAnotherFault(found))
+                .thenComparingLong(Finding::increase))
         .map(formatter::inWords);
+  }
+
+  /** The fault that is still active is then the likelier cause of the rise. */
+  private boolean continuesUnderAnotherFault(Finding found) {
+    return levels.faults().isAnyActiveAt(found.impact().fault().spent())
+        && found
+            .figures(Phase.AFTER)
+            .flatMap(figures -> figures.percentile(found.rise().percent()))
+            .filter(after -> after - found.rise().normal() >= found.increase() / 2)
+            .isPresent();
   }
 
   /** Returns a clause for the line of one fault, unless the latency rose only with an outage. */
