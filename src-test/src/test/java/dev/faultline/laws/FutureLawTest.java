@@ -41,12 +41,13 @@ class FutureLawTest {
   /**
    * In the further ones, a follower suspects the slow leader after its partition has ended, and the
    * remaining servers have a load of 108 % or 105 %, a slow server crashes, a saga that is already
-   * slow has a brief outage, and a slow server is tried again.
+   * slow has a brief outage, a slow server is tried again, and a queue forms after an ejection.
    */
   static Stream<CoreScenario> scenarios() {
     return Stream.concat(
             CoreScenario.sample(20),
-            LongStream.of(3_000_415, 5_000_029, 6_100_234, 6_200_404, 19_001_408, 66_001_534)
+            LongStream.of(
+                    3_000_415, 5_000_029, 6_100_234, 6_200_404, 19_001_408, 66_001_534, 69_000_174)
                 .mapToObj(CoreScenario::draw))
         .map(all -> all.withFaults(all.faults().subList(0, 1)));
   }
@@ -207,7 +208,10 @@ class FutureLawTest {
     TimeTo recover = Scenarios.run(both.load()).impacts().getFirst().recover();
 
     // A dip ends with its last loss, which can be a moment before a later fault that fixes it.
-    assertThat(recover.nanos()).as(both.yaml()).isGreaterThan(start - dip.from() - SECOND);
+    // If operations were only slow since that loss, a lower bound may end there.
+    boolean isOnlySlow = alone.traffic().serviceLevels().lost(start - SECOND, start) == 0;
+    long moment = isOnlySlow && recover.kind() == TimeTo.Kind.CUT_SHORT ? 2 * SECOND : SECOND;
+    assertThat(recover.nanos()).as(both.yaml()).isGreaterThan(start - dip.from() - moment);
   }
 
   private static boolean losesLate(RunResult result) {
