@@ -5,6 +5,7 @@ import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  */
 public record Lead<T>(RankedFigure figure, List<T> ahead, List<T> behind, boolean coversAll) {
   private static final int MAX_NAMES = 3;
+  private static final double NOTABLE_RATIO = 2;
 
   /** Returns the lead in the most important figure that has one. */
   public static <T> Optional<Lead<T>> among(List<T> systems, Function<T, List<Sample>> samples) {
@@ -29,6 +31,25 @@ public record Lead<T>(RankedFigure figure, List<T> ahead, List<T> behind, boolea
     return Stream.of(RankedFigure.values())
         .flatMap(figure -> in(figure, entries).stream())
         .findFirst();
+  }
+
+  /**
+   * Returns what follows "no clear winner" if there is no lead. It states a large difference in the
+   * median that seeds may explain, so that the sentence does not suggest equal latencies.
+   */
+  public static <T> String noWinnerDetail(List<T> systems, Function<T, List<Sample>> samples) {
+    DoubleSummaryStatistics nanos =
+        systems.stream()
+            .map(samples)
+            .filter(seeds -> !seeds.isEmpty())
+            .mapToDouble(RankedFigure.P50::cost)
+            .summaryStatistics();
+    return Double.isFinite(nanos.getMax()) && nanos.getMax() > NOTABLE_RATIO * nanos.getMin()
+        ? ", although p50 ranges from "
+            + NumberFormats.duration(Math.round(nanos.getMin()))
+            + " to "
+            + NumberFormats.duration(Math.round(nanos.getMax()))
+        : " in availability or latency";
   }
 
   private record Entry<T>(T system, List<Sample> seeds) {}

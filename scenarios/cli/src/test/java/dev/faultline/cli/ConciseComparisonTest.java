@@ -87,6 +87,19 @@ class ConciseComparisonTest {
   }
 
   @Test
+  void aDifferenceThatSeedsMayExplainIsStatedWithoutAWinner() {
+    String range = "o clear winner, although p50 ranges from 4 ms to 1\\d\\S* ms \\(one seed\\)";
+
+    assertThat(compare("network.latency=3ms").out()).containsPattern("^DONE  N" + range);
+    assertThat(
+            shell
+                .run(
+                    "sweep", "cluster", "--vary=network.latency=1ms,3ms", "--seeds=1", "--no-files")
+                .out())
+        .containsPattern("^DONE  All checks hold; n" + range);
+  }
+
+  @Test
   void aLargeDifferenceIsNamedWithItsOneSeed() {
     assertThat(compare("network.latency=10ms", "--no-files", "--quiet").out())
         .isEqualTo("DONE  cluster has a lower p50 than network.latency=10ms (one seed)\n");

@@ -17,6 +17,10 @@ final class PointDifferences {
     return Lead.among(points, PointDifferences::samples);
   }
 
+  static String noWinnerDetail(List<PointResult> points) {
+    return Lead.noWinnerDetail(points, PointDifferences::samples);
+  }
+
   /** Returns whether one point passes and the other fails for a reason other than chance. */
   static boolean isClearlyBetter(PointResult passing, PointResult failing) {
     return RankedFigure.ranksLower(failures(passing), failures(failing))

@@ -259,7 +259,8 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
           .orElseGet(() ->
               new SweepConclusion(
                   allHold()
-                      ? "All checks hold; no clear winner in availability or latency"
+                      ? "All checks hold; no clear winner"
+                          + PointDifferences.noWinnerDetail(points)
                           + where
                           + oneSeed()
                       : failures() + "; " + doNot + " show which setting is best",

@@ -120,7 +120,8 @@ public final class ComparisonConclusion {
             luckOfLeader(lead)
                 .orElseGet(() -> inWords(lead) + ONE_SEED + drawback(lead.ahead(), sides)))
         .orElseGet(() ->
-            "No clear winner in availability or latency"
+            "No clear winner"
+                + Lead.noWinnerDetail(sides, ComparisonConclusion::samples)
                 + ONE_SEED
                 + (sides.stream().anyMatch(ComparisonConclusion::hasProblems)
                     ? "; unchecked problems"
