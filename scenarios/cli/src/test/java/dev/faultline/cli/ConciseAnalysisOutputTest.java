@@ -162,7 +162,8 @@ class ConciseAnalysisOutputTest {
   void scoreCountsTheBugsThatItFindsAndStillWritesMarkdown() {
     assertThat(score("--flaws=R13", "--seeds=60", out).out())
         .startsWith("PASS  raft: 1 of 1 known bug found reliably; 0 false alarms in 60 seeds\n")
-        .containsPattern("R13 +\\d+\n")
+        .containsPattern("default +no invariants\n +R13 +\\d+ +missed in 1 of 1\n")
+        .contains("no invariants 0 of 1 bug found reliably within 60 seeds")
         .endsWith("Report: " + shell.file("out/raft.md") + "\n");
     assertThat(Shell.read(shell.file("out/raft.md"))).startsWith("# How soon");
   }

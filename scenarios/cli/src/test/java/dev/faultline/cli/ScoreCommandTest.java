@@ -49,6 +49,16 @@ class ScoreCommandTest {
     return shell.run(words.toArray(String[]::new));
   }
 
+  @Test
+  void seedsWithoutInvariantsAreAtMostAllSeeds() {
+    for (String seeds : List.of("-1", "61")) {
+      Answer answer = small("--history-seeds=" + seeds);
+
+      assertThat(answer.code()).isEqualTo(ExitCode.BAD_INPUT);
+      assertThat(answer.err()).contains("--history-seeds must be at", "got " + seeds);
+    }
+  }
+
   @Tag("system")
   @Test
   @DisplayName("known bugs are found, the correct protocol is not blamed, and both are written")
@@ -69,6 +79,9 @@ class ScoreCommandTest {
     assertThat(json.get("flaws").get(0).get("hunts")).hasSize(2);
     assertThat(json.at("/defaultCampaign/found").asInt()).isEqualTo(1);
     assertThat(json.at("/defaultCampaign/flaws/0/hunts")).hasSize(2);
+    // Clients cannot see R13.
+    assertThat(json.at("/defaultCampaign/byHistory").toString())
+        .isEqualTo("{\"seedsPerCampaign\":60,\"found\":0,\"foundAtLeastOnce\":0}");
     assertThat(json.get("correct").get(1).get("strategy").asString()).isEqualTo("coverage");
   }
 

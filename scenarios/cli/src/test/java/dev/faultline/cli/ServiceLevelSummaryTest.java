@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The summary gives throughput, regions and the reasons of losses, and says nothing false. */
 @Tag("system")
@@ -133,6 +134,23 @@ class ServiceLevelSummaryTest {
           .containsPattern("the slow fault at 4s: throughput was .* instead of 200/s for 4s");
     }
     assertThat(concise(quick, crash)).contains("outage").doesNotContain("throughput was");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", { at: 5500ms, for: 2s, slow: { target: s1, factor: 5x } }"})
+  void aHarmlessFaultIsNotNamedForTheSlowFaultsThatItEncloses(String further) {
+    String faults =
+        "faults=[{ at: 3s, for: 5s, clock: { target: s1, drift: 1% } },"
+            + " { at: 3500ms, for: 2s, slow: { target: s1, factor: 5x } }";
+
+    assertThat(
+            concise(
+                "workload={ clients: 2, work: 8ms }",
+                "checks=[{ timeToRecover: < 1s }]",
+                faults + further + "]"))
+        .contains(
+            "instead of 200/s during the fault at 3.5 s", "the slow fault at 3.5s: throughput was")
+        .doesNotContain("the fault at 3 s", "the clock fault", "no effect on clients");
   }
 
   @ParameterizedTest

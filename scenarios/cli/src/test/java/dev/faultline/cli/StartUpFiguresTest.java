@@ -164,8 +164,14 @@ class StartUpFiguresTest extends GatesFixture {
     assertThat(Verdicts.of(result)).isEqualTo("pass");
   }
 
-  @Test
-  void rareSuccessesDoNotSplitABurstOfLossesWithoutAFault() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "{ at: 1s, for: 100ms, clock: { target: s1, drift: 1% } }",
+        "{ at: 18s, for: 100ms, clock: { target: s1, drift: 1% } }"
+      })
+  void rareSuccessesDoNotSplitABurstOfLossesThatNoFaultCaused(String fault) {
     JsonNode result =
         result(
             """
@@ -177,13 +183,15 @@ class StartUpFiguresTest extends GatesFixture {
               timeout: 20s
               arrivals: { curve: [{ at: 0s, rate: 10/s }, { at: 7.9s, rate: 10/s }, { at: 8s, rate: 900/s }, { at: 10.8s, rate: 900/s }, { at: 10.9s, rate: 10/s }] }
             checks: [{ timeToRecover: "< 2s" }]
-            """);
+            faults: [%s]
+            """
+                .formatted(fault));
 
     assertThat(Verdicts.of(result)).startsWith("violation");
     JsonNode outages = result.at("/availability/outagesBySubject");
     assertThat(outages).hasSizeGreaterThan(5);
     assertThat(outages.valueStream().mapToLong(outage -> outage.get("lost").asLong()).sum())
         .as("each loss counts for one outage")
-        .isBetween(1L, 900L * 3);
+        .isEqualTo(result.at("/operations/failed").asLong());
   }
 }

@@ -94,6 +94,11 @@ public final class FaultPhases {
     return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE).findFirst();
   }
 
+  /** Returns whether latency was doubled while the fault was active, even if it was so before. */
+  public boolean isSlowDuring() {
+    return rise(span(Phase.DURING), new Span(0, 0), NOTABLE_RISE).findAny().isPresent();
+  }
+
   /**
    * Returns how latency was still higher in the second half of the time after the fault, if it was.
    * That half must not be under another fault, which may be the cause.

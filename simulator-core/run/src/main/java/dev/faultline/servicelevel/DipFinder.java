@@ -115,7 +115,7 @@ final class DipFinder {
             rule,
             () -> rateOfBaseline(rule).steady(levels.faults().until()),
             levels.measuredFrom(),
-            levels.faults().isEmpty() ? levels.outageFinder()::isInStartUp : isUnserved());
+            levels.outageFinder()::isInStartUp);
     return inRun.isEmpty() || baseline.get() == levels
         ? inRun
         : baseline.get().dipsOfBaseline().stream()
@@ -258,11 +258,11 @@ final class DipFinder {
   }
 
   private List<Dip> elevated(Rule rule) {
-    return elevated(rule, () -> rateOfBaseline(rule), levels.faults().first(), isUnserved());
-  }
-
-  private IntPredicate isUnserved() {
-    return levels.outageFinder()::isUnserved;
+    return elevated(
+        rule,
+        () -> rateOfBaseline(rule),
+        levels.faults().first(),
+        levels.outageFinder()::isUnserved);
   }
 
   private BaselineRate rateOfBaseline(Rule rule) {

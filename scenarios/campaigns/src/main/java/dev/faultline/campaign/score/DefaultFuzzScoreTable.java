@@ -111,7 +111,7 @@ final class DefaultFuzzScoreTable {
 
   private void byHistory() {
     int limit = plan.historySeeds();
-    text.paragraph("## By history and liveness alone");
+    text.paragraph("## With no invariants");
     text.paragraph(
         "**Without the protocol's invariants, "
             + score.foundByHistory(plan.campaigns())

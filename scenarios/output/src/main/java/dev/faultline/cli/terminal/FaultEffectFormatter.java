@@ -6,6 +6,7 @@ import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.AddedOutage;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
+import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.ThroughputFall;
 import dev.faultline.metrics.TimeTo;
@@ -110,7 +111,8 @@ final class FaultEffectFormatter {
     if (!impact.recover().equals(TimeTo.NO_DIP)) {
       return Optional.of("effect not measured").filter(any -> levels.measuresOutages());
     }
-    if (isSlower) {
+    // An earlier fault's slowdown can hide that of this one.
+    if (isSlower || new FaultPhases(impact, result.ending()).isSlowDuring()) {
       return Optional.of("no outage or loss");
     }
     // The model of a real system has clients beyond the workload, such as consumers.

@@ -84,7 +84,7 @@ public record ScoreSummary(DefaultScore ordinary, Score targeted, Ink ink) {
         new MetricTable<>(flaws()).column("default", flaw -> seeds(byDefault(), flaw));
     if (ordinary.judgesByHistory()) {
       List<Tally> byHistory = ordinary.tallies().stream().map(DefaultTally::byHistory).toList();
-      table.column("without invariants", flaw -> seeds(byHistory, flaw));
+      table.column("no invariants", flaw -> seeds(byHistory, flaw));
     }
     for (Search search : targeted.plan().searches()) {
       table.column("targeted, " + search, flaw -> seeds(targeted.of(search), flaw));
@@ -126,9 +126,8 @@ public record ScoreSummary(DefaultScore ordinary, Score targeted, Ink ink) {
                     + FailureSummary.answer(run.violation().orElseThrow(), NodeNames.NONE)));
     if (ordinary.judgesByHistory()) {
       rows.row(
-          "history only",
-          "without the protocol's invariants, "
-              + ordinary.foundByHistory(ordinary.plan().campaigns())
+          "no invariants",
+          ordinary.foundByHistory(ordinary.plan().campaigns())
               + " of "
               + NumberFormats.count(ordinary.tallies().size(), "bug")
               + " found reliably within "

@@ -120,7 +120,7 @@ public final class ScoreCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "seeds of each default campaign that are also judged without the protocol's invariants,"
-              + " by history and liveness alone (default: 500; --short: 0)")
+              + " at most --seeds (default: 500; --short: 0)")
   private @Nullable Integer historySeeds;
 
   @Option(
