@@ -153,6 +153,27 @@ class ServiceLevelSummaryTest {
         .doesNotContain("the fault at 3 s", "the clock fault", "no effect on clients");
   }
 
+  @Test
+  void aThirdFaultThatIsHarmlessChangesNoCause() {
+    String quick = "workload={ clients: 2, work: 8ms }";
+    String drift = "{ at: %s, for: %s, clock: { target: s1, drift: 1%% } }";
+    String slow = "{ at: %s, for: %s, slow: { target: s1, factor: %s } }";
+    List<String> enclosed =
+        List.of(
+            slow.formatted("3s", "6s", "3x"),
+            drift.formatted("3050ms", "6s"),
+            slow.formatted("5s", "1s", "8x"));
+    List<String> adjacent =
+        List.of(
+            drift.formatted("3s", "2s"),
+            slow.formatted("3500ms", "5s", "5x"),
+            drift.formatted("5s", "1s"));
+
+    assertThat(concise(quick, "checks=[{ timeToRecover: < 2s }]", "faults=" + enclosed))
+        .contains("weak evidence: the slow fault at 3s: throughput was");
+    assertThat(concise(quick, "faults=" + adjacent)).contains("10 ms after the fault at 3.5 s");
+  }
+
   @ParameterizedTest
   @CsvSource({"3900ms, 3x", "3900ms, 30x", "4s, 3x", "4s, 30x", "4500ms, 3x", "4500ms, 30x"})
   void theLatencyIsThatOfTheSlowFaultAndNotOfAHarmlessOneThatOverlapsIt(String at, String factor) {

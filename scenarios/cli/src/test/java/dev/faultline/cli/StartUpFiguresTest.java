@@ -194,4 +194,27 @@ class StartUpFiguresTest extends GatesFixture {
         .as("each loss counts for one outage")
         .isEqualTo(result.at("/operations/failed").asLong());
   }
+
+  @Test
+  void aLaterOutageDoesNotProlongAnOverloadThatARestartEnded() {
+    JsonNode result =
+        result(
+            """
+            duration: 20s
+            system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 1, queue: 10000 } }
+            network: { latency: 1ms, tcp: true }
+            workload:
+              clients: 4
+              open: unlimited
+              work: 10ms
+              timeout: 500ms
+              arrivals: { curve: [{ at: 0s, rate: 70/s }, { at: 4.9s, rate: 70/s }, { at: 5s, rate: 1500/s }, { at: 5.5s, rate: 1500/s }, { at: 5.6s, rate: 70/s }] }
+            checks: [{ timeToRecover: "< 3s" }]
+            faults:
+              - { at: 6s, for: 300ms, kill: { target: s1 } }
+              - { at: 15s, for: 600ms, kill: { target: s1 } }
+            """);
+
+    assertThat(Verdicts.of(result)).startsWith("pass");
+  }
 }

@@ -5,7 +5,6 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NumberFormats;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,38 +66,31 @@ public record ThroughputFall(
             .filter(ThroughputFall::exceedsOutages)
             .toList();
     return falls.stream()
-        .filter(fall -> falls.stream().noneMatch(other -> other.explains(fall, impacts, levels)))
+        .filter(fall -> falls.stream().noneMatch(other -> other.explains(fall, levels)))
         .toList();
   }
 
   /** If neither fall extends beyond the other, the lower throughput shows the likelier cause. */
-  private boolean explains(ThroughputFall other, List<FaultImpact> all, ServiceLevels levels) {
+  private boolean explains(ThroughputFall other, ServiceLevels levels) {
     return from < other.to
         && other.from < to
-        && !other.isHalvedOutside(this, all, levels)
-        && (during < other.during || isHalvedOutside(other, all, levels));
+        && !other.isHalvedOutside(this, levels)
+        && (during < other.during || isHalvedOutside(other, levels));
   }
 
-  /** The time under faults that start later is left out too, since they may halve it there. */
-  private boolean isHalvedOutside(
-      ThroughputFall other, List<FaultImpact> all, ServiceLevels levels) {
-    List<FaultSpan> others =
-        all.stream()
-            .map(FaultImpact::fault)
-            .filter(fault -> fault.from() > from || fault.equals(other.impact.fault()))
-            .sorted(Comparator.comparingLong(FaultSpan::from))
-            .toList();
-    long completed = 0;
-    long nanos = 0;
-    long start = from;
-    for (FaultSpan fault : others) {
-      long end = Math.min(to, fault.from());
-      completed += completed(levels, start, end);
-      nanos += Math.max(0, end - start);
-      start = Math.max(start, fault.spent());
+  /**
+   * The faults that follow the other without a break count as its part: they have no fall of their
+   * own, because throughput was low before them.
+   */
+  private boolean isHalvedOutside(ThroughputFall other, ServiceLevels levels) {
+    long end = other.to;
+    for (FaultSpan fault : levels.faults().faults()) {
+      end = fault.from() == end ? fault.spent() : end;
     }
-    return isHalved(
-        completed + completed(levels, start, to), normal, nanos + Math.max(0, to - start));
+    long sharedFrom = Math.max(from, other.from);
+    long sharedTo = Math.min(to, end);
+    long outside = completed(levels, from, sharedFrom) + completed(levels, sharedTo, to);
+    return isHalved(outside, normal, nanos() - (sharedTo - sharedFrom));
   }
 
   private static long completed(ServiceLevels levels, long from, long to) {

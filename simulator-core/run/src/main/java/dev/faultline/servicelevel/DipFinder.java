@@ -116,11 +116,33 @@ final class DipFinder {
             () -> rateOfBaseline(rule).steady(levels.faults().until()),
             levels.measuredFrom(),
             levels.outageFinder()::isInStartUp);
-    return inRun.isEmpty() || baseline.get() == levels
-        ? inRun
-        : baseline.get().dipsOfBaseline().stream()
-            .flatMap(usual -> usual.partIn(inRun, 0).stream())
-            .toList();
+    if (inRun.isEmpty() || baseline.get() == levels) {
+      return inRun;
+    }
+    List<Dip> episodes = joinedUnlessRecovered(inRun);
+    return baseline.get().dipsOfBaseline().stream()
+        .flatMap(usual ->
+            Dip.overlapping(usual.from(), usual.to(), episodes).stream()
+                .flatMap(episode -> usual.partIn(List.of(episode), 0).stream()))
+        .toList();
+  }
+
+  /** A fault can end the baseline's dip, as a restart ends an overload. Later losses are apart. */
+  private List<Dip> joinedUnlessRecovered(List<Dip> bursts) {
+    List<Dip> all = new ArrayList<>(bursts);
+    OperationTable table = levels.table();
+    for (int i = 1; i < bursts.size(); i++) {
+      long from = bursts.get(i - 1).to();
+      long to = bursts.get(i).from();
+      if (from < to) {
+        long good = table.count(from, to, row -> !isBad(table, row));
+        long bad = table.count(from, to, row -> isBad(table, row));
+        if (good < MIN_BURST || (double) bad >= MIN_BURST_SHARE * (double) good) {
+          all.add(new Dip(from, to, false, 0));
+        }
+      }
+    }
+    return Dip.merged(all);
   }
 
   private boolean isBad(OperationTable run, int row) {

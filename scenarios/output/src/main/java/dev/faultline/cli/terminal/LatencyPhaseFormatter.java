@@ -83,9 +83,14 @@ final class LatencyPhaseFormatter {
 
   /** The fault that is still active is then the likelier cause of the rise. */
   private boolean continuesUnderAnotherFault(Finding found) {
-    long end = found.impact().fault().spent();
-    return levels.faults().isAnyActiveAt(end)
-        && !levels.faults().startsAt(end)
+    FaultSpan fault = found.impact().fault();
+    // A fault that starts at the end is a likelier cause than one that was active before the rise.
+    long since = levels.faults().startsAt(fault.spent()) ? fault.from() : 0;
+    return levels.faults().faults().stream()
+            .anyMatch(other ->
+                since <= other.from()
+                    && other.from() < fault.spent()
+                    && other.spent() > fault.spent())
         && found
             .figures(Phase.AFTER)
             .flatMap(figures -> figures.percentile(found.rise().percent()))
