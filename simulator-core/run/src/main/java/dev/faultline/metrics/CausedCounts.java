@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Symptoms;
+import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
 import java.util.HashMap;
@@ -116,7 +117,7 @@ final class CausedCounts {
     Counter counter =
         (run, from, to) -> (run == levels ? inRun : run.duplicates()).between(from, to);
     // A paused server executes its requests just after the fault.
-    long end = Math.min(next, periodEnds[fault] + EarlierFaults.BRIEF);
+    long end = Math.min(next, periodEnds[fault] + Dip.BRIEF);
     boolean isSeparated =
         inRun.between(next, Long.MAX_VALUE) > 0 && earlier.ownsLateDuplicates(fault);
     // Tested together, the background of a long run would hide the duplicates of the period.

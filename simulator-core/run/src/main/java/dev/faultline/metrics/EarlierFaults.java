@@ -1,5 +1,7 @@
 package dev.faultline.metrics;
 
+import static dev.faultline.servicelevel.Dip.BRIEF;
+
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
@@ -28,9 +30,6 @@ import java.util.stream.Stream;
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
   private static final int MAX_RUNS = 5;
-
-  /** Service that is normal for less than this has not shown that it recovered. */
-  static final long BRIEF = 1_000_000_000;
 
   private final List<FaultSpan> faults;
   private final ServiceLevels levels;

@@ -116,7 +116,7 @@ public final class FaultImpactAnalysis {
 
   /** Returns whether a fault begins before service can have shown that it survived another. */
   public static boolean areClose(FaultSpan one, FaultSpan next) {
-    return next.from() < one.spent() + EarlierFaults.BRIEF;
+    return next.from() < one.spent() + Dip.BRIEF;
   }
 
   /** Names a fault for a gate, together with those from which no rerun separates it. */

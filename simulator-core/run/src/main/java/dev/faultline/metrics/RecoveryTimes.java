@@ -1,6 +1,6 @@
 package dev.faultline.metrics;
 
-import static dev.faultline.metrics.EarlierFaults.BRIEF;
+import static dev.faultline.servicelevel.Dip.BRIEF;
 
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;

@@ -15,6 +15,9 @@ import java.util.Optional;
 public record Dip(long from, long to, boolean hasOutage, long lost) {
   public static final long NO_END = Long.MAX_VALUE;
 
+  /** Service that is normal for less than this has not shown that it recovered. */
+  public static final long BRIEF = 1_000_000_000;
+
   /**
    * Returns its part from the first to the last of the other dips that overlap it after a time.
    *

@@ -137,7 +137,9 @@ final class DipFinder {
       if (from < to) {
         long good = table.count(from, to, row -> !isBad(table, row));
         long bad = table.count(from, to, row -> isBad(table, row));
-        if (good < MIN_BURST || (double) bad >= MIN_BURST_SHARE * (double) good) {
+        if (to - from < Dip.BRIEF
+            || good < MIN_BURST
+            || (double) bad >= MIN_BURST_SHARE * (double) good) {
           all.add(new Dip(from, to, false, 0));
         }
       }
