@@ -128,22 +128,19 @@ public class DefaultFuzzScorer {
       return new Encounter(
           missed(plan.seeds()), 0, 0, 0, OptionalLong.empty(), byHistory(flawed, first, differing));
     }
-    // The campaign's seed is an index into the list of affected seeds.
-    Strategy strategy =
-        Search.RANDOM.over(place -> swarm.apply(flawed, differing.get((int) place)));
+    Strategy strategy = over(differing, seed -> swarm.apply(flawed, seed));
     Hunt hunt = campaigns.hunt(strategy, 0, differing.size());
     int more = Math.max(0, Math.min(MIN_AFFECTED_RUNS, differing.size()) - hunt.seeds());
     long failed = more > 0 ? campaigns.counts(strategy, hunt.seeds(), more).failed() : 0;
-    int seeds =
-        hunt.isCaught()
-            ? Math.toIntExact(differing.get(hunt.seeds() - 1) - first + 1)
-            : plan.seeds();
+    Hunt inCampaign = amongAllSeeds(hunt, differing, first, plan.seeds());
     return new Encounter(
-        new Hunt(seeds, hunt.caught(), hunt.events(), hunt.wallNanos()),
+        inCampaign,
         differing.size(),
         hunt.seeds() + more,
         Math.toIntExact(failed) + (hunt.isCaught() ? 1 : 0),
-        hunt.isCaught() ? OptionalLong.of(cpuNanos(flawed, first, seeds)) : OptionalLong.empty(),
+        hunt.isCaught()
+            ? OptionalLong.of(cpuNanos(flawed, first, inCampaign.seeds()))
+            : OptionalLong.empty(),
         byHistory(
             flawed,
             first,
@@ -165,14 +162,21 @@ public class DefaultFuzzScorer {
     if (seeds.isEmpty()) {
       return Optional.of(missed(plan.historySeeds()));
     }
-    Strategy strategy =
-        Search.RANDOM.over(place -> withoutInvariants(swarm.apply(flawed, seeds.get((int) place))));
-    Hunt hunt = campaigns.hunt(strategy, 0, seeds.size());
-    int needed =
-        hunt.isCaught()
-            ? Math.toIntExact(seeds.get(hunt.seeds() - 1) - first + 1)
-            : plan.historySeeds();
-    return Optional.of(new Hunt(needed, hunt.caught(), hunt.events(), hunt.wallNanos()));
+    Strategy strategy = over(seeds, seed -> withoutInvariants(swarm.apply(flawed, seed)));
+    return Optional.of(
+        amongAllSeeds(
+            campaigns.hunt(strategy, 0, seeds.size()), seeds, first, plan.historySeeds()));
+  }
+
+  /** Returns a search whose seeds are indexes into a list of seeds. */
+  private static Strategy over(List<Long> seeds, LongFunction<Scenario> scenario) {
+    return Search.RANDOM.over(index -> scenario.apply(seeds.get((int) index)));
+  }
+
+  /** Converts the result of such a search into that of the campaign, which skips no seed. */
+  private static Hunt amongAllSeeds(Hunt hunt, List<Long> seeds, long first, int limit) {
+    int needed = hunt.isCaught() ? Math.toIntExact(seeds.get(hunt.seeds() - 1) - first + 1) : limit;
+    return new Hunt(needed, hunt.caught(), hunt.events(), hunt.wallNanos());
   }
 
   private static Scenario withoutInvariants(Scenario scenario) {
