@@ -47,6 +47,7 @@ class ServiceLevelSummaryTest {
         - { at: 25s, for: 20s, crash: { target: b } }
       """;
 
+  private static final String QUICK_LOOP = "workload={ clients: 2, work: 8ms }";
   private static final String CLOSED_LOOP = "workload={ clients: 2, work: 98ms }";
 
   @TempDir private Path folder;
@@ -111,7 +112,7 @@ class ServiceLevelSummaryTest {
 
   @Test
   void aFallOfThroughputWithoutADipIsInTheFaultsLineAndWarnsTheGate() {
-    String quick = "workload={ clients: 2, work: 8ms }";
+    String quick = QUICK_LOOP;
     String gate = "checks=[{ timeToRecover: < 1s }]";
     String slow = "faults=[{ at: 4s, for: 4s, slow: { target: s1, factor: 5x } }]";
     String crash = "faults=[{ at: 4s, for: 4s, crash: { target: s1 } }]";
@@ -143,35 +144,57 @@ class ServiceLevelSummaryTest {
         "faults=[{ at: 3s, for: 5s, clock: { target: s1, drift: 1% } },"
             + " { at: 3500ms, for: 2s, slow: { target: s1, factor: 5x } }";
 
-    assertThat(
-            concise(
-                "workload={ clients: 2, work: 8ms }",
-                "checks=[{ timeToRecover: < 1s }]",
-                faults + further + "]"))
+    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 1s }]", faults + further + "]"))
         .contains(
             "instead of 200/s during the fault at 3.5 s", "the slow fault at 3.5s: throughput was")
         .doesNotContain("the fault at 3 s", "the clock fault", "no effect on clients");
   }
 
-  @Test
-  void aThirdFaultThatIsHarmlessChangesNoCause() {
-    String quick = "workload={ clients: 2, work: 8ms }";
-    String drift = "{ at: %s, for: %s, clock: { target: s1, drift: 1%% } }";
-    String slow = "{ at: %s, for: %s, slow: { target: s1, factor: %s } }";
-    List<String> enclosed =
-        List.of(
-            slow.formatted("3s", "6s", "3x"),
-            drift.formatted("3050ms", "6s"),
-            slow.formatted("5s", "1s", "8x"));
-    List<String> adjacent =
-        List.of(
-            drift.formatted("3s", "2s"),
-            slow.formatted("3500ms", "5s", "5x"),
-            drift.formatted("5s", "1s"));
+  /** The slow faults are fixed; the harmless ones begin and end before, with or after them. */
+  @ParameterizedTest
+  @CsvSource({
+    "3s, 6s, 3s",
+    "3s, 6s, 5s",
+    "3050ms, 6s, 5s",
+    "4s, 5s, 3s",
+    "2s, 2s, 5s",
+    "2950ms, 6050ms, 8s",
+    "2s, 1s, 9s"
+  })
+  void aHarmlessFaultChangesNoCause(String at, String length, String secondSlowFault) {
+    String faults =
+        """
+        faults=[{ at: %s, for: %s, clock: { target: s1, drift: 1%% } },
+          { at: 3s, for: 6s, slow: { target: s1, factor: 3x } },
+          { at: %s, for: 1s, slow: { target: s1, factor: 8x } }]
+        """
+            .formatted(at, length, secondSlowFault);
 
-    assertThat(concise(quick, "checks=[{ timeToRecover: < 2s }]", "faults=" + enclosed))
-        .contains("weak evidence: the slow fault at 3s: throughput was");
-    assertThat(concise(quick, "faults=" + adjacent)).contains("10 ms after the fault at 3.5 s");
+    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
+        .contains("weak evidence: the slow fault at 3s: throughput was")
+        .doesNotContain("the clock fault", "the fault at 2", "the fault at 3.05", "the fault at 4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3500ms", "3550ms"})
+  void aSlowdownThatFollowsAnotherIsReported(String at) {
+    String faults =
+        "faults=[{ at: 3s, for: 500ms, slow: { target: s1, factor: 5x } },"
+            + " { at: %s, for: 4s, slow: { target: s1, factor: 5x } }]".formatted(at);
+
+    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
+        .containsPattern(
+            "the slow fault at 3.55?s: throughput was 4\\d[.\\d]*/s instead of 200/s for 4s");
+  }
+
+  @Test
+  void twoMildFaultsThatTogetherHalveTheThroughputAreReported() {
+    String faults =
+        "faults=[{ at: 3s, for: 6s, slow: { target: s1, factor: 1.8x } },"
+            + " { at: 4s, for: 4s, slow: { target: s1, factor: 1.8x } }]";
+
+    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
+        .contains("weak evidence: the slow fault at 4s: throughput was");
   }
 
   @ParameterizedTest

@@ -3,6 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,8 +197,13 @@ class StartUpFiguresTest extends GatesFixture {
         .isEqualTo(result.at("/operations/failed").asLong());
   }
 
-  @Test
-  void aLaterOutageDoesNotProlongAnOverloadThatARestartEnded() {
+  @ParameterizedTest
+  @CsvSource({"15000, 100ms", "15000, 35ms", "8000 9500 11000 12500 14000, 100ms"})
+  void laterOutagesDoNotProlongAnOverloadThatARestartEnded(String laterMillis, String objective) {
+    String later =
+        Stream.of(laterMillis.split(" "))
+            .map(at -> ", { at: %sms, for: 400ms, kill: { target: s1 } }".formatted(at))
+            .collect(Collectors.joining());
     JsonNode result =
         result(
             """
@@ -209,12 +216,45 @@ class StartUpFiguresTest extends GatesFixture {
               work: 10ms
               timeout: 500ms
               arrivals: { curve: [{ at: 0s, rate: 70/s }, { at: 4.9s, rate: 70/s }, { at: 5s, rate: 1500/s }, { at: 5.5s, rate: 1500/s }, { at: 5.6s, rate: 70/s }] }
+            slo: { latency: %s }
             checks: [{ timeToRecover: "< 3s" }]
-            faults:
-              - { at: 6s, for: 300ms, kill: { target: s1 } }
-              - { at: 15s, for: 600ms, kill: { target: s1 } }
-            """);
+            faults: [{ at: 6s, for: 300ms, kill: { target: s1 } }%s]
+            """
+                .formatted(objective, later));
 
     assertThat(Verdicts.of(result)).startsWith("pass");
+  }
+
+  /** The capacity is 100/s. The load exceeds it from 5 s to 13 s, or only at both ends of that. */
+  @ParameterizedTest
+  @CsvSource({"120/s, 120/s, violation", "150/s, 50/s, pass"})
+  void aMildOverloadIsOneDipUnlessServiceRecovers(String peak, String between, String verdict) {
+    JsonNode result =
+        result(
+            """
+            duration: 16s
+            system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 1, queue: 30 } }
+            network: { latency: 1ms, tcp: true }
+            workload:
+              clients: 4
+              open: unlimited
+              work: 10ms
+              timeout: 500ms
+              arrivals:
+                curve:
+                  - { at: 0s, rate: 50/s }
+                  - { at: 4.9s, rate: 50/s }
+                  - { at: 5s, rate: %2$s }
+                  - { at: 8s, rate: %2$s }
+                  - { at: 8.1s, rate: %1$s }
+                  - { at: 9.9s, rate: %1$s }
+                  - { at: 10s, rate: %2$s }
+                  - { at: 13s, rate: %2$s }
+                  - { at: 13.1s, rate: 50/s }
+            checks: [{ timeToRecover: "< 4s" }]
+            """
+                .formatted(between, peak));
+
+    assertThat(Verdicts.of(result)).startsWith(verdict);
   }
 }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
-  private static final int MAX_RUNS = 5;
+  static final int MAX_RUNS = 5;
 
   private final List<FaultSpan> faults;
   private final ServiceLevels levels;
@@ -227,9 +227,18 @@ final class EarlierFaults {
    * Beyond the limit, the last run stands in, which lacks some earlier faults too.
    */
   Optional<ServiceLevels> before(int fault) {
-    return withRerun.contains(fault)
-        ? runs.computeIfAbsent(
-            Math.min(fault, lastWithOwnRun), first -> levels.withFaultsBefore(faults.get(first)))
-        : Optional.empty();
+    return withRerun.contains(fault) ? rerun(Math.min(fault, lastWithOwnRun)) : Optional.empty();
+  }
+
+  /** Returns the runs that differ only in one fault. The caller limits their number. */
+  Optional<IsolatedFault> isolate(int fault) {
+    Optional<ServiceLevels> with =
+        fault == faults.size() - 1 ? Optional.of(levels) : rerun(fault + 1);
+    Optional<ServiceLevels> without = fault == 0 ? Optional.of(levels.baseline()) : rerun(fault);
+    return with.flatMap(run -> without.map(other -> new IsolatedFault(run, other)));
+  }
+
+  private Optional<ServiceLevels> rerun(int firstOmitted) {
+    return runs.computeIfAbsent(firstOmitted, first -> levels.withFaultsBefore(faults.get(first)));
   }
 }

@@ -33,6 +33,7 @@ public final class FaultPhases {
   private static final int Z_SCORE = 4;
 
   private final FaultImpact impact;
+  private final Ending ending;
   private final ServiceLevels levels;
 
   /** A part of the run, relative to a fault. */
@@ -55,6 +56,7 @@ public final class FaultPhases {
 
   public FaultPhases(FaultImpact impact, Ending ending) {
     this.impact = impact;
+    this.ending = ending;
     this.levels = Traffic.of(ending).serviceLevels();
   }
 
@@ -92,6 +94,22 @@ public final class FaultPhases {
   /** Returns how latency rose while the fault was active, if it doubled. */
   public Optional<LatencyRise> riseDuring() {
     return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE).findFirst();
+  }
+
+  /**
+   * Returns whether the fault contributed to a rise while it was active, as far as reruns tell it
+   * from the faults that overlap it.
+   */
+  public boolean contributesTo(LatencyRise rise, Optional<String> region) {
+    return FaultImpactAnalysis.isolate(impact, ending)
+        .map(runs -> {
+          Latencies with = latencies(runs.with(), region, span(Phase.DURING));
+          Latencies without = latencies(runs.without(), region, span(Phase.DURING));
+          return with.count() > 0
+              && (without.count() == 0
+                  || isHigher(rise.percent(), with, without, IsolatedFault.CONTRIBUTION));
+        })
+        .orElse(true);
   }
 
   /** Returns whether latency was doubled while the fault was active, even if it was so before. */

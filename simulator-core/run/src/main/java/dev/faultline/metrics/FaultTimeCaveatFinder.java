@@ -7,7 +7,6 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
-import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +28,6 @@ final class FaultTimeCaveatFinder {
   private final Map<FaultSpan, TimeTo> slowOperations;
   private final List<FaultImpact> impacts;
   private final ServiceLevels levels;
-  private final Lazy<List<ThroughputFall>> overlappingFalls;
   private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
 
   FaultTimeCaveatFinder(Threshold limit, Ending ending) {
@@ -40,7 +38,6 @@ final class FaultTimeCaveatFinder {
     this.slowOperations = analysis.map(all -> all.recoveryFromSlowdowns(true)).orElse(Map.of());
     this.impacts = FaultImpactAnalysis.perFault(analysis);
     this.levels = Traffic.of(ending).serviceLevels();
-    this.overlappingFalls = new Lazy<>(() -> ThroughputFall.ofOverlapping(impacts, ending));
     this.suspicions = DetectionTimes.suspicionsByTime(ending);
   }
 
@@ -97,13 +94,17 @@ final class FaultTimeCaveatFinder {
               + ThresholdResultBuilder.time(slowdown.get() - slowdown.get() % MILLISECOND)
               + "; state slo.latency to decide whether that counts");
     }
-    Optional<ThroughputFall> fall = levels.objective().isStated() ? Optional.empty() : fall(impact);
+    Optional<ThroughputFall> fall =
+        levels.objective().isStated() ? Optional.empty() : ThroughputFall.of(impact, ending);
     if (fall.isPresent() && fall.get().exceedsOutages() && fall.get().nanos() > limit) {
       return Optional.of(
           "throughput was "
               + fall.get().inWords()
               + " for "
               + ThresholdResultBuilder.time(fall.get().nanos())
+              + (impact.overlaps() && !FaultImpactAnalysis.canIsolate(impact, ending)
+                  ? ", perhaps due to a fault that overlaps it"
+                  : "")
               + "; state slo.latency to decide whether the slower responses count");
     }
     long served = levels.firstSuccessFrom(impact.fault().from()).orElse(Long.MAX_VALUE);
@@ -116,12 +117,6 @@ final class FaultTimeCaveatFinder {
           "operations were still waiting at the time limit, and too few others show that service was back; raise workload.rate");
     }
     return unobserved(impact, limit, levels);
-  }
-
-  private Optional<ThroughputFall> fall(FaultImpact impact) {
-    return impact.overlaps()
-        ? overlappingFalls.get().stream().filter(fall -> fall.impact().equals(impact)).findFirst()
-        : ThroughputFall.of(impact, ending);
   }
 
   /** At a low rate, a few successes can end the dip of a fault that spares some operations. */

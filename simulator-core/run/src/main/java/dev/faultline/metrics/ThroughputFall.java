@@ -1,11 +1,9 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.fault.FaultSpan;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NumberFormats;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,7 +14,8 @@ import java.util.Optional;
  * @param from when the fault began, or else the measurement
  * @param to when it ended, or else the fault phase
  * @param during successes per second in that time
- * @param normal the same without the fault: in the baseline, or before the fault if that is less
+ * @param normal the same in the baseline, or before a fault that is close to no other if that is
+ *     less
  * @param exceedsOutages whether it was also halved outside the fault's outages
  */
 public record ThroughputFall(
@@ -34,67 +33,52 @@ public record ThroughputFall(
       return Optional.empty();
     }
     // A blocked loop may send nothing during a fault, so FaultPhases has no figures for it.
-    PhaseFigures during = PhaseFigures.of(levels, Optional.empty(), from, to);
-    double before =
-        new FaultPhases(impact, ending)
-            .of(FaultPhases.Phase.BEFORE)
-            .filter(figures -> figures.completed() >= MIN_SUCCESSES)
-            .map(PhaseFigures::throughput)
-            .orElse(0.0);
+    PhaseFigures during = figures(levels, from, to);
+    // Just before it, another fault may have lowered the throughput already.
+    boolean isClose = impact.overlaps() || FaultImpactAnalysis.canIsolate(impact, ending);
+    double before = isClose ? Double.MAX_VALUE : throughputBefore(impact, ending);
     if (!isHalved(during.completed(), before, to - from)) {
       return Optional.empty();
     }
-    double normal =
-        Math.min(
-            before, PhaseFigures.of(levels.baseline(), Optional.empty(), from, to).throughput());
-    boolean exceedsOutages = isHalved(during.completed(), normal, to - from - impact.outageNanos());
-    return Optional.of(
-            new ThroughputFall(impact, from, to, during.throughput(), normal, exceedsOutages))
-        .filter(any -> isHalved(during.completed(), normal, to - from));
-  }
-
-  /**
-   * Returns the falls of the faults that overlap, beyond their outages. A fall is left out if
-   * another fault explains it better.
-   */
-  public static List<ThroughputFall> ofOverlapping(List<FaultImpact> impacts, Ending ending) {
-    ServiceLevels levels = Traffic.of(ending).serviceLevels();
-    List<ThroughputFall> falls =
-        impacts.stream()
-            .filter(FaultImpact::overlaps)
-            .flatMap(impact -> of(impact, ending).stream())
-            .filter(ThroughputFall::exceedsOutages)
-            .toList();
-    return falls.stream()
-        .filter(fall -> falls.stream().noneMatch(other -> other.explains(fall, levels)))
-        .toList();
-  }
-
-  /** If neither fall extends beyond the other, the lower throughput shows the likelier cause. */
-  private boolean explains(ThroughputFall other, ServiceLevels levels) {
-    return from < other.to
-        && other.from < to
-        && !other.isHalvedOutside(this, levels)
-        && (during < other.during || isHalvedOutside(other, levels));
-  }
-
-  /**
-   * The faults that follow the other without a break count as its part: they have no fall of their
-   * own, because throughput was low before them.
-   */
-  private boolean isHalvedOutside(ThroughputFall other, ServiceLevels levels) {
-    long end = other.to;
-    for (FaultSpan fault : levels.faults().faults()) {
-      end = fault.from() == end ? fault.spent() : end;
+    double normal = Math.min(before, figures(levels.baseline(), from, to).throughput());
+    if (!isHalved(during.completed(), normal, to - from)) {
+      return Optional.empty();
     }
-    long sharedFrom = Math.max(from, other.from);
-    long sharedTo = Math.min(to, end);
-    long outside = completed(levels, from, sharedFrom) + completed(levels, sharedTo, to);
-    return isHalved(outside, normal, nanos() - (sharedTo - sharedFrom));
+    boolean exceedsOutages = isHalved(during.completed(), normal, to - from - impact.outageNanos());
+    ThroughputFall fall =
+        new ThroughputFall(impact, from, to, during.throughput(), normal, exceedsOutages);
+    return FaultImpactAnalysis.isolate(impact, ending)
+        .map(fall::ifCaused)
+        .orElse(Optional.of(fall));
   }
 
-  private static long completed(ServiceLevels levels, long from, long to) {
-    return from < to ? PhaseFigures.of(levels, Optional.empty(), from, to).completed() : 0;
+  private static double throughputBefore(FaultImpact impact, Ending ending) {
+    return new FaultPhases(impact, ending)
+        .of(FaultPhases.Phase.BEFORE)
+        .filter(figures -> figures.completed() >= MIN_SUCCESSES)
+        .map(PhaseFigures::throughput)
+        .orElse(0.0);
+  }
+
+  /** The fall must occur without later faults, and this fault must contribute to it. */
+  private Optional<ThroughputFall> ifCaused(IsolatedFault runs) {
+    long with = figures(runs.with(), from, to).completed();
+    long without = figures(runs.without(), from, to).completed();
+    long inOutages =
+        runs.with().outageSpans().stream()
+            .mapToLong(span -> Math.max(0, Math.min(to, span.to()) - Math.max(from, span.from())))
+            .sum();
+    boolean isCaused =
+        isHalved(with, normal, nanos())
+            && (double) without > IsolatedFault.CONTRIBUTION * (double) with;
+    return Optional.of(
+            new ThroughputFall(
+                impact, from, to, during, normal, isHalved(with, normal, nanos() - inOutages)))
+        .filter(any -> isCaused);
+  }
+
+  private static PhaseFigures figures(ServiceLevels run, long from, long to) {
+    return PhaseFigures.of(run, Optional.empty(), from, to);
   }
 
   /** Returns for how long the fault was active. */

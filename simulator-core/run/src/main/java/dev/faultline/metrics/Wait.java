@@ -23,16 +23,20 @@ record Wait(Supplier<String> cause, TimeTo time) {
   /** Returns the waits for the end of the dips that belong to no fault, each from its own start. */
   static List<Wait> withoutFault(Ending ending) {
     ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    String uncaused = "which no fault caused";
+    // A fault's own outage can lie within a collapse that only the baseline never leaves.
+    String shared = levels.faults().isEmpty() ? uncaused : "which occurs without faults too";
     return Stream.concat(
-            FaultImpactAnalysis.of(ending).stream().flatMap(all -> all.unowned().stream()),
-            levels.dipsOfBaseline().stream())
-        .map(dip -> of(dip, ending.duration()))
+            FaultImpactAnalysis.of(ending).stream()
+                .flatMap(all -> all.unowned().stream())
+                .map(dip -> of(dip, uncaused, ending.duration())),
+            levels.dipsOfBaseline().stream().map(dip -> of(dip, shared, ending.duration())))
         .toList();
   }
 
-  private static Wait of(Dip dip, long end) {
+  private static Wait of(Dip dip, String origin, long end) {
     return new Wait(
-        () -> "the dip at " + ThresholdResultBuilder.time(dip.from()) + ", which no fault caused",
+        () -> "the dip at " + ThresholdResultBuilder.time(dip.from()) + ", " + origin,
         dip.to() < end
             ? TimeTo.took(dip.to() - dip.from())
             : new TimeTo(TimeTo.Kind.NEVER, end - dip.from()));

@@ -4,6 +4,7 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.servicelevel.ElevatedRateFinder.Badness;
 import dev.faultline.servicelevel.ElevatedRateFinder.Rule;
 import dev.faultline.values.BinarySearch;
+import dev.faultline.values.Lazy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -110,41 +111,25 @@ final class DipFinder {
    */
   private List<Dip> bursts() {
     Rule rule = new Rule(this::isBad, MIN_BURST_SHARE, MIN_BURST);
+    Lazy<BaselineRate> steady =
+        new Lazy<>(() -> rateOfBaseline(rule).steady(levels.faults().until()));
+    List<Dip> parts =
+        elevated(rule, steady, levels.measuredFrom(), levels.outageFinder()::isInStartUp);
+    if (parts.isEmpty()) {
+      return parts;
+    }
+    OperationTable table = levels.table();
     List<Dip> inRun =
-        elevated(
-            rule,
-            () -> rateOfBaseline(rule).steady(levels.faults().until()),
-            levels.measuredFrom(),
-            levels.outageFinder()::isInStartUp);
-    if (inRun.isEmpty() || baseline.get() == levels) {
+        new BurstMerger(table, row -> isBad(table, row), steady.get().overall()).merge(parts);
+    if (baseline.get() == levels) {
       return inRun;
     }
-    List<Dip> episodes = joinedUnlessRecovered(inRun);
+    // A fault can end the baseline's dip, as a restart ends an overload. Later losses are apart.
     return baseline.get().dipsOfBaseline().stream()
         .flatMap(usual ->
-            Dip.overlapping(usual.from(), usual.to(), episodes).stream()
-                .flatMap(episode -> usual.partIn(List.of(episode), 0).stream()))
+            Dip.overlapping(usual.from(), usual.to(), inRun).stream()
+                .flatMap(burst -> usual.partIn(List.of(burst), 0).stream()))
         .toList();
-  }
-
-  /** A fault can end the baseline's dip, as a restart ends an overload. Later losses are apart. */
-  private List<Dip> joinedUnlessRecovered(List<Dip> bursts) {
-    List<Dip> all = new ArrayList<>(bursts);
-    OperationTable table = levels.table();
-    for (int i = 1; i < bursts.size(); i++) {
-      long from = bursts.get(i - 1).to();
-      long to = bursts.get(i).from();
-      if (from < to) {
-        long good = table.count(from, to, row -> !isBad(table, row));
-        long bad = table.count(from, to, row -> isBad(table, row));
-        if (to - from < Dip.BRIEF
-            || good < MIN_BURST
-            || (double) bad >= MIN_BURST_SHARE * (double) good) {
-          all.add(new Dip(from, to, false, 0));
-        }
-      }
-    }
-    return Dip.merged(all);
   }
 
   private boolean isBad(OperationTable run, int row) {

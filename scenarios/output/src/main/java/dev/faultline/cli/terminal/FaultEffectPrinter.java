@@ -81,7 +81,9 @@ final class FaultEffectPrinter {
     List<FaultImpact> overlapping = measured.stream().filter(FaultImpact::overlaps).toList();
     LatencyPhaseFormatter.of(FaultImpactTable.worst(overlapping, SHOWN), result)
         .ifPresent(words -> rows.row("latency", words));
-    ThroughputFall.ofOverlapping(overlapping, result.ending()).stream()
+    overlapping.stream()
+        .flatMap(impact -> ThroughputFall.of(impact, result.ending()).stream())
+        .filter(ThroughputFall::exceedsOutages)
         .max(Comparator.comparingDouble(ThroughputFall::shortfall))
         .ifPresent(fall -> rows.row("throughput", fall.withFault()));
     FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));

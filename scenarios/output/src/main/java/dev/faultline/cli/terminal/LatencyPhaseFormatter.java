@@ -2,7 +2,6 @@ package dev.faultline.cli.terminal;
 
 import static dev.faultline.metrics.FaultPhases.MIN_SAMPLE;
 
-import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.FaultPhases;
@@ -51,51 +50,17 @@ final class LatencyPhaseFormatter {
   /** Returns a sentence, unless none of these faults raised the latency. */
   static Optional<String> of(List<FaultImpact> impacts, RunResult result) {
     LatencyPhaseFormatter formatter = new LatencyPhaseFormatter(result);
-    List<Finding> all =
-        impacts.stream()
-            .flatMap(impact ->
-                formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
-            .toList();
-    return all.stream()
+    return impacts.stream()
+        .flatMap(
+            impact -> formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
+        .filter(
+            found -> found.lasts() || found.phases().contributesTo(found.rise(), found.region()))
         .max(
             Comparator.comparing(Finding::lasts)
                 .thenComparing(
                     found -> FaultImpactAnalysis.slow(found.impact(), result.ending()) > 0)
-                .thenComparing(found -> !formatter.continuesUnderAnotherFault(found))
-                .thenComparing(
-                    found -> all.stream().noneMatch(other -> formatter.explains(other, found)))
                 .thenComparingLong(Finding::increase))
         .map(formatter::inWords);
-  }
-
-  /**
-   * A similar rise that begins and ends with a fault explains that of a fault which encloses it.
-   */
-  private boolean explains(Finding inner, Finding outer) {
-    FaultSpan within = inner.impact().fault();
-    FaultSpan around = outer.impact().fault();
-    return around.from() <= within.from()
-        && within.spent() <= around.spent()
-        && within.spent() - within.from() < around.spent() - around.from()
-        && inner.increase() >= outer.increase() / 2
-        && !continuesUnderAnotherFault(inner);
-  }
-
-  /** The fault that is still active is then the likelier cause of the rise. */
-  private boolean continuesUnderAnotherFault(Finding found) {
-    FaultSpan fault = found.impact().fault();
-    // A fault that starts at the end is a likelier cause than one that was active before the rise.
-    long since = levels.faults().startsAt(fault.spent()) ? fault.from() : 0;
-    return levels.faults().faults().stream()
-            .anyMatch(other ->
-                since <= other.from()
-                    && other.from() < fault.spent()
-                    && other.spent() > fault.spent())
-        && found
-            .figures(Phase.AFTER)
-            .flatMap(figures -> figures.percentile(found.rise().percent()))
-            .filter(after -> after - found.rise().normal() >= found.increase() / 2)
-            .isPresent();
   }
 
   /** Returns a clause for the line of one fault, unless the latency rose only with an outage. */
