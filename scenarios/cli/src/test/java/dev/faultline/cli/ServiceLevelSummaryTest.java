@@ -187,14 +187,36 @@ class ServiceLevelSummaryTest {
             "the slow fault at 3.55?s: throughput was 4\\d[.\\d]*/s instead of 200/s for 4s");
   }
 
-  @Test
-  void twoMildFaultsThatTogetherHalveTheThroughputAreReported() {
+  /** Together they at least halve the throughput. */
+  @ParameterizedTest
+  @CsvSource({"1.3x, 6x, 4", "1.2x, 2.3x, 4", "2.2x, 1.15x, 3"})
+  void ofTwoSlowFaultsTheOneThatMattersIsNamed(String outer, String inner, int second) {
     String faults =
-        "faults=[{ at: 3s, for: 6s, slow: { target: s1, factor: 1.8x } },"
-            + " { at: 4s, for: 4s, slow: { target: s1, factor: 1.8x } }]";
+        """
+        faults=[{ at: 3s, for: 6s, slow: { target: s1, factor: %s } },
+          { at: 4s, for: 4.5s, slow: { target: s1, factor: %s } }]
+        """
+            .formatted(outer, inner);
 
     assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
-        .contains("weak evidence: the slow fault at 4s: throughput was");
+        .contains(
+            "weak evidence: the slow fault at %ds: throughput was".formatted(second),
+            "after the fault at %d s".formatted(second),
+            "during the fault at %d s".formatted(second));
+  }
+
+  @Test
+  void manyHarmlessFaultsDoNotHideASlowOne() {
+    String faults =
+        """
+        faults=[{ every: 1s, from: 1s, for: 100ms, clock: { target: c1, drift: 1% } },
+          { at: 6s, for: 3.5s, clock: { target: s1, drift: 1% } },
+          { at: 6.3s, for: 3s, slow: { target: s1, factor: 5x } }]
+        """;
+
+    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
+        .contains("6.3–9.3 s slow s1", "weak evidence: the slow fault at 6.3s: throughput was")
+        .doesNotContain("the fault at 6 s");
   }
 
   @ParameterizedTest

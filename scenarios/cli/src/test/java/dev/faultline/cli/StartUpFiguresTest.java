@@ -257,4 +257,36 @@ class StartUpFiguresTest extends GatesFixture {
 
     assertThat(Verdicts.of(result)).startsWith(verdict);
   }
+
+  /** The capacity is 1 000/s. At 880/s, the short queue loses about 3 %. */
+  @ParameterizedTest
+  @ValueSource(strings = {"880/s", "0.5/s", "0/s"})
+  void twoSpikesAreNotOneDipBecauseOfWhatLiesBetweenThem(String between) {
+    JsonNode result =
+        result(
+            """
+            duration: 15s
+            system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 10, queue: 5 } }
+            network: { latency: 1ms, tcp: true }
+            workload:
+              clients: 4
+              open: unlimited
+              work: 10ms
+              arrivals:
+                curve:
+                  - { at: 0s, rate: 400/s }
+                  - { at: 3.9s, rate: 400/s }
+                  - { at: 4s, rate: 2000/s }
+                  - { at: 5s, rate: 2000/s }
+                  - { at: 5.1s, rate: %1$s }
+                  - { at: 10.9s, rate: %1$s }
+                  - { at: 11s, rate: 2000/s }
+                  - { at: 12s, rate: 2000/s }
+                  - { at: 12.1s, rate: 400/s }
+            checks: [{ timeToRecover: "< 4s" }]
+            """
+                .formatted(between));
+
+    assertThat(Verdicts.of(result)).startsWith("pass");
+  }
 }

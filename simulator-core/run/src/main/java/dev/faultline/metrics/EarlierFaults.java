@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 final class EarlierFaults {
   /** Each costs as much as the run itself, and a generated scenario has hundreds of faults. */
-  static final int MAX_RUNS = 5;
+  private static final int MAX_RUNS = 5;
 
   private final List<FaultSpan> faults;
   private final ServiceLevels levels;

@@ -43,9 +43,7 @@ public final class FaultImpactAnalysis {
   /** Also has the faults that never acted, which are charged nothing. */
   private final List<FaultImpact> perFault;
 
-  /** Only the first few, since each costs up to two runs. */
-  private final List<Integer> isolable;
-
+  private final SlowdownIsolation isolation;
   private final UnattributedLosses unattributed;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
   private final Map<Integer, Boolean> shared = new HashMap<>();
@@ -86,13 +84,7 @@ public final class FaultImpactAnalysis {
         injected.stream()
             .map(fault -> indexOf(fault).map(impacts::get).orElseGet(() -> measureIdle(fault)))
             .toList();
-    isolable =
-        IntStream.range(0, faults.size())
-            .filter(i ->
-                impacts.get(i).overlaps() || (i > 0 && areClose(faults.get(i - 1), faults.get(i))))
-            .limit(EarlierFaults.MAX_RUNS)
-            .boxed()
-            .toList();
+    isolation = new SlowdownIsolation(impacts, levels, earlier);
     unattributed = new UnattributedLosses(levels, impacts, dips.unowned(), measured);
   }
 
@@ -124,18 +116,10 @@ public final class FaultImpactAnalysis {
         .isPresent();
   }
 
-  /**
-   * Returns whether a fault overlaps or closely follows another, and gets the runs to isolate it.
-   */
-  static boolean canIsolate(FaultImpact impact, Ending ending) {
-    FaultImpactAnalysis all = of(ending).orElseThrow();
-    return all.indexOf(impact.fault()).filter(all.isolable::contains).isPresent();
-  }
-
-  /** Simulates the runs with and without a fault; empty unless {@link #canIsolate} holds. */
+  /** Returns the runs that tell a fault's slowdown from those of faults close to it, if any. */
   static Optional<IsolatedFault> isolate(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
-    return all.indexOf(impact.fault()).filter(all.isolable::contains).flatMap(all.earlier::isolate);
+    return all.indexOf(impact.fault()).flatMap(all.isolation::of);
   }
 
   /** Returns whether a fault begins before service can have shown that it survived another. */

@@ -6,8 +6,11 @@ import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -93,22 +96,29 @@ public final class FaultPhases {
 
   /** Returns how latency rose while the fault was active, if it doubled. */
   public Optional<LatencyRise> riseDuring() {
-    return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE).findFirst();
+    Predicate<LatencyRise> isOwn = rise -> causes(rise, Optional.empty());
+    // After another fault, latency was high before. The tail then mixes both, so the median is
+    // better.
+    return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE)
+        .filter(isOwn)
+        .findFirst()
+        .or(() ->
+            FaultImpactAnalysis.isolate(impact, ending)
+                .flatMap(any ->
+                    rise(span(Phase.DURING), new Span(0, 0), NOTABLE_RISE)
+                        .filter(isOwn)
+                        .min(Comparator.comparingInt(LatencyRise::percent))));
   }
 
-  /**
-   * Returns whether the fault contributed to a rise while it was active, as far as reruns tell it
-   * from the faults that overlap it.
-   */
-  public boolean contributesTo(LatencyRise rise, Optional<String> region) {
+  /** Returns false if reruns show that a rise during the fault is due to another one. */
+  public boolean causes(LatencyRise rise, Optional<String> region) {
+    ToDoubleFunction<ServiceLevels> percentile =
+        run ->
+            figures(run, region, span(Phase.DURING))
+                .flatMap(figures -> figures.percentile(rise.percent()))
+                .orElse(0L);
     return FaultImpactAnalysis.isolate(impact, ending)
-        .map(runs -> {
-          Latencies with = latencies(runs.with(), region, span(Phase.DURING));
-          Latencies without = latencies(runs.without(), region, span(Phase.DURING));
-          return with.count() > 0
-              && (without.count() == 0
-                  || isHigher(rise.percent(), with, without, IsolatedFault.CONTRIBUTION));
-        })
+        .map(runs -> runs.causes(percentile, (double) rise.normal(), (double) rise.nanos()))
         .orElse(true);
   }
 

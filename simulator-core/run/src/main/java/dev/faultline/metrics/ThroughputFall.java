@@ -1,10 +1,13 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NumberFormats;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 
 /**
  * A throughput that a fault at least halved in a closed loop. Slower responses are no dip, but such
@@ -16,7 +19,7 @@ import java.util.Optional;
  * @param during successes per second in that time
  * @param normal the same in the baseline, or before a fault that is close to no other if that is
  *     less
- * @param exceedsOutages whether it was also halved outside the fault's outages
+ * @param exceedsOutages whether it was also halved outside the outages
  */
 public record ThroughputFall(
     FaultImpact impact, long from, long to, double during, double normal, boolean exceedsOutages) {
@@ -33,23 +36,28 @@ public record ThroughputFall(
       return Optional.empty();
     }
     // A blocked loop may send nothing during a fault, so FaultPhases has no figures for it.
-    PhaseFigures during = figures(levels, from, to);
-    // Just before it, another fault may have lowered the throughput already.
-    boolean isClose = impact.overlaps() || FaultImpactAnalysis.canIsolate(impact, ending);
-    double before = isClose ? Double.MAX_VALUE : throughputBefore(impact, ending);
-    if (!isHalved(during.completed(), before, to - from)) {
+    PhaseFigures during = PhaseFigures.of(levels, Optional.empty(), from, to);
+    ToDoubleFunction<ServiceLevels> throughput =
+        run -> PhaseFigures.of(run, Optional.empty(), from, to).throughput();
+    Optional<IsolatedFault> isolated = FaultImpactAnalysis.isolate(impact, ending);
+    double expected =
+        isolated.isPresent()
+            ? throughput.applyAsDouble(levels.baseline())
+            : throughputBefore(impact, ending);
+    if (!isHalved(during.completed(), expected, to - from)) {
       return Optional.empty();
     }
-    double normal = Math.min(before, figures(levels.baseline(), from, to).throughput());
-    if (!isHalved(during.completed(), normal, to - from)) {
+    double normal = Math.min(expected, throughput.applyAsDouble(levels.baseline()));
+    if (!isHalved(during.completed(), normal, to - from)
+        || isolated
+            .filter(runs -> !runs.causes(throughput, normal, during.throughput()))
+            .isPresent()) {
       return Optional.empty();
     }
-    boolean exceedsOutages = isHalved(during.completed(), normal, to - from - impact.outageNanos());
-    ThroughputFall fall =
-        new ThroughputFall(impact, from, to, during.throughput(), normal, exceedsOutages);
-    return FaultImpactAnalysis.isolate(impact, ending)
-        .map(fall::ifCaused)
-        .orElse(Optional.of(fall));
+    long inOutages = Math.max(impact.outageNanos(), outageNanos(levels, from, to));
+    boolean exceedsOutages = isHalved(during.completed(), normal, to - from - inOutages);
+    return Optional.of(
+        new ThroughputFall(impact, from, to, during.throughput(), normal, exceedsOutages));
   }
 
   private static double throughputBefore(FaultImpact impact, Ending ending) {
@@ -60,25 +68,13 @@ public record ThroughputFall(
         .orElse(0.0);
   }
 
-  /** The fall must occur without later faults, and this fault must contribute to it. */
-  private Optional<ThroughputFall> ifCaused(IsolatedFault runs) {
-    long with = figures(runs.with(), from, to).completed();
-    long without = figures(runs.without(), from, to).completed();
-    long inOutages =
-        runs.with().outageSpans().stream()
-            .mapToLong(span -> Math.max(0, Math.min(to, span.to()) - Math.max(from, span.from())))
-            .sum();
-    boolean isCaused =
-        isHalved(with, normal, nanos())
-            && (double) without > IsolatedFault.CONTRIBUTION * (double) with;
-    return Optional.of(
-            new ThroughputFall(
-                impact, from, to, during, normal, isHalved(with, normal, nanos() - inOutages)))
-        .filter(any -> isCaused);
-  }
-
-  private static PhaseFigures figures(ServiceLevels run, long from, long to) {
-    return PhaseFigures.of(run, Optional.empty(), from, to);
+  /** Includes the outages of other faults. */
+  private static long outageNanos(ServiceLevels levels, long from, long to) {
+    return BinarySearch.overlapping(
+            from, to, levels.outageSpans(), Tally.Span::from, Tally.Span::to)
+        .stream()
+        .mapToLong(span -> Math.min(to, span.to()) - Math.max(from, span.from()))
+        .sum();
   }
 
   /** Returns for how long the fault was active. */

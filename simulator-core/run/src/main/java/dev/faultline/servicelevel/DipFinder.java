@@ -120,7 +120,9 @@ final class DipFinder {
     }
     OperationTable table = levels.table();
     List<Dip> inRun =
-        new BurstMerger(table, row -> isBad(table, row), steady.get().overall()).merge(parts);
+        new BurstBoundaries(
+                table, row -> isBad(table, row), steady.get().overall(), MIN_BURST_SHARE)
+            .of(parts);
     if (baseline.get() == levels) {
       return inRun;
     }

@@ -79,7 +79,7 @@ final class FaultEffectPrinter {
     }
     writeLegend(shown.stream().filter(impacts::containsKey).map(impacts::get).toList());
     List<FaultImpact> overlapping = measured.stream().filter(FaultImpact::overlaps).toList();
-    LatencyPhaseFormatter.of(FaultImpactTable.worst(overlapping, SHOWN), result)
+    LatencyPhaseFormatter.of(FaultImpactTable.worst(overlapping, SHOWN, result), result)
         .ifPresent(words -> rows.row("latency", words));
     overlapping.stream()
         .flatMap(impact -> ThroughputFall.of(impact, result.ending()).stream())
@@ -92,9 +92,9 @@ final class FaultEffectPrinter {
 
   /** A fault with shared figures comes with those just before it, which may be their cause. */
   private List<FaultSpan> worst(List<FaultImpact> impacts) {
-    List<FaultImpact> worst = FaultImpactTable.worst(impacts, SHOWN - 1);
+    List<FaultImpact> worst = FaultImpactTable.worst(impacts, SHOWN - 1, result);
     if (worst.stream().anyMatch(this::isShared)) {
-      worst = FaultImpactTable.worst(impacts, MAX_GROUP);
+      worst = FaultImpactTable.worst(impacts, MAX_GROUP, result);
     }
     Set<Integer> shown = new TreeSet<>();
     for (FaultImpact impact : worst) {

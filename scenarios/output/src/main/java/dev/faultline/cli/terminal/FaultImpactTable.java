@@ -9,6 +9,7 @@ import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
+import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.reports.ServiceLevelFormatter;
@@ -20,7 +21,9 @@ import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -47,7 +50,7 @@ public final class FaultImpactTable {
                 && (measuresOutages || impact.detect().measured().isEmpty()))) {
       return;
     }
-    List<FaultImpact> shown = worst(impacts, SHOWN);
+    List<FaultImpact> shown = worst(impacts, SHOWN, result);
     String lost = result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS);
     Predicate<FaultImpact> isShared =
         impact -> FaultImpactAnalysis.isShared(impact, result.ending());
@@ -108,13 +111,22 @@ public final class FaultImpactTable {
   }
 
   /** Returns at most so many, in their order. */
-  static List<FaultImpact> worst(List<FaultImpact> impacts, int count) {
+  static List<FaultImpact> worst(List<FaultImpact> impacts, int count, RunResult result) {
+    if (impacts.size() <= count) {
+      return impacts;
+    }
+    Map<FaultSpan, Boolean> slows = new HashMap<>();
     List<FaultImpact> worst =
         impacts.stream()
             .sorted(
                 Comparator.comparing((FaultImpact impact) -> impact.writesLost().orElse(1L))
                     .thenComparingLong(FaultImpact::lost)
                     .thenComparingLong(impact -> impact.recover().nanos())
+                    .thenComparing(impact ->
+                        slows.computeIfAbsent(
+                            impact.fault(),
+                            fault ->
+                                new FaultPhases(impact, result.ending()).riseDuring().isPresent()))
                     .reversed())
             .limit(count)
             .toList();

@@ -53,8 +53,6 @@ final class LatencyPhaseFormatter {
     return impacts.stream()
         .flatMap(
             impact -> formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
-        .filter(
-            found -> found.lasts() || found.phases().contributesTo(found.rise(), found.region()))
         .max(
             Comparator.comparing(Finding::lasts)
                 .thenComparing(
@@ -99,6 +97,7 @@ final class LatencyPhaseFormatter {
         levels.clientRegions().stream()
             .flatMap(region ->
                 riseOfMedian(phases, region)
+                    .filter(rise -> phases.causes(rise, Optional.of(region)))
                     .map(rise -> new Finding(impact, phases, rise, false, Optional.of(region)))
                     .stream())
             .toList();

@@ -1,0 +1,116 @@
+package dev.faultline.servicelevel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/**
+ * Decides where one burst of bad operations ends and the next begins. The search for elevated rates
+ * counts operations and not time, so it leaves a mild burst in parts, and joins those that only an
+ * idle time separates.
+ */
+final class BurstBoundaries {
+  private final OperationTable table;
+  private final IntPredicate isBad;
+  private final double steadyRate;
+  private final double burstRate;
+
+  /**
+   * @param steadyRate the highest share of bad operations that is normal
+   * @param minExcess how much higher that share is in a burst
+   */
+  BurstBoundaries(OperationTable table, IntPredicate isBad, double steadyRate, double minExcess) {
+    this.table = table;
+    this.isBad = isBad;
+    this.steadyRate = steadyRate;
+    this.burstRate = steadyRate + minExcess;
+  }
+
+  /** Returns the bursts that these parts form. Both are in time order. */
+  List<Dip> of(List<Dip> parts) {
+    List<Dip> all = new ArrayList<>(parts);
+    for (int i = 1; i < parts.size(); i++) {
+      Dip previous = parts.get(i - 1);
+      long next = parts.get(i).from();
+      if (previous.to() < next && !recovers(previous, next)) {
+        all.add(new Dip(previous.to(), next, false, 0));
+      }
+    }
+    return Dip.merged(all).stream().flatMap(burst -> splitAtPauses(burst).stream()).toList();
+  }
+
+  /**
+   * Tests the whole gap, and each window that lasts {@link Dip#BRIEF} and has so many operations
+   * that the burst would have shown in it. Later faults can raise the rate of the whole gap.
+   */
+  private boolean recovers(Dip burst, long until) {
+    if (until - burst.to() >= Dip.BRIEF
+        && isBelowBurst(bad(burst.to(), until), all(burst.to(), until))) {
+      return true;
+    }
+    double needed =
+        Significance.CONCLUSIVE * all(burst.from(), burst.to()) / bad(burst.from(), burst.to());
+    int limit = table.rowAt(until);
+    int end = table.rowAt(burst.to());
+    double all = 0;
+    double bad = 0;
+    for (int first = end; first < limit; first++) {
+      long leastEnd = table.scheduled(first) + Dip.BRIEF;
+      for (; end < limit && (table.scheduled(end) < leastEnd || end - first < needed); end++) {
+        all += table.weight(end);
+        bad += badWeight(end);
+      }
+      if (leastEnd > until || end - first < needed) {
+        return false;
+      }
+      if (bad <= steadyRate * all || isBelowBurst(bad, all)) {
+        return true;
+      }
+      all -= table.weight(first);
+      bad -= badWeight(first);
+    }
+    return false;
+  }
+
+  private boolean isBelowBurst(double bad, double all) {
+    long expected = Math.round(burstRate * all);
+    return Significance.exceedsNoise(expected - Math.round(bad), expected);
+  }
+
+  /** Splits a burst where no bad operation was open for far longer than usual in it. */
+  private List<Dip> splitAtPauses(Dip burst) {
+    int[] rows =
+        IntStream.range(table.rowAt(burst.from()), table.rowAt(burst.to())).filter(isBad).toArray();
+    long spacing = (table.scheduled(rows[rows.length - 1]) - burst.from()) / rows.length;
+    long pause = Math.max(Dip.BRIEF, Significance.CONCLUSIVE * spacing);
+    List<Dip> bursts = new ArrayList<>();
+    long from = burst.from();
+    long ended = 0;
+    for (int i = 1; i < rows.length; i++) {
+      ended = Math.max(ended, table.ended(rows[i - 1]));
+      if (table.scheduled(rows[i]) - ended >= pause) {
+        bursts.add(between(from, table.scheduled(rows[i - 1]) + 1));
+        from = table.scheduled(rows[i]);
+      }
+    }
+    bursts.add(between(from, burst.to()));
+    return bursts;
+  }
+
+  private Dip between(long from, long to) {
+    return new Dip(from, to, false, table.lost(from, to));
+  }
+
+  private double all(long from, long to) {
+    return (double) table.count(from, to, row -> true);
+  }
+
+  private double bad(long from, long to) {
+    return (double) table.count(from, to, isBad);
+  }
+
+  private double badWeight(int row) {
+    return isBad.test(row) ? table.weight(row) : 0;
+  }
+}
