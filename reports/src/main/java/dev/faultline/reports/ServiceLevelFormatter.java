@@ -6,6 +6,7 @@ import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
+import dev.faultline.metrics.ThroughputFall;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OperationDictionary;
@@ -87,11 +88,10 @@ public final class ServiceLevelFormatter {
     levels.dips();
     for (FaultImpact impact : result.impacts()) {
       FaultImpactAnalysis.slow(impact, result.ending());
-      if (levels.objective().isStated()) {
-        FaultPhases phases = new FaultPhases(impact, result.ending());
-        phases.riseDuring();
-        phases.lastingRise();
-      }
+      FaultPhases phases = new FaultPhases(impact, result.ending());
+      phases.riseDuring();
+      phases.lastingRise();
+      ThroughputFall.of(impact, result.ending());
     }
   }
 

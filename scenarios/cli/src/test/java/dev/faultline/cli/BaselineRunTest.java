@@ -202,6 +202,20 @@ class BaselineRunTest {
     assertThat(run.progress()).isGreaterThan(afterSummary);
   }
 
+  @Test
+  void aRunThatOmitsRerunsStartsNoneAndClaimsNoImpact() {
+    Simulation run = simulation(CLOSED_LOOP);
+    RunResult result = run.run();
+    long afterRun = run.progress();
+
+    result.traffic().serviceLevels().omitReruns();
+    new ServiceLevelFormatter(result).simulateBaselineIfNeeded();
+
+    assertThat(result.impacts()).isEmpty();
+    assertThat(run.progress()).isEqualTo(afterRun);
+    assertThat(simulation(CLOSED_LOOP).run().impacts()).isNotEmpty();
+  }
+
   /** The crash of the leader delays operations, so every figure of outages needs the baseline. */
   @Test
   void aPassingSeedOfACampaignStartsNoBaseline() {

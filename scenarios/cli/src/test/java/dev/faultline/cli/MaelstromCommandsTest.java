@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the commands on a real Maelstrom node, and then the commands that they print. */
 @Tag("nightly")
@@ -96,6 +98,24 @@ class MaelstromCommandsTest {
     Answer compared =
         shell.run("compare", scenario, "--with=system.config.processors=2", "--no-files");
     assertThat(compared.code()).as("%s", compared).isZero();
+  }
+
+  @Test
+  void testMeasuresTheEffectsOfFaultsOnlyIfAsked() {
+    String kill = "--set=faults=[{ at: 1s, for: 300ms, kill: { target: n0 } }]";
+    String gate = "--set=checks=[{ requestsLost: <= 1000 }]";
+    Function<String[], String> faults =
+        words -> {
+          Answer answer = shell.run(words);
+          assertThat(answer.code()).as("%s", answer).isIn(0, 1);
+          String result = Shell.read(folder.resolve("out/my-node-unique-ids/seed-1/result.json"));
+          return JsonMapper.shared().readTree(result).at("/faults/0").toString();
+        };
+
+    assertThat(faults.apply(command("test", kill))).contains("fromMillis").doesNotContain("lost");
+    assertThat(faults.apply(command("test", kill, gate))).contains("lost");
+    assertThat(faults.apply(command("test", kill, "--json"))).contains("lost");
+    assertThat(faults.apply(command("run", kill))).contains("lost");
   }
 
   @Test

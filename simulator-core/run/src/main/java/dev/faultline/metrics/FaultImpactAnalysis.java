@@ -48,10 +48,13 @@ public final class FaultImpactAnalysis {
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
   private final Map<Integer, Boolean> shared = new HashMap<>();
 
-  /** Returns the analysis of a run, which is computed once; empty if no fault had an effect. */
+  /**
+   * Returns the analysis of a run, which is computed once; empty if no fault had an effect, or
+   * reruns are omitted.
+   */
   static Optional<FaultImpactAnalysis> of(Ending ending) {
     List<FaultSpan> faults = FaultTimeline.effective(ending.faults(), ending.duration());
-    return faults.isEmpty()
+    return faults.isEmpty() || Traffic.of(ending).serviceLevels().omitsReruns()
         ? Optional.empty()
         : Optional.of(
             RunAnalyses.once(
@@ -114,6 +117,12 @@ public final class FaultImpactAnalysis {
     return all.indexOf(impact.fault())
         .filter(fault -> all.shared.computeIfAbsent(fault, all::isShared))
         .isPresent();
+  }
+
+  /** Returns whether {@link #isolate} would simulate runs for a fault. */
+  static boolean canIsolate(FaultImpact impact, Ending ending) {
+    FaultImpactAnalysis all = of(ending).orElseThrow();
+    return all.indexOf(impact.fault()).filter(all.isolation::covers).isPresent();
   }
 
   /** Returns the runs that tell a fault's slowdown from those of faults close to it, if any. */

@@ -97,17 +97,15 @@ public final class FaultPhases {
   /** Returns how latency rose while the fault was active, if it doubled. */
   public Optional<LatencyRise> riseDuring() {
     Predicate<LatencyRise> isOwn = rise -> causes(rise, Optional.empty());
-    // After another fault, latency was high before. The tail then mixes both, so the median is
-    // better.
-    return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE)
+    Optional<LatencyRise> overBefore =
+        rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE).filter(isOwn).findFirst();
+    if (overBefore.isPresent() || !FaultImpactAnalysis.canIsolate(impact, ending)) {
+      return overBefore;
+    }
+    // Another fault has raised the latency before. The tail mixes both, so the median goes first.
+    return rise(span(Phase.DURING), new Span(0, 0), NOTABLE_RISE)
         .filter(isOwn)
-        .findFirst()
-        .or(() ->
-            FaultImpactAnalysis.isolate(impact, ending)
-                .flatMap(any ->
-                    rise(span(Phase.DURING), new Span(0, 0), NOTABLE_RISE)
-                        .filter(isOwn)
-                        .min(Comparator.comparingInt(LatencyRise::percent))));
+        .min(Comparator.comparingInt(LatencyRise::percent));
   }
 
   /** Returns false if reruns show that a rise during the fault is due to another one. */

@@ -102,7 +102,7 @@ final class FaultTimeCaveatFinder {
               + fall.get().inWords()
               + " for "
               + ThresholdResultBuilder.time(fall.get().nanos())
-              + (impact.overlaps() && FaultImpactAnalysis.isolate(impact, ending).isEmpty()
+              + (impact.overlaps() && !FaultImpactAnalysis.canIsolate(impact, ending)
                   ? ", perhaps due to a fault that overlaps it"
                   : "")
               + "; state slo.latency to decide whether the slower responses count");

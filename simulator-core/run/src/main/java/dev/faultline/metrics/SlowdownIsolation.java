@@ -28,11 +28,14 @@ final class SlowdownIsolation {
     this.earlier = earlier;
   }
 
-  /** Simulates the runs with and without a fault; empty if it needs or gets none. */
+  /** Returns whether a fault needs and gets such runs, without simulating them. */
+  boolean covers(int fault) {
+    return isClose(fault) && selected.get().contains(fault);
+  }
+
+  /** Simulates the runs with and without a fault, if it is covered. */
   Optional<IsolatedFault> of(int fault) {
-    return isClose(fault) && selected.get().contains(fault)
-        ? earlier.isolate(fault)
-        : Optional.empty();
+    return covers(fault) ? earlier.isolate(fault) : Optional.empty();
   }
 
   private List<Integer> select() {

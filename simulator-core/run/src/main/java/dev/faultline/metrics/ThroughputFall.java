@@ -39,9 +39,8 @@ public record ThroughputFall(
     PhaseFigures during = PhaseFigures.of(levels, Optional.empty(), from, to);
     ToDoubleFunction<ServiceLevels> throughput =
         run -> PhaseFigures.of(run, Optional.empty(), from, to).throughput();
-    Optional<IsolatedFault> isolated = FaultImpactAnalysis.isolate(impact, ending);
     double expected =
-        isolated.isPresent()
+        FaultImpactAnalysis.canIsolate(impact, ending)
             ? throughput.applyAsDouble(levels.baseline())
             : throughputBefore(impact, ending);
     if (!isHalved(during.completed(), expected, to - from)) {
@@ -49,7 +48,7 @@ public record ThroughputFall(
     }
     double normal = Math.min(expected, throughput.applyAsDouble(levels.baseline()));
     if (!isHalved(during.completed(), normal, to - from)
-        || isolated
+        || FaultImpactAnalysis.isolate(impact, ending)
             .filter(runs -> !runs.causes(throughput, normal, during.throughput()))
             .isPresent()) {
       return Optional.empty();

@@ -47,6 +47,8 @@ public final class ServiceLevels implements Supplier<Disruptions> {
       new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
   private List<Symptoms.Suspicion> suspicions = List.of();
   private Symptoms.Counts duplicates = new Symptoms.Counts(new TreeMap<>());
+  private boolean hasBaseline;
+  private boolean omitsReruns;
 
   /**
    * How a run is judged.
@@ -80,7 +82,12 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     this.table = new Lazy<>(() -> log.sorted(faults.faults()));
     this.reruns = reruns;
     this.baseline =
-        new Lazy<>(() -> faults.isEmpty() ? this : reruns.map(Reruns::withoutFaults).orElse(this));
+        new Lazy<>(() -> {
+          hasBaseline = true;
+          return faults.isEmpty() || omitsReruns
+              ? this
+              : reruns.map(Reruns::withoutFaults).orElse(this);
+        });
     this.objective =
         new LatencyObjective(settings.slo().latency(), () -> baseline().table(), settings.warmUp());
   }
@@ -94,6 +101,8 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     this.reruns = run.reruns;
     this.baseline = run.baseline;
     this.objective = run.objective;
+    this.hasBaseline = run.hasBaseline;
+    this.omitsReruns = run.omitsReruns;
   }
 
   /** Returns the same operations, judged as if the faults with these ids had not happened. */
@@ -110,6 +119,18 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   /** Returns the service levels of the same seed without faults; the first call simulates it. */
   public ServiceLevels baseline() {
     return baseline.get();
+  }
+
+  /**
+   * Makes the run its own baseline, unless that has been simulated already. The effects of its
+   * faults are then unknown.
+   */
+  public void omitReruns() {
+    omitsReruns |= !hasBaseline;
+  }
+
+  public boolean omitsReruns() {
+    return omitsReruns;
   }
 
   /** Simulates the same seed with only the faults injected before one, if that is possible. */

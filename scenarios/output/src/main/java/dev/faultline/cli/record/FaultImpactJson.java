@@ -7,9 +7,11 @@ import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.reports.page.JsonValues;
+import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
@@ -28,6 +30,11 @@ final class FaultImpactJson {
 
     ErrorBudgetJson budget = new ErrorBudgetJson(json, result);
     budget.run();
+    if (result.traffic().serviceLevels().omitsReruns()) {
+      List<FaultSpan> faults = FaultTimeline.effective(result.faults(), result.measured());
+      JsonHelpers.objects(json, "faults", faults, fault -> span(json, fault));
+      return;
+    }
     Consumer<FaultImpact> members = impact -> fault(json, impact, result);
     members = members.andThen(new ServiceLevelJson(json, result)::phases).andThen(budget::fault);
     for (RunOutputPlugin plugin : PluginLoader.providers(RunOutputPlugin.class)) {

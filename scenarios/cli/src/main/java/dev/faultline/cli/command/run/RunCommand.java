@@ -197,6 +197,7 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
                 json,
                 verify,
                 keepGoing,
+                this instanceof TestCommand && !json,
                 verbosity.in(environment)),
             cases);
     int code = runner.run(options, first);

@@ -22,11 +22,13 @@ import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
+import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.story.Account;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.Lazy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +41,12 @@ import java.util.function.Consumer;
 
 /** Runs one seed of a scenario, prints its result and writes its files. */
 final class SingleSeedRunner {
-  /** The options of {@code run} that apply to each seed. */
+  /**
+   * The options of {@code run} that apply to each seed.
+   *
+   * @param runsOnce whether external processes get no further runs for the effects of faults,
+   *     unless the scenario asks about those
+   */
   record Settings(
       Duration hangTimeout,
       Path out,
@@ -49,6 +56,7 @@ final class SingleSeedRunner {
       boolean json,
       boolean verify,
       boolean keepGoing,
+      boolean runsOnce,
       Verbosity verbosity) {}
 
   private final CliEnvironment environment;
@@ -175,12 +183,29 @@ final class SingleSeedRunner {
           onVerdict);
     }
     try {
-      return runner.runPrograms(execution, settings.hangTimeout(), logs, onVerdict);
+      return runner.runPrograms(
+          execution,
+          settings.hangTimeout(),
+          logs,
+          run -> {
+            omitUnneededReruns(run);
+            onVerdict.accept(run);
+          });
     } catch (RuntimeException e) {
       logs.map(PartialLogWriter::folder)
           .filter(Files::exists)
           .ifPresent(folder -> environment.remark("the logs so far are in " + folder));
       throw e;
+    }
+  }
+
+  private void omitUnneededReruns(CompletedRun run) {
+    ServiceLevels levels = run.result().traffic().serviceLevels();
+    if (settings.runsOnce()
+        && levels.slo().availability().isEmpty()
+        && levels.slo().latency().isEmpty()
+        && run.scenario().thresholds().stream().noneMatch(ImpactThreshold.class::isInstance)) {
+      levels.omitReruns();
     }
   }
 

@@ -4,7 +4,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.FamilyOptions;
 import picocli.CommandLine.Command;
 
-/** The {@code test} command: {@code run} under the name that Maelstrom's users type. */
+/** The {@code test} command: {@code run} as Maelstrom's users know it, which runs a node once. */
 @Command(
     name = "test",
     modelTransformer = FamilyOptions.class,
