@@ -250,14 +250,35 @@ faultline_is_short() {
   case " $* " in
     *" --time "* | *" --time="* | *" --watch "*) return 1 ;;
   esac
+  faultline_has_few_seeds '[0-9][0-9][0-9][0-9][0-9]' "$@"
+}
+
+# Succeeds unless the value of --seeds contains the pattern $1. Then the arguments.
+faultline_has_few_seeds() {
+  faultline_digits=$1
+  shift
   faultline_value=
   for faultline_word; do
     case $faultline_value$faultline_word in
-      --seeds=*[0-9][0-9][0-9][0-9][0-9]*) return 1 ;;
+      --seeds=*$faultline_digits*) return 1 ;;
     esac
     faultline_value=
     [ "$faultline_word" != --seeds ] || faultline_value=--seeds=
   done
+}
+
+# Succeeds when the command line $@ is mostly about one failure: `shrink`, or `fuzz --stop-after` with fewer than
+# 1000 seeds. Either usually ends before the C2 compiler pays off, unless it is given more time.
+faultline_shrinks_one_failure() {
+  case ${FAULTLINE_JAVA_OPTS:-} in
+    *-XX:TieredStopAtLevel=4*) return 1 ;; # the user knows that it takes long
+  esac
+  case " $* " in
+    *" --shrink-time"* | *" --time "* | *" --time="* | *" --watch "*) return 1 ;;
+    " shrink "*) return 0 ;;
+    " fuzz "*"--stop-after"*) faultline_has_few_seeds '[0-9][0-9][0-9][0-9]' "$@" ;;
+    *) return 1 ;;
+  esac
 }
 
 # Succeeds when `check` may run long enough for the C2 compiler to pay off: its arguments name a large
@@ -319,7 +340,11 @@ faultline_set_options() {
     fuzz | merge | score | shrink | sweep)
       # Thousands of runs use every core, and produce much garbage.
       faultline_collector=-XX:+UseParallelGC
-      faultline_forget_profiles
+      if faultline_shrinks_one_failure "$@"; then
+        faultline_options="$faultline_options -XX:TieredStopAtLevel=1"
+      else
+        faultline_forget_profiles
+      fi
       # Runs without a history retain little. A young generation that grows to gigabytes would cost them a
       # fifth of their time, in pages that are touched for the first time. With less inlining the C2
       # compiler is done sooner, and leaves the cores to the runs.

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The packaged program, started as users start it. */
@@ -148,7 +149,7 @@ class LauncherTest {
   void campaigns() throws Exception {
     Installation here = Installation.in(folder.resolve("here"));
     for (String command : campaignsOfWindows().split(" ")) {
-      assertThat(optionsOf(here, command))
+      assertThat(optionsOf(here, command.replace("shrink", "shrink --shrink-time=9m")))
           .doesNotContain("TieredStopAtLevel")
           .contains("-XX:-AOTReplayTraining")
           .contains("-XX:+UseParallelGC");
@@ -178,6 +179,24 @@ class LauncherTest {
     }
     assertThat(here.script(start + " list").output()).contains("class cache").hasLineCount(1);
     assertThat(here.script("mkdir cache/classes-25.lock\n" + start + " list").output()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shrink a.yaml, true",
+    "fuzz a.yaml --stop-after 1, true",
+    "fuzz --seeds 2..500 --stop-after=1 a.yaml, true",
+    "fuzz a.yaml --stop-after 1 --seeds 5000, false",
+    "fuzz a.yaml --stop-after 1 --time=1h, false",
+    "fuzz a.yaml --stop-after 1 --shrink-time 9m, false",
+    "fuzz a.yaml --seeds 50, false"
+  })
+  void aCommandAboutOneFailureGetsOnlyTheFirstCompiler(String command, boolean isShort)
+      throws Exception {
+    String options = optionsOf(Installation.in(folder.resolve("here")), command);
+
+    assertThat(options.contains("TieredStopAtLevel=1")).isEqualTo(isShort);
+    assertThat(options.contains("-XX:-AOTReplayTraining")).isEqualTo(!isShort);
   }
 
   @Test
