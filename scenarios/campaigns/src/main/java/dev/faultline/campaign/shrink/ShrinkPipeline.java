@@ -36,6 +36,12 @@ final class ShrinkPipeline {
   /** Removing entries from a run with more events takes longer than a search from scratch. */
   private static final long LONG_RUN_EVENTS = 5_000;
 
+  /** Few runs that a campaign generates have more events. */
+  private static final long VERY_LONG_RUN_EVENTS = 15_000;
+
+  /** The search among those may take as long as this many runs of the scenario. */
+  private static final long SWARM_SEARCH_RUNS = 10;
+
   /** A search from scratch may take as long as this many runs of the scenario. */
   private static final long SCRATCH_SEARCH_RUNS = 40;
 
@@ -144,17 +150,29 @@ final class ShrinkPipeline {
             List.of(new SmallScenarioGenerator(settings)),
             ShrinkPipeline::scratchWork);
     ShrinkPass none = inOrder();
+    ScenarioWithResult shorter = shorterStart(start, runner);
     List<ShrinkPass> firstPasses =
-        start.result().events() < LONG_RUN_EVENTS
+        shorter.result().events() < LONG_RUN_EVENTS
             ? List.of(simplerSystem, none, fromScratch)
             : List.of(inOrder(fromScratch, simplerSystem), none);
-    ScenarioWithResult best = attempt(firstPasses.getFirst(), 0).shrink(start, runner);
+    ScenarioWithResult best = attempt(firstPasses.getFirst(), 0).shrink(shorter, runner);
     for (int i = 1; i < firstPasses.size() && cost.of(best) > RESTART_COST; i++) {
       long work = Math.min(MAX_RESTART_WORK, RESTART_WORK_PER_POINT * cost.of(best));
-      ScenarioWithResult other = runner.applyWithin(work, attempt(firstPasses.get(i), i), start);
+      ScenarioWithResult other = runner.applyWithin(work, attempt(firstPasses.get(i), i), shorter);
       best = cost.of(other) < cost.of(best) ? other : best;
     }
     return best;
+  }
+
+  /** Looks for the failure in the runs of a campaign, if they are much shorter than this one. */
+  private ScenarioWithResult shorterStart(ScenarioWithResult start, ShrinkCandidateRunner runner) {
+    if (start.result().events() < VERY_LONG_RUN_EVENTS
+        || ShrinkRestrictionsPlugin.of(start.scenario(), protocols).isPresent()) {
+      return start;
+    }
+    long work = Math.min(MAX_SEARCH_WORK, SWARM_SEARCH_RUNS * ShrinkCandidateRunner.workOf(start));
+    return runner.apply(
+        search("swarm", List.of(new SwarmCandidateGenerator(protocols)), any -> work), start);
   }
 
   private ShrinkPass attempt(ShrinkPass first, int number) {

@@ -28,9 +28,15 @@ import org.jspecify.annotations.Nullable;
  *     would finish on the slowest networks or within the usual timeout
  * @param targeted whether the faults are aimed by a profile. The environment is then mild and the
  *     run long, so that the system recovers between many faults
+ * @param rotatesQuorums whether those faults are a {@linkplain QuorumRotationGenerator rotation of
+ *     quorums}. The load is then light, so that a run has many rounds
  */
 public record DefaultFuzzRanges(
-    double timeScaleNanos, boolean highContention, boolean longOperations, boolean targeted) {
+    double timeScaleNanos,
+    boolean highContention,
+    boolean longOperations,
+    boolean targeted,
+    boolean rotatesQuorums) {
   /** The time scale for a configuration without timeouts. */
   private static final Duration DEFAULT_TIME_SCALE = Duration.ofMillis(100);
 
@@ -64,7 +70,7 @@ public record DefaultFuzzRanges(
   static final Possible<Drift> DRIFT = new Between<>(Drift.NONE, Drift.parse("10%"));
 
   public DefaultFuzzRanges(double timeScaleNanos) {
-    this(timeScaleNanos, false, false, false);
+    this(timeScaleNanos, false, false, false, false);
   }
 
   /** Returns the default ranges, scaled to the longest timeout in a protocol configuration. */
@@ -119,15 +125,16 @@ public record DefaultFuzzRanges(
   }
 
   DefaultFuzzRanges withHighContention(boolean enabled) {
-    return new DefaultFuzzRanges(timeScaleNanos, enabled, longOperations, targeted);
+    return new DefaultFuzzRanges(timeScaleNanos, enabled, longOperations, targeted, rotatesQuorums);
   }
 
   DefaultFuzzRanges withLongOperations(boolean enabled) {
-    return new DefaultFuzzRanges(timeScaleNanos, highContention, enabled, targeted);
+    return new DefaultFuzzRanges(timeScaleNanos, highContention, enabled, targeted, rotatesQuorums);
   }
 
-  static DefaultFuzzRanges of(SystemProfile profile) {
-    return new DefaultFuzzRanges(profile.timeScale(), false, false, true);
+  static DefaultFuzzRanges of(Targeting targeting) {
+    return new DefaultFuzzRanges(
+        targeting.profile().timeScale(), false, false, true, targeting.rotatesQuorums());
   }
 
   Possible<Integer> clients() {
@@ -144,7 +151,7 @@ public record DefaultFuzzRanges(
     return new OneOf<>(
         highContention
             ? List.of(3, 4, 6, 8)
-            : targeted ? List.of(1, 2, 4, 8, 16) : List.of(1, 1, 2, 4));
+            : targeted && !rotatesQuorums ? List.of(1, 2, 4, 8, 16) : List.of(1, 1, 2, 4));
   }
 
   /** Returns the lower bound of {@link #duration} for an untargeted seed. */
@@ -155,6 +162,9 @@ public record DefaultFuzzRanges(
   Possible<Duration> duration() {
     if (longOperations) {
       return new Between<>(times(9), times(20));
+    }
+    if (rotatesQuorums) {
+      return new Between<>(times(80), times(150));
     }
     return targeted
         ? new Between<>(times(40), times(80))
@@ -199,6 +209,9 @@ public record DefaultFuzzRanges(
   Possible<Rate> rate() {
     if (longOperations) {
       return new Between<>(ratePerTimeScale(0.8), ratePerTimeScale(3));
+    }
+    if (rotatesQuorums && !highContention) {
+      return new Between<>(ratePerTimeScale(3), ratePerTimeScale(15));
     }
     return highContention
         ? new Between<>(ratePerTimeScale(100), ratePerTimeScale(300))

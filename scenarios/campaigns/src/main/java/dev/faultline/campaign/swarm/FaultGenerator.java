@@ -110,8 +110,10 @@ public record FaultGenerator(
             Optional.of(scene.losable())
                 .filter(servers -> !servers.isEmpty())
                 .map(random.at("wiped")::pick));
-    return new TargetedFaultGenerator(effects, scene.duration(), random)
-        .draw(quietStart(random.at("from")));
+    TargetedFaultGenerator generator =
+        new TargetedFaultGenerator(effects, scene.duration(), random);
+    Duration from = quietStart(random.at("from"));
+    return usual.rotatesQuorums() ? generator.drawRotation(from) : generator.draw(from);
   }
 
   /**

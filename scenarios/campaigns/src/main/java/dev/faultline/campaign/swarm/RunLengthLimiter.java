@@ -32,6 +32,7 @@ final class RunLengthLimiter {
   private static final double MIN_TIMEOUTS = 8;
 
   private static final double MAX_TARGETED_EVENTS = 12_000;
+  private static final double MAX_ROTATION_EVENTS = 7_000;
 
   /** The shortest targeted run, in timeouts: enough for about three episodes of faults. */
   private static final double MIN_TARGETED_TIMEOUTS = 12;
@@ -52,14 +53,16 @@ final class RunLengthLimiter {
   }
 
   /** Returns the length of a targeted run, by the events that the profiling run had. */
-  static Duration limit(ScenarioDraft draft, FuzzSection fuzz, SystemProfile profile) {
+  static Duration limit(ScenarioDraft draft, FuzzSection fuzz, Targeting targeting) {
+    SystemProfile profile = targeting.profile();
     double operationsPerNano =
         draft
             .workload
             .flatMap(WorkloadSettings::rate)
             .map(rate -> 1 / rate.meanNanos())
             .orElse(0.0);
-    double affordable = MAX_TARGETED_EVENTS / profile.eventsPerNano(operationsPerNano);
+    double events = targeting.rotatesQuorums() ? MAX_ROTATION_EVENTS : MAX_TARGETED_EVENTS;
+    double affordable = events / profile.eventsPerNano(operationsPerNano);
     Duration length =
         shortened(draft, fuzz, Math.max(affordable, MIN_TARGETED_TIMEOUTS * profile.timeScale()));
     // A time scale can be far below the configured timeouts, as that of a single server is.

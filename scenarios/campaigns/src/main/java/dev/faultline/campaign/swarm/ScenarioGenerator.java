@@ -63,21 +63,21 @@ public final class ScenarioGenerator {
   private final PinnedScenarioSections pinned;
   private final FuzzSection fuzz;
   private final SeededRandom random;
-  private final Optional<SystemProfile> profile;
+  private final Optional<Targeting> targeting;
 
   /**
    * Creates the generator of one seed.
    *
    * @param beyondBudget whether more servers may stop permanently than the protocol tolerates
-   * @param profile of the kept system, if the seed is targeted
+   * @param targeting empty unless the seed is targeted
    */
   ScenarioGenerator(
       Protocols protocols,
       boolean beyondBudget,
       PinnedScenarioSections pinned,
       SeededRandom random,
-      Optional<SystemProfile> profile) {
-    this.profile = profile;
+      Optional<Targeting> targeting) {
+    this.targeting = targeting;
     this.protocols = protocols;
     this.beyondBudget = beyondBudget;
     this.base = pinned.base();
@@ -105,7 +105,7 @@ public final class ScenarioGenerator {
       // Kept gates may need windows of some length, and weigh the start more in a short run.
       if (!pinned.duration() && !pinned.includes(Kept.CHECKS) && fuzz.duration().isEmpty()) {
         draft.duration =
-            profile
+            targeting
                 .map(known -> RunLengthLimiter.limit(draft, fuzz, known))
                 .orElseGet(() -> RunLengthLimiter.limit(draft, fuzz, random.at("length")));
         // The number of keys can depend on the duration.
@@ -158,7 +158,7 @@ public final class ScenarioGenerator {
   }
 
   private DefaultFuzzRanges pace(Record config) {
-    return profile.map(DefaultFuzzRanges::of).orElseGet(() -> DefaultFuzzRanges.of(config));
+    return targeting.map(DefaultFuzzRanges::of).orElseGet(() -> DefaultFuzzRanges.of(config));
   }
 
   private DefaultFuzzRanges ranges(Record config) {
@@ -257,7 +257,8 @@ public final class ScenarioGenerator {
       boolean evenly = spreads && !OptionalSettingGenerator.hasWeights(draft.system.config());
       boolean takesTurns = !spreads && !multiplexes && fuzz.rate().isEmpty();
       drawn =
-          takesTurns && own.at("longWork").chance(profile.isPresent() ? 0.5 : LONG_WORK_PROBABILITY)
+          takesTurns
+                  && own.at("longWork").chance(targeting.isPresent() ? 0.5 : LONG_WORK_PROBABILITY)
               ? draw.withLongWork(
                   draw.withTimedKinds(drawn, service, base, own.at("timed")),
                   DefaultFuzzRanges.of(draft.system.config()),
@@ -358,7 +359,7 @@ public final class ScenarioGenerator {
     }
     kinds = kinds.stream().filter(kind -> kind != FaultKind.TRAITOR).toList();
     faults.addAll(
-        profile.isPresent()
+        targeting.isPresent()
             ? targeted(draw, kinds, draft, Budgets.of(deployment))
             : drawn(draw, kinds, scene));
     Optional<RandomizableConfig> config = GuardedRandomizableConfig.of(draft.system.config());
@@ -395,7 +396,8 @@ public final class ScenarioGenerator {
               .toList();
       return Stream.concat(
               draw
-                  .targeted(profile.orElseThrow(), own, draft, budgets, random.at("targeted"))
+                  .targeted(
+                      targeting.orElseThrow().profile(), own, draft, budgets, random.at("targeted"))
                   .stream(),
               draw.membershipChurn(draft.system.spares(), random.at("churn")).stream())
           .toList();
@@ -408,7 +410,8 @@ public final class ScenarioGenerator {
         kinds.stream().filter(kind -> !hasUntargeted || kind != FaultKind.WIPE).toList();
     List<Fault> faults =
         new ArrayList<>(
-            draw.targeted(profile.orElseThrow(), own, draft, budgets, random.at("targeted")));
+            draw.targeted(
+                targeting.orElseThrow().profile(), own, draft, budgets, random.at("targeted")));
     if (hasUntargeted || faults.isEmpty()) {
       faults.addAll(drawn(draw, kinds, draw.scene()));
     }

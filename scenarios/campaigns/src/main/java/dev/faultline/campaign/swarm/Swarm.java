@@ -197,7 +197,7 @@ public final class Swarm {
         Optional.of(pinned)
             .filter(all -> simulates && !stated.isBeyondBudget())
             .flatMap(all -> targeted.ofWrittenSystem(all, seed))
-            .map(profile -> targeted.generate(kept, profile, seed))
+            .map(profile -> targeted.generate(kept, Targeting.inEpisodes(profile), seed))
             .orElseGet(() -> generate(kept, seed));
   }
 
@@ -252,7 +252,7 @@ public final class Swarm {
                 beyondBudget,
                 pinned.withSystem(first.system()).and(Kept.SYSTEM),
                 SeededRandom.of("redrawn", seed).at("attempt", attempt),
-                targeted.profile(pinned, seed))
+                targeted.profile(pinned, seed).map(Targeting::inEpisodes))
             .scenario(seed);
     return Optional.of(targeted.withoutAbsentLeader(drawn, pinned)).filter(validator::accepts);
   }

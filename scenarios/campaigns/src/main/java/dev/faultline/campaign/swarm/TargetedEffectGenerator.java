@@ -126,8 +126,11 @@ record TargetedEffectGenerator(
               other(kind -> !DEPENDENT.contains(kind), random)
                   .flatMap(effect -> of(effect, noticed));
         };
-    return drawn.filter(
-        fault -> kinds.contains(FaultKind.of(fault.effect())) && budgets.bears(fault.effect()));
+    return drawn.filter(fault -> allows(fault.effect()));
+  }
+
+  boolean allows(Effect effect) {
+    return kinds.contains(FaultKind.of(effect)) && budgets.bears(effect);
   }
 
   private static Optional<Drawn> of(Effect effect, Duration length) {

@@ -5,10 +5,7 @@ import static dev.faultline.campaign.swarm.SystemProfile.any;
 import dev.faultline.campaign.swarm.SystemProfile.Frequency;
 import dev.faultline.campaign.swarm.TargetedEffectGenerator.Drawn;
 import dev.faultline.campaign.swarm.TargetedEffectGenerator.Shape;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Anchor.DiskPoint;
-import dev.faultline.fault.Effect;
-import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
@@ -18,7 +15,6 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -37,10 +33,9 @@ final class TargetedFaultGenerator {
 
   private final SystemProfile profile;
   private final TargetedEffectGenerator effects;
-  private final long duration;
   private final SeededRandom random;
   private final List<Shape> shapes;
-  private final List<Fault> faults = new ArrayList<>();
+  private final TargetedFaultList faults;
 
   /** The latest fault of an episode; for a triggered one, its expected times. */
   private record Previous(NodeId server, long from, long to) {}
@@ -48,7 +43,7 @@ final class TargetedFaultGenerator {
   TargetedFaultGenerator(TargetedEffectGenerator effects, Duration duration, SeededRandom random) {
     this.profile = effects.profile();
     this.effects = effects;
-    this.duration = duration.toNanos();
+    this.faults = new TargetedFaultList(duration);
     this.random = random;
     this.shapes = enabledShapes(effects, random.at("shapes"));
   }
@@ -67,19 +62,30 @@ final class TargetedFaultGenerator {
 
   List<Fault> draw(Duration from) {
     long start = from.toNanos();
-    long spacing = (duration - start) / MAX_EPISODES;
-    for (int number = 0; start < duration; number++) {
+    long spacing = (faults.duration() - start) / MAX_EPISODES;
+    for (int number = 0; start < faults.duration(); number++) {
       SeededRandom own = random.at("episode", number);
       start = Math.max(start + spacing, episode(start, own) + nanos(0.2, 1.5, own.at("gap")));
     }
-    int recurring = random.at("recurring").pick(List.of(0, 0, 1, 2, 3));
-    for (int number = 0; number < recurring; number++) {
-      recurringMessageFault(from, random.at("recurring", number));
-    }
+    recurringMessageFaults(from, List.of(0, 0, 1, 2, 3));
     if (profile.hasLeader() && random.at("elections").chance(0.3)) {
       recurringLeaderIsolation(from, random.at("isolation"));
     }
-    return faults;
+    return faults.all();
+  }
+
+  /** Draws a {@linkplain QuorumRotationGenerator rotation of quorums} in place of episodes. */
+  List<Fault> drawRotation(Duration from) {
+    new QuorumRotationGenerator(effects, faults, random.at("rotation")).draw(from);
+    recurringMessageFaults(from, List.of(0, 1, 2, 3));
+    return faults.all();
+  }
+
+  private void recurringMessageFaults(Duration from, List<Integer> counts) {
+    int count = random.at("recurring").pick(counts);
+    for (int number = 0; number < count; number++) {
+      recurringMessageFault(from, random.at("recurring", number));
+    }
   }
 
   /** Adds the faults of an episode, and returns when it ends. */
@@ -120,13 +126,7 @@ final class TargetedFaultGenerator {
       return new Previous(server, expected, expected + length);
     }
     long at = isFirst ? previous.from() : timedBy(previous, random.at("at"));
-    if (at < duration) {
-      Effect effect = drawn.get().effect();
-      Anchor anchor = new Anchor.At(time(at));
-      faults.add(
-          new Fault.Once(
-              new FaultAction(id(effect), anchor, Optional.of(drawn.get().length()), effect)));
-    }
+    faults.addAt(at, drawn.get());
     // What follows a message fault should come soon, because it acts on the next messages.
     return new Previous(server, at, at + (shape == Shape.MESSAGE ? length / 4 : length));
   }
@@ -158,9 +158,6 @@ final class TargetedFaultGenerator {
   /** Adds a fault that an event of a period triggers at most once. */
   private void triggered(
       Drawn drawn, long from, long until, boolean prefersRare, SeededRandom random) {
-    if (from >= duration) {
-      return;
-    }
     FaultRule.Trigger trigger;
     double perNano;
     if (drawn.effect().keepsDown() && profile.syncsPerNano() > 0 && random.at("sync").chance(0.3)) {
@@ -180,10 +177,7 @@ final class TargetedFaultGenerator {
     // A common event triggers the fault after a part of the period, and a rare one almost at once.
     double expected = perNano * (double) (until - from) * (prefersRare ? 0.4 : 0.15);
     Share chance = new Share(ValueRangeSampler.rounded(Math.clamp(1 / expected, 0.01, 0.7)));
-    FaultRule.Each each =
-        new FaultRule.Each(
-            trigger, chance, time(until - from), time(from), Optional.of(time(until)));
-    addRule(each, drawn);
+    faults.addTriggered(trigger, chance, from, until, drawn);
   }
 
   private void recurringMessageFault(Duration from, SeededRandom random) {
@@ -194,7 +188,8 @@ final class TargetedFaultGenerator {
         .draw(Shape.MESSAGE, server, TargetedEffectGenerator.named(server), random.at("effect"))
         .map(drawn -> new Drawn(drawn.effect(), profile.time(0.1, 1, random.at("for"))))
         .ifPresent(drawn ->
-            addRule(new FaultRule.AtRandom(rate, Duration.ZERO, from, Optional.empty()), drawn));
+            faults.addRule(
+                new FaultRule.AtRandom(rate, Duration.ZERO, from, Optional.empty()), drawn));
   }
 
   /** Deposes each leader after a while, so that whatever else happens meets a stale leader. */
@@ -206,25 +201,10 @@ final class TargetedFaultGenerator {
         .draw(Shape.ISOLATION, profile.server(random), new Target.Leader(), random.at("effect"))
         .map(drawn -> new Drawn(drawn.effect(), profile.time(1.2, 2.5, random.at("for"))))
         .ifPresent(drawn ->
-            addRule(new FaultRule.AtRandom(rate, stability, from, Optional.empty()), drawn));
-  }
-
-  private void addRule(FaultRule.Schedule schedule, Drawn drawn) {
-    Optional<DurationRange> length = Optional.of(DurationRange.of(drawn.length()));
-    faults.add(
-        new Fault.Repeated(new FaultRule(id(drawn.effect()), schedule, length, drawn.effect())));
-  }
-
-  private String id(Effect effect) {
-    return effect.kind() + "-targeted-" + (faults.size() + 1);
+            faults.addRule(new FaultRule.AtRandom(rate, stability, from, Optional.empty()), drawn));
   }
 
   private long nanos(double least, double most, SeededRandom random) {
     return profile.time(least, most, random).toNanos();
-  }
-
-  /** Rounds a time down to microseconds, which is easier to read. */
-  private static Duration time(long nanos) {
-    return Duration.ofNanos(nanos - nanos % 1_000);
   }
 }

@@ -42,6 +42,9 @@ final class TargetedSeeds {
   /** The other seeds explore more sizes and settings, and harsher networks. */
   private static final double SHARE = 0.75;
 
+  /** The share of the targeted seeds that rotate quorums, if the system has any. */
+  private static final double ROTATION_SHARE = 1.0 / 3;
+
   /** The share of the blocks whose system is as the scenario states it. */
   private static final double AS_WRITTEN = 0.25;
 
@@ -67,9 +70,13 @@ final class TargetedSeeds {
    * The validated system of a block, and its profile.
    *
    * @param drawsValidSections whether the other sections of its seeds are valid by construction
+   * @param hasQuorums whether it stays available without some of its servers
    */
   private record Profiled(
-      SystemSection system, SystemProfile profile, boolean drawsValidSections) {}
+      SystemSection system,
+      SystemProfile profile,
+      boolean drawsValidSections,
+      boolean hasQuorums) {}
 
   /** Lets one thread profile a block while the others wait. */
   private final class Slot {
@@ -120,7 +127,12 @@ final class TargetedSeeds {
         .flatMap(block -> {
           PinnedScenarioSections kept =
               pinned.withSystem(block.system().withFlaw(flaw)).and(Kept.SYSTEM);
-          return Optional.of(generate(kept, block.profile(), seed))
+          // Kept faults would leave a minimal quorum too few servers.
+          boolean rotatesQuorums =
+              block.hasQuorums()
+                  && !pinned.includes(Kept.FAULTS)
+                  && SeededRandom.of("targeted", seed).at("rotates").chance(ROTATION_SHARE);
+          return Optional.of(generate(kept, new Targeting(block.profile(), rotatesQuorums), seed))
               .filter(
                   block.drawsValidSections() ? validator::acceptsCombination : validator::accepts);
         });
@@ -148,9 +160,9 @@ final class TargetedSeeds {
         : Optional.empty();
   }
 
-  Scenario generate(PinnedScenarioSections pinned, SystemProfile profile, long seed) {
+  Scenario generate(PinnedScenarioSections pinned, Targeting targeting, long seed) {
     SeededRandom random = SeededRandom.of("targeted", seed);
-    return new ScenarioGenerator(protocols, beyondBudget, pinned, random, Optional.of(profile))
+    return new ScenarioGenerator(protocols, beyondBudget, pinned, random, Optional.of(targeting))
         .scenario(seed);
   }
 
@@ -222,7 +234,10 @@ final class TargetedSeeds {
           return new Profiled(
               system,
               profile,
-              key.pinned().drawsValidSections(protocols) && canNameMessages(deployment, profile));
+              key.pinned().drawsValidSections(protocols) && canNameMessages(deployment, profile),
+              !(system.config() instanceof RandomizableConfig)
+                  && QuorumRotationGenerator.excludedCount(system.nodes(), deployment.budget())
+                      > 0);
         });
   }
 

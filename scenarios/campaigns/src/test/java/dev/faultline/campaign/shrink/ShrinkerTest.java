@@ -72,6 +72,18 @@ class ShrinkerTest {
     assertThat(minimal.runs()).isLessThan(2_500);
   }
 
+  /** Its own run fails after 41 000 events, and cutting that leaves 27 steps. */
+  @Test
+  void aVeryLongRunIsShrunkFromAShortOneThatACampaignWouldDraw() {
+    Scenario written = Failing.library("raft/minority-partition");
+    Minimal minimal =
+        Failing.shrink(
+            written.edited(draft -> draft.system = written.system().withFlaw(Optional.of("R30"))));
+
+    assertThat(minimal.violation().check()).isEqualTo("raft/executed-once");
+    assertThat(minimal.steps()).hasSizeLessThan(15);
+  }
+
   @Test
   void fewRunsGiveALargerResultAndSaySo() {
     Shrinker hasty = new Shrinker(Failing.PROTOCOLS, "9.9", new Effort(10, Duration.ofMinutes(10)));

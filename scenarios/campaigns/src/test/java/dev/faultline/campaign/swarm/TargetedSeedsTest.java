@@ -158,10 +158,11 @@ class TargetedSeedsTest {
         .doesNotContain(FaultKind.WIPE, FaultKind.REPLACE);
   }
 
+  /** Keeping the faults rules out the seeds that rotate quorums, which name their servers. */
   @Test
   void manyTargetedFaultsHitWhicheverServerLeads() {
     List<Fault> pauses =
-        draw(parse(RAFT), 50).stream()
+        draw(parse(RAFT, "fuzz.keep=[faults]"), 50).stream()
             .flatMap(each -> each.faults().stream())
             .filter(fault -> fault.id().startsWith("pause-targeted-"))
             .toList();
