@@ -124,11 +124,15 @@ final class SliceDescriber {
     return sentence.fact().filter(fact -> group.facts().anyMatch(fact::equals)).isPresent();
   }
 
-  /** Returns whether a shown event's sentence says that a message was lost, late or duplicated. */
+  /**
+   * Returns whether a shown event's sentence says that a message was lost, late or duplicated. Its
+   * brief wording may omit a loss, which a shrunk scenario needs.
+   */
   private boolean showsFate(Story.Step step, Set<Long> shown) {
     return step.events().stream()
         .filter(shown::contains)
         .flatMap(event -> graph.handler(event).stream())
+        .filter(handler -> !context.account().minimal() || !graph.losesMessage(handler))
         .anyMatch(graph::hasMessageFault);
   }
 

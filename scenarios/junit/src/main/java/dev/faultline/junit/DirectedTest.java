@@ -82,7 +82,9 @@ public final class DirectedTest {
     overrides.stream()
         .filter(FOR_CAMPAIGNS.asPredicate())
         .forEach(setting ->
-            ScenarioUnderTest.remark(setting + " has no effect on the steps of a directed test"));
+            ScenarioUnderTest.remark(
+                setting
+                    + " has no effect on the steps of a directed test, only on campaigns that continue them"));
     take(steps, base.withSeed(SeedSystemProperties.only().orElse(base.seed())), demanded(base));
   }
 

@@ -52,7 +52,9 @@ final class DirectedTestVerdict {
         .forEach(node -> all.put(node, NodeState.of(node, run.simulation())));
     Map<String, String> common = NodeState.common(all.values());
     List<String> lines = new ArrayList<>();
-    all.forEach((node, state) -> lines.add(node + " " + state.without(common)));
+    if (common.isEmpty() || all.values().stream().distinct().count() > 1) {
+      all.forEach((node, state) -> lines.add(node + " " + state.without(common)));
+    }
     if (!common.isEmpty()) {
       lines.add("all " + new NodeState(false, common).without(Map.of()));
     }

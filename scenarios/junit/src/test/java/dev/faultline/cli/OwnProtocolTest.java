@@ -108,6 +108,15 @@ class OwnProtocolTest {
   }
 
   @Test
+  void aDroppedMessageOfAMinimalScenarioHasAStepOfItsOwn() {
+    String scenario =
+        STALE.replace(
+            "faults:\n", "faults:\n  - { at: 0s, drop: { from: c1, to: n3, message: Fetch } }\n");
+
+    assertThat(steps(scenario)).contains("Fetch from c1 to n3 is lost.");
+  }
+
+  @Test
   @DisplayName("the quorum of a server that coordinates is told as well")
   void coordinated() {
     String scenario =
