@@ -267,8 +267,8 @@ faultline_has_few_seeds() {
   done
 }
 
-# Succeeds when the command line $@ is mostly about one failure: `shrink`, or `fuzz --stop-after` with fewer than
-# 1000 seeds. Either usually ends before the C2 compiler pays off, unless it is given more time.
+# Succeeds when the command line $@ is mostly about one failure: `shrink`, or `fuzz --stop-after` unless --seeds
+# has a number of four digits or more. Either usually ends before the C2 compiler pays off, unless it is given more time.
 faultline_shrinks_one_failure() {
   case ${FAULTLINE_JAVA_OPTS:-} in
     *-XX:TieredStopAtLevel=4*) return 1 ;; # the user knows that it takes long

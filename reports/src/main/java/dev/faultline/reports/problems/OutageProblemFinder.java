@@ -112,7 +112,7 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
   }
 
   /** Of the faults that had a dip during the outage, names the one nearest to its start. */
-  private static UncheckedProblem outage(OutageGroup outage, List<FaultImpact> impacts) {
+  private UncheckedProblem outage(OutageGroup outage, List<FaultImpact> impacts) {
     return impacts.stream()
         .filter(impact -> impact.fault().from() < outage.to() && impact.until() > outage.from())
         .filter(impact -> !impact.outages().isEmpty() && impact.recover().nanos() > 0)
@@ -123,7 +123,10 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
         .map(impact -> slowRecovery(impact, outage.inWords()))
         .orElseGet(() ->
             new UncheckedProblem(
-                TIME_TO_RECOVER, outage.inWords(), Optional.empty(), Optional.empty()));
+                TIME_TO_RECOVER,
+                outage.inWords(),
+                Optional.empty(),
+                levels().omitsReruns() ? gate(measuredLength(outage)) : Optional.empty()));
   }
 
   private static Optional<OutageGroup> worst(
@@ -170,8 +173,11 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
   }
 
   private static Optional<String> gate(FaultImpact impact) {
-    String limit =
-        SuggestedThreshold.below((double) impact.recover().nanos(), MetricUnit.NANOSECONDS);
+    return gate(impact.recover().nanos());
+  }
+
+  private static Optional<String> gate(long nanos) {
+    String limit = SuggestedThreshold.below((double) nanos, MetricUnit.NANOSECONDS);
     return Optional.of("{ " + TIME_TO_RECOVER + ": \"" + limit + "\" }");
   }
 }

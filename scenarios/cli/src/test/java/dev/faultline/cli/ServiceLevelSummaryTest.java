@@ -206,6 +206,16 @@ class ServiceLevelSummaryTest {
   }
 
   @Test
+  void aMildFaultIsNotChargedWithASevereOneThatFollowsAtOnce() {
+    String faults =
+        "faults=[{ at: 3s, for: 5s, slow: { target: s1, factor: 2.2x } },"
+            + " { at: 3050ms, for: 5s, network: { latency: 40ms } }]";
+
+    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
+        .contains("weak evidence: the network fault at 3.05s: throughput was");
+  }
+
+  @Test
   void manyHarmlessFaultsDoNotHideASlowOne() {
     String faults =
         """

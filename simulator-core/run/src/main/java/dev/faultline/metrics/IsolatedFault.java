@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.servicelevel.ServiceLevels;
+import java.util.function.DoubleBinaryOperator;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -12,13 +13,14 @@ record IsolatedFault(ServiceLevels with, ServiceLevels without) {
   static final double MIN_FACTOR = 1.2;
 
   /**
-   * Returns whether the fault worsens a figure, and whether at least half of the figure's change
-   * from normal to actual occurs without later faults.
+   * Returns whether the fault worsens a figure, and later faults are not mainly why it is so far
+   * from normal: without them it is still off by a factor of two, or by a larger one than they add.
    */
   boolean causes(ToDoubleFunction<ServiceLevels> figure, double normal, double actual) {
     double own = figure.applyAsDouble(with);
-    double earlier = figure.applyAsDouble(without);
-    boolean worsens = actual > normal ? own >= MIN_FACTOR * earlier : earlier > MIN_FACTOR * own;
-    return worsens && (own - normal) / (actual - normal) >= 0.5;
+    DoubleBinaryOperator worsening = (from, to) -> actual > normal ? to / from : from / to;
+    double alone = worsening.applyAsDouble(normal, own);
+    return worsening.applyAsDouble(figure.applyAsDouble(without), own) >= MIN_FACTOR
+        && (alone >= 2 || alone >= worsening.applyAsDouble(own, actual));
   }
 }

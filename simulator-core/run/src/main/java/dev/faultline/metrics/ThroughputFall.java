@@ -16,7 +16,7 @@ import java.util.function.ToDoubleFunction;
  *
  * @param from when the fault began, or else the measurement
  * @param to when it ended, or else the fault phase
- * @param during successes per second in that time
+ * @param during successes per second in that time, without later faults if it was isolated
  * @param normal the same in the baseline, or before a fault that is close to no other if that is
  *     less
  * @param exceedsOutages whether it was also halved outside the outages
@@ -47,16 +47,20 @@ public record ThroughputFall(
       return Optional.empty();
     }
     double normal = Math.min(expected, throughput.applyAsDouble(levels.baseline()));
-    if (!isHalved(during.completed(), normal, to - from)
-        || FaultImpactAnalysis.isolate(impact, ending)
-            .filter(runs -> !runs.causes(throughput, normal, during.throughput()))
-            .isPresent()) {
+    if (!isHalved(during.completed(), normal, to - from)) {
       return Optional.empty();
     }
+    Optional<IsolatedFault> isolated = FaultImpactAnalysis.isolate(impact, ending);
+    if (isolated
+        .filter(runs -> !runs.causes(throughput, normal, during.throughput()))
+        .isPresent()) {
+      return Optional.empty();
+    }
+    double own =
+        isolated.map(runs -> throughput.applyAsDouble(runs.with())).orElse(during.throughput());
     long inOutages = Math.max(impact.outageNanos(), outageNanos(levels, from, to));
     boolean exceedsOutages = isHalved(during.completed(), normal, to - from - inOutages);
-    return Optional.of(
-        new ThroughputFall(impact, from, to, during.throughput(), normal, exceedsOutages));
+    return Optional.of(new ThroughputFall(impact, from, to, own, normal, exceedsOutages));
   }
 
   private static double throughputBefore(FaultImpact impact, Ending ending) {

@@ -274,6 +274,11 @@ final class ShrinkCandidateRunner {
     return failure.needsRecovery();
   }
 
+  /** Counts work that a pass has done apart from its attempts. */
+  void addWork(long events) {
+    work += events;
+  }
+
   long runs() {
     return runs;
   }

@@ -40,7 +40,9 @@ final class ShrinkPipeline {
   private static final long VERY_LONG_RUN_EVENTS = 15_000;
 
   /** The search among those may take as long as this many runs of the scenario. */
-  private static final long SWARM_SEARCH_RUNS = 10;
+  private static final long SWARM_SEARCH_RUNS = 15;
+
+  private static final long MAX_SWARM_WORK = 500_000;
 
   /** A search from scratch may take as long as this many runs of the scenario. */
   private static final long SCRATCH_SEARCH_RUNS = 40;
@@ -170,7 +172,7 @@ final class ShrinkPipeline {
         || ShrinkRestrictionsPlugin.of(start.scenario(), protocols).isPresent()) {
       return start;
     }
-    long work = Math.min(MAX_SEARCH_WORK, SWARM_SEARCH_RUNS * ShrinkCandidateRunner.workOf(start));
+    long work = Math.min(MAX_SWARM_WORK, SWARM_SEARCH_RUNS * ShrinkCandidateRunner.workOf(start));
     return runner.apply(
         search("swarm", List.of(new SwarmCandidateGenerator(protocols)), any -> work), start);
   }

@@ -12,6 +12,11 @@ import java.util.function.Function;
  * than those have, and each attempt to remove something from it repeats them.
  */
 final class SwarmCandidateGenerator implements RandomCandidateGenerator {
+  /**
+   * A draw simulates too, for its profile and its precheck, even if its result is not permitted.
+   */
+  private static final long DRAW_WORK = 2_000;
+
   private final Swarm swarm;
   private long seed;
 
@@ -24,12 +29,14 @@ final class SwarmCandidateGenerator implements RandomCandidateGenerator {
   public Function<KeyedRandom, Scenario> from(
       ScenarioWithResult sample, RunTrace trace, ShrinkCandidateRunner runner) {
     Scenario base = ScenarioEditor.withActions(sample.scenario(), List.of());
-    return random ->
-        swarm
-            .draw(base, ++seed)
-            .edited(draft -> {
-              draft.checks = base.checks();
-              draft.recovery = base.recovery();
-            });
+    return random -> {
+      runner.addWork(DRAW_WORK);
+      return swarm
+          .draw(base, ++seed)
+          .edited(draft -> {
+            draft.checks = base.checks();
+            draft.recovery = base.recovery();
+          });
+    };
   }
 }
