@@ -19,8 +19,7 @@ import java.util.function.LongFunction;
  * @param isBeyondBudget whether the base scenario exceeds the fault budget with these faults
  */
 record ReschedulableFaults(List<Fault> faults, boolean isBeyondBudget) {
-  /** Such a run must be long enough for the faults, so it costs twice as much as a drawn one. */
-  private static final double SHARE_WITHIN_BUDGET = 0.125;
+  private static final double SHARE_WITHIN_BUDGET = 0.25;
 
   /** No generated fault resembles one beyond the budget, so more seeds get those. */
   private static final double SHARE_BEYOND_BUDGET = 0.5;
