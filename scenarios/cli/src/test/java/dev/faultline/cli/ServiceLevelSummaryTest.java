@@ -215,6 +215,17 @@ class ServiceLevelSummaryTest {
         .contains("weak evidence: the network fault at 3.05s: throughput was");
   }
 
+  /** Requests then take 82 ms instead of 10 ms, and 102 ms with the network's fault too. */
+  @Test
+  void aSevereFaultHasItsOwnThroughputAndIsNamedBeforeAMildOne() {
+    String faults =
+        "faults=[{ at: 3s, for: 5s, slow: { target: s1, factor: 10x } },"
+            + " { at: 3050ms, for: 5s, network: { latency: 12ms } }]";
+
+    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
+        .containsPattern("throughput 24[.\\d]*/s instead of 200/s during the fault at 3 s");
+  }
+
   @Test
   void manyHarmlessFaultsDoNotHideASlowOne() {
     String faults =

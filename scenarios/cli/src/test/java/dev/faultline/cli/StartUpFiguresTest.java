@@ -289,4 +289,60 @@ class StartUpFiguresTest extends GatesFixture {
 
     assertThat(Verdicts.of(result)).startsWith("pass");
   }
+
+  /** The short queue loses a few operations all the time. */
+  @Test
+  void twoSecondsWithTheUsualLossesSeparateTwoSpikes() {
+    JsonNode result =
+        result(
+            """
+            duration: 20s
+            system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 1, queue: 1 } }
+            network: { latency: 1ms, tcp: true }
+            workload:
+              clients: 4
+              open: unlimited
+              work: 10ms
+              arrivals:
+                curve:
+                  - { at: 0s, rate: 50/s }
+                  - { at: 9.9s, rate: 50/s }
+                  - { at: 10s, rate: 400/s }
+                  - { at: 11s, rate: 400/s }
+                  - { at: 11.1s, rate: 50/s }
+                  - { at: 12.9s, rate: 50/s }
+                  - { at: 13s, rate: 400/s }
+                  - { at: 14s, rate: 400/s }
+                  - { at: 14.1s, rate: 50/s }
+            checks: [{ timeToRecover: "< 3s" }]
+            """);
+
+    assertThat(Verdicts.of(result)).startsWith("pass");
+  }
+
+  /** The capacity is 2/s, and the load twice that for 40 s. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  void aLongOverloadOfFewOperationsNeverPassesWithoutAWarning(int seed) {
+    JsonNode result =
+        result(
+            """
+            seed: %d
+            duration: 100s
+            system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 1, queue: 2 } }
+            network: { latency: 1ms, tcp: true }
+            workload:
+              clients: 4
+              open: unlimited
+              work: 500ms
+              timeout: 10s
+              arrivals: { curve: [{ at: 0s, rate: 0.5/s }, { at: 39.9s, rate: 0.5/s }, { at: 40s, rate: 4/s }, { at: 80s, rate: 4/s }, { at: 80.1s, rate: 0.5/s }] }
+            slo: { latency: 5s }
+            checks: [{ timeToRecover: "< 20s" }]
+            """
+                .formatted(seed));
+
+    assertThat(Verdicts.of(result) + result.get("diagnostics"))
+        .containsPattern("^violation|^undecided|too few to time them as one dip");
+  }
 }

@@ -6,8 +6,10 @@ import dev.faultline.fault.EffectKind;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
+import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.About;
+import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -141,7 +143,20 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
           .or(() -> GateWarnings.unattributedLosses(ending))
           .or(() -> new FaultTimeCaveatFinder(threshold, ending).ofRecovery(impact -> true))
           .or(() -> stillActive(ending))
-          .or(() -> risingWaits(ending));
+          .or(() -> risingWaits(ending))
+          .or(() -> untimedLosses(ending));
+    }
+
+    /** At a low rate, a long overload can have too few operations to be significant as a dip. */
+    private Optional<String> untimedLosses(Ending ending) {
+      ServiceLevels levels = Traffic.of(ending).serviceLevels();
+      return DegradedPeriod.of(levels)
+          .filter(period -> !threshold.admits((double) (period.to() - period.from())))
+          .filter(period -> period.hasLossesBesideDips(levels))
+          .map(period ->
+              "operations were lost for "
+                  + NumberFormats.duration(period.to() - period.from())
+                  + ", but too few to time them as one dip; limit availability instead");
     }
 
     private static Optional<String> risingWaits(Ending ending) {

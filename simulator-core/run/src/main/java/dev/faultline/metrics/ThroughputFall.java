@@ -19,10 +19,17 @@ import java.util.function.ToDoubleFunction;
  * @param during successes per second in that time, without later faults if it was isolated
  * @param normal the same in the baseline, or before a fault that is close to no other if that is
  *     less
+ * @param shortfall how many fewer operations succeeded than without the fault
  * @param exceedsOutages whether it was also halved outside the outages
  */
 public record ThroughputFall(
-    FaultImpact impact, long from, long to, double during, double normal, boolean exceedsOutages) {
+    FaultImpact impact,
+    long from,
+    long to,
+    double during,
+    double normal,
+    double shortfall,
+    boolean exceedsOutages) {
   /** Fewer successes say nothing about a rate. */
   public static final int MIN_SUCCESSES = 20;
 
@@ -58,9 +65,12 @@ public record ThroughputFall(
     }
     double own =
         isolated.map(runs -> throughput.applyAsDouble(runs.with())).orElse(during.throughput());
+    double without = isolated.map(runs -> throughput.applyAsDouble(runs.without())).orElse(normal);
+    double shortfall = (without - own) * (double) (to - from) / 1e9;
     long inOutages = Math.max(impact.outageNanos(), outageNanos(levels, from, to));
     boolean exceedsOutages = isHalved(during.completed(), normal, to - from - inOutages);
-    return Optional.of(new ThroughputFall(impact, from, to, own, normal, exceedsOutages));
+    return Optional.of(
+        new ThroughputFall(impact, from, to, own, normal, shortfall, exceedsOutages));
   }
 
   private static double throughputBefore(FaultImpact impact, Ending ending) {
@@ -88,11 +98,6 @@ public record ThroughputFall(
   private static boolean isHalved(long completed, double normal, long nanos) {
     double expected = normal * (double) nanos / 1e9;
     return expected >= MIN_SUCCESSES && (double) completed <= NOTABLE_FALL * expected;
-  }
-
-  /** Returns how many fewer operations succeeded. */
-  public double shortfall() {
-    return (normal - during) * (double) nanos() / 1e9;
   }
 
   /** Returns a phrase such as {@code 61.4/s instead of 844/s}. */

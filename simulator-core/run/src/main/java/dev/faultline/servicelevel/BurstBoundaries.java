@@ -49,8 +49,8 @@ final class BurstBoundaries {
         && isBelowBurst(bad(burst.to(), until), all(burst.to(), until))) {
       return true;
     }
-    double needed =
-        Significance.CONCLUSIVE * all(burst.from(), burst.to()) / bad(burst.from(), burst.to());
+    double excess = bad(burst.from(), burst.to()) / all(burst.from(), burst.to()) - steadyRate;
+    double needed = Significance.CONCLUSIVE / Math.max(excess, burstRate - steadyRate);
     int limit = table.rowAt(until);
     int end = table.rowAt(burst.to());
     double all = 0;
@@ -78,24 +78,40 @@ final class BurstBoundaries {
     return Significance.exceedsNoise(expected - Math.round(bad), expected);
   }
 
-  /** Splits a burst where no bad operation was open for far longer than usual in it. */
+  /**
+   * Splits a burst where the load fell, and no bad operation was open for far longer than usual.
+   */
   private List<Dip> splitAtPauses(Dip burst) {
     int[] rows =
         IntStream.range(table.rowAt(burst.from()), table.rowAt(burst.to())).filter(isBad).toArray();
     long spacing = (table.scheduled(rows[rows.length - 1]) - burst.from()) / rows.length;
-    long pause = Math.max(Dip.BRIEF, Significance.CONCLUSIVE * spacing);
     List<Dip> bursts = new ArrayList<>();
     long from = burst.from();
     long ended = 0;
-    for (int i = 1; i < rows.length; i++) {
-      ended = Math.max(ended, table.ended(rows[i - 1]));
-      if (table.scheduled(rows[i]) - ended >= pause) {
-        bursts.add(between(from, table.scheduled(rows[i - 1]) + 1));
-        from = table.scheduled(rows[i]);
+    for (int i = 0; i < rows.length; i++) {
+      ended = Math.max(ended, table.ended(rows[i]));
+      boolean isLast = i == rows.length - 1;
+      int next = isLast ? table.rowAt(burst.to()) - 1 : rows[i + 1];
+      if (isPause(ended, next, spacing)) {
+        bursts.add(between(from, table.scheduled(rows[i]) + 1));
+        from = table.scheduled(next);
+      } else if (isLast) {
+        bursts.add(between(from, burst.to()));
       }
     }
-    bursts.add(between(from, burst.to()));
     return bursts;
+  }
+
+  /**
+   * Returns whether fewer than half as many operations arrived from a time until a row, as the
+   * burst would have had bad ones.
+   *
+   * @param spacing the mean time between the burst's bad operations
+   */
+  private boolean isPause(long from, int row, long spacing) {
+    long length = table.scheduled(row) - from;
+    return length >= Math.max(Dip.BRIEF, Significance.CONCLUSIVE * spacing)
+        && 2L * (row - table.rowAt(from)) * spacing < length;
   }
 
   private Dip between(long from, long to) {

@@ -60,6 +60,20 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
                 (double) levels.slow(from, to) / all));
   }
 
+  /**
+   * Returns whether ten or more operations, and a tenth of all, were lost in it beside its dips.
+   */
+  public boolean hasLossesBesideDips(ServiceLevels levels) {
+    long losses = levels.lost(from, to);
+    long successes = levels.succeeded(from, to);
+    for (Dip dip : Dip.overlapping(from, to, levels.dipsOfBaseline())) {
+      losses -= levels.lost(Math.max(from, dip.from()), Math.min(to, dip.to()));
+      successes -= levels.succeeded(Math.max(from, dip.from()), Math.min(to, dip.to()));
+    }
+    return losses >= MIN_BAD / 2
+        && (double) losses >= DipFinder.MIN_BURST_SHARE * (double) (losses + successes);
+  }
+
   private static long bad(ServiceLevels levels, long from, long to) {
     return levels.lost(from, to) + levels.slow(from, to);
   }

@@ -36,7 +36,7 @@ final class DipFinder {
   private static final int RECENT_SUCCESSES = 100;
 
   /** Losses that no fault caused are a dip from this share of the load, and this number, on. */
-  private static final double MIN_BURST_SHARE = 0.1;
+  static final double MIN_BURST_SHARE = 0.1;
 
   private static final int MIN_BURST = 20;
 

@@ -3,6 +3,7 @@ package dev.faultline.campaign.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -82,6 +83,22 @@ class ShrinkerTest {
 
     assertThat(minimal.violation().check()).isEqualTo("raft/executed-once");
     assertThat(minimal.steps()).hasSizeLessThan(15);
+  }
+
+  @Test
+  void aDrawnCandidateHasOnlyTheChecksOfTheFailure() {
+    ScenarioWithResult sample =
+        Failing.run(
+            Failing.text(
+                "duration: 1s\nsystem: { protocol: raft }\nworkload: { service: kv }\nchecks: [linearizable]"));
+    ShrinkCandidateRunner runner = Failing.anyRunner();
+
+    Scenario drawn =
+        new SwarmCandidateGenerator(Failing.PROTOCOLS)
+            .from(sample, RunTrace.of(sample, runner), runner)
+            .apply(new KeyedRandom(1));
+
+    assertThat(drawn.checks()).isEqualTo(sample.scenario().checks());
   }
 
   @Test
