@@ -324,25 +324,34 @@ class StartUpFiguresTest extends GatesFixture {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
   void aLongOverloadOfFewOperationsNeverPassesWithoutAWarning(int seed) {
-    JsonNode result =
-        result(
-            """
-            seed: %d
-            duration: 100s
-            system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 1, queue: 2 } }
-            network: { latency: 1ms, tcp: true }
-            workload:
-              clients: 4
-              open: unlimited
-              work: 500ms
-              timeout: 10s
-              arrivals: { curve: [{ at: 0s, rate: 0.5/s }, { at: 39.9s, rate: 0.5/s }, { at: 40s, rate: 4/s }, { at: 80s, rate: 4/s }, { at: 80.1s, rate: 0.5/s }] }
-            slo: { latency: 5s }
-            checks: [{ timeToRecover: "< 20s" }]
-            """
-                .formatted(seed));
+    JsonNode result = slowOverload(seed, "4/s", "< 20s");
 
     assertThat(Verdicts.of(result) + result.get("diagnostics"))
         .containsPattern("^violation|^undecided|too few to time them as one dip");
+  }
+
+  /** With this seed, few operations arrive for over a second at 55 s. */
+  @Test
+  void aChanceGapInTheLoadDoesNotEndAnOverload() {
+    assertThat(Verdicts.of(slowOverload(1, "8/s", "< 30s"))).startsWith("violation");
+  }
+
+  private JsonNode slowOverload(int seed, String rate, String limit) {
+    return result(
+        """
+        seed: %1$d
+        duration: 100s
+        system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 1, queue: 2 } }
+        network: { latency: 1ms, tcp: true }
+        workload:
+          clients: 4
+          open: unlimited
+          work: 500ms
+          timeout: 10s
+          arrivals: { curve: [{ at: 0s, rate: 0.5/s }, { at: 39.9s, rate: 0.5/s }, { at: 40s, rate: %2$s }, { at: 80s, rate: %2$s }, { at: 80.1s, rate: 0.5/s }] }
+        slo: { latency: 5s }
+        checks: [{ timeToRecover: "%3$s" }]
+        """
+            .formatted(seed, rate, limit));
   }
 }

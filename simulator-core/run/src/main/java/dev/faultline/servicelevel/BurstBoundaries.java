@@ -11,6 +11,11 @@ import java.util.stream.IntStream;
  * idle time separates.
  */
 final class BurstBoundaries {
+  /**
+   * A pause lacks this many bad operations. Fewer are missing by chance somewhere in a long burst.
+   */
+  private static final int MIN_MISSING = 20;
+
   private final OperationTable table;
   private final IntPredicate isBad;
   private final double steadyRate;
@@ -110,7 +115,7 @@ final class BurstBoundaries {
    */
   private boolean isPause(long from, int row, long spacing) {
     long length = table.scheduled(row) - from;
-    return length >= Math.max(Dip.BRIEF, Significance.CONCLUSIVE * spacing)
+    return length >= Math.max(Dip.BRIEF, MIN_MISSING * spacing)
         && 2L * (row - table.rowAt(from)) * spacing < length;
   }
 
