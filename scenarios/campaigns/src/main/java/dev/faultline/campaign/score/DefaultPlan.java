@@ -3,6 +3,7 @@ package dev.faultline.campaign.score;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings.Bounds;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,12 @@ public record DefaultPlan(
     long baseSeed,
     int jobs,
     int historySeeds) {
+  /**
+   * Hundreds of times a generated run. A flaw can multiply messages without a violation, and such a
+   * seed would take a quarter of an hour to end undecided.
+   */
+  private static final long MAX_EVENTS = 10_000_000;
+
   public DefaultPlan {
     flaws = List.copyOf(flaws);
   }
@@ -46,7 +53,12 @@ public record DefaultPlan(
   Scenario with(Flaw flaw) {
     return ordinary
         .scenario()
-        .edited(draft -> draft.system = draft.system.withFlaw(Optional.of(flaw.id())));
+        .edited(draft -> {
+          draft.system = draft.system.withFlaw(Optional.of(flaw.id()));
+          if (draft.fuzz.isEmpty() && draft.bounds.equals(Bounds.DEFAULT)) {
+            draft.bounds = new Bounds(MAX_EVENTS, draft.bounds.eventsPerInstant());
+          }
+        });
   }
 
   long firstSeed(int campaign) {
