@@ -10,6 +10,7 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.RunSettings.Bounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -62,6 +63,22 @@ class DefaultFuzzScorerTest {
     assertThat(encounter.cpuNanos()).isPresent();
     assertThat(generators).as("the timed campaign has a generator of its own").hasValue(2);
     assertThat(runWithFlaw).containsExactly(FIRST_SEED, 12L, 13L, FAILING_SEED);
+  }
+
+  @Test
+  void aFlawedRunHasALowerLimitOfEventsUnlessTheScenarioStatesOne() {
+    assertThat(eventLimitWithFlaw()).isLessThan(Bounds.DEFAULT.events());
+    assertThat(eventLimitWithFlaw("bounds.events=400000000")).isEqualTo(400_000_000);
+    assertThat(eventLimitWithFlaw("fuzz.duration=1h")).isEqualTo(Bounds.DEFAULT.events());
+  }
+
+  private static long eventLimitWithFlaw(String... settings) {
+    Protocol<?> raft = PROTOCOLS.require("raft");
+    Scenario base = new ScenarioLoader(PROTOCOLS).parse(REORDERING, "base", List.of(settings));
+    return new DefaultPlan(raft, raft.flaws(), new Ordinary("base", base), 1, 6, FIRST_SEED, 1)
+        .with(raft.flaws().getFirst())
+        .bounds()
+        .events();
   }
 
   /** No client sees R13, whereas R30 executes a command twice once its response is lost. */
