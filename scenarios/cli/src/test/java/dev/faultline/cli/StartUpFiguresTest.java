@@ -336,6 +336,39 @@ class StartUpFiguresTest extends GatesFixture {
     assertThat(Verdicts.of(slowOverload(1, "8/s", "< 30s"))).startsWith("violation");
   }
 
+  /** The capacity is 10/s, and the load exceeds it from 80 s to 140 s. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aSpikeAtItsStartDoesNotShortenAnOverload(int seed) {
+    JsonNode result =
+        result(
+            """
+            seed: %d
+            duration: 240s
+            system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: 1, queue: 5 } }
+            network: { latency: 1ms, tcp: true }
+            workload:
+              clients: 4
+              open: unlimited
+              work: 100ms
+              timeout: 10s
+              arrivals:
+                curve:
+                  - { at: 0s, rate: 3/s }
+                  - { at: 79.9s, rate: 3/s }
+                  - { at: 80s, rate: 1000/s }
+                  - { at: 83s, rate: 1000/s }
+                  - { at: 83.1s, rate: 14/s }
+                  - { at: 140s, rate: 14/s }
+                  - { at: 140.1s, rate: 3/s }
+            slo: { latency: 5s }
+            checks: [{ timeToRecover: "< 30s" }]
+            """
+                .formatted(seed));
+
+    assertThat(Verdicts.of(result)).startsWith("violation");
+  }
+
   private JsonNode slowOverload(int seed, String rate, String limit) {
     return result(
         """

@@ -37,9 +37,9 @@ final class BurstBoundaries {
     List<Dip> all = new ArrayList<>(parts);
     for (int i = 1; i < parts.size(); i++) {
       Dip previous = parts.get(i - 1);
-      long next = parts.get(i).from();
-      if (previous.to() < next && !recovers(previous, next)) {
-        all.add(new Dip(previous.to(), next, false, 0));
+      Dip next = parts.get(i);
+      if (previous.to() < next.from() && !recovers(previous, next)) {
+        all.add(new Dip(previous.to(), next.from(), false, 0));
       }
     }
     return Dip.merged(all).stream().flatMap(burst -> splitAtPauses(burst).stream()).toList();
@@ -47,14 +47,15 @@ final class BurstBoundaries {
 
   /**
    * Tests the whole gap, and each window that lasts {@link Dip#BRIEF} and has so many operations
-   * that the burst would have shown in it. Later faults can raise the rate of the whole gap.
+   * that the milder burst would have shown in it. Later faults can raise the rate of the whole gap.
    */
-  private boolean recovers(Dip burst, long until) {
+  private boolean recovers(Dip burst, Dip next) {
+    long until = next.from();
     if (until - burst.to() >= Dip.BRIEF
         && isBelowBurst(bad(burst.to(), until), all(burst.to(), until))) {
       return true;
     }
-    double excess = bad(burst.from(), burst.to()) / all(burst.from(), burst.to()) - steadyRate;
+    double excess = Math.min(rateIn(burst), rateIn(next)) - steadyRate;
     double needed = Significance.CONCLUSIVE / Math.max(excess, burstRate - steadyRate);
     int limit = table.rowAt(until);
     int end = table.rowAt(burst.to());
@@ -89,7 +90,6 @@ final class BurstBoundaries {
   private List<Dip> splitAtPauses(Dip burst) {
     int[] rows =
         IntStream.range(table.rowAt(burst.from()), table.rowAt(burst.to())).filter(isBad).toArray();
-    long spacing = (table.scheduled(rows[rows.length - 1]) - burst.from()) / rows.length;
     List<Dip> bursts = new ArrayList<>();
     long from = burst.from();
     long ended = 0;
@@ -97,7 +97,10 @@ final class BurstBoundaries {
       ended = Math.max(ended, table.ended(rows[i]));
       boolean isLast = i == rows.length - 1;
       int next = isLast ? table.rowAt(burst.to()) - 1 : rows[i + 1];
-      if (isPause(ended, next, spacing)) {
+      if (isPause(
+          ended,
+          next,
+          Math.max(spacing(rows, i - MIN_MISSING, i), spacing(rows, i + 1, i + 1 + MIN_MISSING)))) {
         bursts.add(between(from, table.scheduled(rows[i]) + 1));
         from = table.scheduled(next);
       } else if (isLast) {
@@ -111,12 +114,26 @@ final class BurstBoundaries {
    * Returns whether fewer than half as many operations arrived from a time until a row, as the
    * burst would have had bad ones.
    *
-   * @param spacing the mean time between the burst's bad operations
+   * @param spacing the mean time between the bad operations nearby, on the side where they are
+   *     rarer
    */
   private boolean isPause(long from, int row, long spacing) {
     long length = table.scheduled(row) - from;
     return length >= Math.max(Dip.BRIEF, MIN_MISSING * spacing)
         && 2L * (row - table.rowAt(from)) * spacing < length;
+  }
+
+  /** Returns the mean time between some of these rows; 0 if there are fewer than two. */
+  private long spacing(int[] rows, int from, int to) {
+    int first = Math.max(0, from);
+    int last = Math.min(rows.length - 1, to);
+    return first < last
+        ? (table.scheduled(rows[last]) - table.scheduled(rows[first])) / (last - first)
+        : 0;
+  }
+
+  private double rateIn(Dip burst) {
+    return bad(burst.from(), burst.to()) / all(burst.from(), burst.to());
   }
 
   private Dip between(long from, long to) {
