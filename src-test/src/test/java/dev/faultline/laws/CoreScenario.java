@@ -20,13 +20,17 @@ record CoreScenario(
     long seed, CoreSystem.Setup setup, String network, int seconds, List<String> faults) {
 
   /**
-   * Returns the scenarios of a law. {@code -Dfaultline.laws.first} and {@code
-   * -Dfaultline.laws.count} select others, such as those that a change was not tuned on.
+   * Returns the seeds of a law. {@code -Dfaultline.laws.first} and {@code -Dfaultline.laws.count}
+   * select others, such as those that a change was not tuned on.
    */
-  static Stream<CoreScenario> sample(int defaultCount) {
+  static LongStream seeds(int defaultCount) {
     long first = Long.getLong("faultline.laws.first", 1);
     long count = Long.getLong("faultline.laws.count", defaultCount);
-    return LongStream.range(first, first + count).mapToObj(CoreScenario::draw);
+    return LongStream.range(first, first + count);
+  }
+
+  static Stream<CoreScenario> sample(int defaultCount) {
+    return seeds(defaultCount).mapToObj(CoreScenario::draw);
   }
 
   /** Draws a scenario with one or two faults. Consecutive seeds cycle through the systems. */
@@ -48,8 +52,7 @@ record CoreScenario(
   /** nginx excludes a server for 10 s after a brief fault, which overloads the other one. */
   static Stream<CoreScenario> overloads() {
     // In the further one, a lasting second fault spares operations after its dip.
-    return LongStream.concat(sample(12).mapToLong(CoreScenario::seed), LongStream.of(14_001_447))
-        .mapToObj(CoreScenario::overload);
+    return LongStream.concat(seeds(12), LongStream.of(14_001_447)).mapToObj(CoreScenario::overload);
   }
 
   private static CoreScenario overload(long seed) {

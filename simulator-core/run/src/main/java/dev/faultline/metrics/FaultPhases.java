@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.FaultTimeline;
@@ -63,15 +64,22 @@ public final class FaultPhases {
     this.levels = Traffic.of(ending).serviceLevels();
   }
 
+  /** Returns the measured time in which a fault was active, which can be empty or negative. */
+  static Span during(FaultSpan fault, ServiceLevels levels) {
+    return new Span(
+        Math.max(fault.from(), levels.measuredFrom()),
+        Math.min(fault.spent(), levels.faults().until()));
+  }
+
   private Span span(Phase phase) {
     FaultTimeline faults = levels.faults();
     long from = impact.fault().from();
-    long end = Math.min(impact.fault().spent(), faults.until());
+    Span during = during(impact.fault(), levels);
     Span whole =
         switch (phase) {
           case BEFORE -> new Span(faults.changeUpTo(from - 1), from);
-          case DURING -> new Span(from, end);
-          case AFTER -> new Span(end, faults.changeAfter(end));
+          case DURING -> during;
+          case AFTER -> new Span(during.to(), faults.changeAfter(during.to()));
         };
     return new Span(Math.max(levels.measuredFrom(), whole.from()), whole.to());
   }

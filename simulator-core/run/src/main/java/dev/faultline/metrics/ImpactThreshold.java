@@ -154,9 +154,9 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
           .filter(period -> !threshold.admits((double) (period.to() - period.from())))
           .filter(period -> period.hasLossesBesideDips(levels))
           .map(period ->
-              "operations were lost for "
+              "losses were spread over "
                   + NumberFormats.duration(period.to() - period.from())
-                  + ", but too few to time them as one dip; limit availability instead");
+                  + ", and too few to time them as one dip; limit availability instead");
     }
 
     private static Optional<String> risingWaits(Ending ending) {

@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.Lazy;
@@ -54,16 +55,15 @@ final class SlowdownIsolation {
   }
 
   private boolean isSlowerDuring(FaultSpan fault) {
-    long from = Math.max(fault.from(), levels.measuredFrom());
-    long to = Math.min(fault.spent(), levels.faults().until());
-    return from < to
+    Span span = FaultPhases.during(fault, levels);
+    return span.from() < span.to()
         && Stream.concat(
                 Stream.of(Optional.<String>empty()),
                 levels.clientRegions().stream().map(Optional::of))
             .anyMatch(region ->
                 isSlower(
-                    PhaseFigures.of(levels, region, from, to),
-                    PhaseFigures.of(levels.baseline(), region, from, to)));
+                    PhaseFigures.of(levels, region, span.from(), span.to()),
+                    PhaseFigures.of(levels.baseline(), region, span.from(), span.to())));
   }
 
   private static boolean isSlower(PhaseFigures actual, PhaseFigures normal) {

@@ -37,8 +37,9 @@ public record ThroughputFall(
 
   public static Optional<ThroughputFall> of(FaultImpact impact, Ending ending) {
     ServiceLevels levels = Traffic.of(ending).serviceLevels();
-    long from = Math.max(impact.fault().from(), levels.measuredFrom());
-    long to = Math.min(impact.fault().spent(), levels.faults().until());
+    Tally.Span span = FaultPhases.during(impact.fault(), levels);
+    long from = span.from();
+    long to = span.to();
     if (!levels.isClosedLoop() || from >= to) {
       return Optional.empty();
     }

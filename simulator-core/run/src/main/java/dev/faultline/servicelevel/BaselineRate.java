@@ -2,15 +2,11 @@ package dev.faultline.servicelevel;
 
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
 
 /** The share of bad operations in the baseline over time, without its start-up. */
 final class BaselineRate {
   /** The rate in a period is measured on this many more operations. */
   private static final int MARGIN = 500;
-
-  private static final int FIRST_OPERATIONS = 50;
 
   private final OperationTable table;
 
@@ -24,12 +20,12 @@ final class BaselineRate {
   /** None, unless this is the rate of a rerun. */
   private final FaultTimeline faults;
 
-  private BaselineRate(OperationTable table, IntToDoubleFunction badShare) {
+  private BaselineRate(OperationTable table, IntPredicate isBad) {
     this.table = table;
     this.badBefore = new double[table.size() + 1];
     this.allBefore = new double[table.size() + 1];
     for (int row = 0; row < table.size(); row++) {
-      badBefore[row + 1] = badBefore[row] + badShare.applyAsDouble(row) * table.weight(row);
+      badBefore[row + 1] = badBefore[row] + (isBad.test(row) ? table.weight(row) : 0);
       allBefore[row + 1] = allBefore[row] + table.weight(row);
     }
     this.overall = rate(0, table.size());
@@ -46,30 +42,7 @@ final class BaselineRate {
 
   static BaselineRate of(OperationTable table, IntPredicate isBad) {
     return new BaselineRate(
-        table, row -> table.scheduled(row) >= table.firstSuccess() && isBad.test(row) ? 1 : 0);
-  }
-
-  /** Returns a constant rate: an upper estimate of this one at its start or in its best quarter. */
-  BaselineRate steady(long until) {
-    double best =
-        IntStream.range(0, 4)
-            .mapToDouble(
-                i -> upperRate(table.rowAt(until / 4 * i), table.rowAt(until / 4 * (i + 1))))
-            .min()
-            .orElseThrow();
-    int served = table.rowAt(table.firstSuccess());
-    double first = upperRate(served, Math.min(table.size(), served + FIRST_OPERATIONS));
-    return new BaselineRate(table, row -> Math.min(best, first));
-  }
-
-  private double upperRate(int first, int end) {
-    double rate = rate(first, end);
-    return first == end
-        ? 1
-        : Math.min(
-            1,
-            rate
-                + Significance.Z_SCORE * StrictMath.sqrt(rate * (end - first) + 1) / (end - first));
+        table, row -> table.scheduled(row) >= table.firstSuccess() && isBad.test(row));
   }
 
   /** Counts the bad operations that were scheduled in {@code [from, to]}. */

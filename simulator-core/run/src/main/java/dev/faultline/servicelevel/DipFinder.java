@@ -4,8 +4,8 @@ import dev.faultline.history.Disruptions;
 import dev.faultline.servicelevel.ElevatedRateFinder.Badness;
 import dev.faultline.servicelevel.ElevatedRateFinder.Rule;
 import dev.faultline.values.BinarySearch;
-import dev.faultline.values.Lazy;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +34,6 @@ final class DipFinder {
   private static final int MIN_SLOW = 3;
 
   private static final int RECENT_SUCCESSES = 100;
-
-  /** Losses that no fault caused are a dip from this share of the load, and this number, on. */
-  static final double MIN_BURST_SHARE = 0.1;
-
-  private static final int MIN_BURST = 20;
 
   private final ServiceLevels levels;
   private final Supplier<ServiceLevels> baseline;
@@ -110,20 +105,17 @@ final class DipFinder {
    * and neither do the short outages between its rare successes.
    */
   private List<Dip> bursts() {
-    Rule rule = new Rule(this::isBad, MIN_BURST_SHARE, MIN_BURST);
-    Lazy<BaselineRate> steady =
-        new Lazy<>(() -> rateOfBaseline(rule).steady(levels.faults().until()));
-    List<Dip> parts =
-        elevated(rule, steady, levels.measuredFrom(), levels.outageFinder()::isInStartUp);
-    if (parts.isEmpty()) {
-      return parts;
-    }
     OperationTable table = levels.table();
+    IntPredicate isExcluded = levels.outageFinder()::isInStartUp;
     List<Dip> inRun =
-        new BurstBoundaries(
-                table, row -> isBad(table, row), steady.get().overall(), MIN_BURST_SHARE)
-            .of(parts);
-    if (baseline.get() == levels) {
+        BurstFinder.find(
+            new OperationSeries(
+                table,
+                judgedRows(
+                    this::isBad, levels.measuredFrom(), isExcluded.or(inOutagesOfFaults()::get)),
+                row -> isBad(table, row),
+                Math.min(table.censoredFrom(), levels.faults().until())));
+    if (inRun.isEmpty() || baseline.get() == levels) {
       return inRun;
     }
     // A fault can end the baseline's dip, as a restart ends an overload. Later losses are apart.
@@ -132,6 +124,19 @@ final class DipFinder {
             Dip.overlapping(usual.from(), usual.to(), inRun).stream()
                 .flatMap(burst -> usual.partIn(List.of(burst), 0).stream()))
         .toList();
+  }
+
+  /** Returns the rows of outages from the start of a fault on, which say nothing of the load. */
+  private BitSet inOutagesOfFaults() {
+    OperationTable table = levels.table();
+    BitSet rows = new BitSet();
+    for (SubjectOutage outage : levels.outages()) {
+      long fault = levels.faults().startAfter(outage.from() - outage.margin() - 1);
+      if (fault < outage.to()) {
+        rows.set(table.rowAt(fault), table.rowAt(outage.to()));
+      }
+    }
+    return rows;
   }
 
   private boolean isBad(OperationTable run, int row) {
@@ -269,26 +274,24 @@ final class DipFinder {
   }
 
   private List<Dip> elevated(Rule rule) {
-    return elevated(
-        rule,
-        () -> rateOfBaseline(rule),
-        levels.faults().first(),
-        levels.outageFinder()::isUnserved);
+    int[] rows =
+        judgedRows(rule.badness(), levels.faults().first(), levels.outageFinder()::isUnserved);
+    return ElevatedRateFinder.find(levels, () -> rateOfBaseline(rule.badness()), rows, rule);
   }
 
-  private BaselineRate rateOfBaseline(Rule rule) {
-    BaselineRate rate = rate(baseline.get().table(), rule);
+  private BaselineRate rateOfBaseline(Badness badness) {
+    BaselineRate rate = rate(baseline.get().table(), badness);
     return baseline.get() == levels.baseline()
         ? rate
-        : rate.ofRerun(rate(levels.baseline().table(), rule), baseline.get().faults());
+        : rate.ofRerun(rate(levels.baseline().table(), badness), baseline.get().faults());
   }
 
-  private static BaselineRate rate(OperationTable run, Rule rule) {
-    return BaselineRate.of(run, row -> rule.badness().test(run, row));
+  private static BaselineRate rate(OperationTable run, Badness badness) {
+    return BaselineRate.of(run, row -> badness.test(run, row));
   }
 
-  private List<Dip> elevated(
-      Rule rule, Supplier<BaselineRate> normal, long from, IntPredicate isExcluded) {
+  /** Returns the rows from a time on that are known to be bad, or to be good. */
+  private int[] judgedRows(Badness badness, long from, IntPredicate isExcluded) {
     OperationTable table = levels.table();
     long usual = longestRecentLatency(table);
     IntPredicate isInProgress =
@@ -296,13 +299,11 @@ final class DipFinder {
             table.wasCutOff(row)
                 && (table.latency(row) <= usual || !levels.objective().isLoss(table, row));
     int censored = firstCensored(table, isInProgress);
-    int[] rows =
-        IntStream.range(table.rowAt(from), table.size())
-            .filter(row -> !isExcluded.test(row) && !isInterrupted(table, row))
-            .filter(row ->
-                !isInProgress.test(row) && (row < censored || rule.badness().test(table, row)))
-            .toArray();
-    return ElevatedRateFinder.find(levels, normal, rows, rule);
+    return IntStream.range(table.rowAt(from), table.size())
+        .filter(
+            row -> !isExcluded.test(row) && !isInterrupted(table, row) && !isInProgress.test(row))
+        .filter(row -> badness.test(table, row) || (row < censored && !table.isLost(row)))
+        .toArray();
   }
 
   /**

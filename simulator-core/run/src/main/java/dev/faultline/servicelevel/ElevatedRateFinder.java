@@ -81,12 +81,8 @@ final class ElevatedRateFinder {
 
   /** Returns the periods in time order. The baseline is needed only if an operation was bad. */
   static List<Dip> find(
-      ServiceLevels levels, Supplier<BaselineRate> baseline, int[] rows, Rule rule) {
+      ServiceLevels levels, Supplier<BaselineRate> baseline, int[] judged, Rule rule) {
     OperationTable table = levels.table();
-    int[] judged =
-        Arrays.stream(rows)
-            .filter(row -> !table.isLost(row) || rule.badness().test(table, row))
-            .toArray();
     int[] bad =
         IntStream.range(0, judged.length)
             .filter(i -> rule.badness().test(table, judged[i]))

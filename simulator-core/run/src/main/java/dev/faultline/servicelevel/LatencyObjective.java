@@ -1,6 +1,7 @@
 package dev.faultline.servicelevel;
 
 import dev.faultline.history.Latencies;
+import dev.faultline.values.Lazy;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -25,14 +26,13 @@ public final class LatencyObjective {
   private final long lowerBound;
   private final Supplier<OperationTable> baseline;
   private final long warmUp;
-  private long nanos;
+  private final Lazy<Long> byDefault = new Lazy<>(this::twiceNormalP99);
 
   LatencyObjective(Optional<Duration> stated, Supplier<OperationTable> baseline, long warmUp) {
     this.stated = stated;
     this.baseline = baseline;
     this.warmUp = warmUp;
-    this.nanos = stated.map(Duration::toNanos).orElse(0L);
-    this.lowerBound = stated.isPresent() ? nanos : MIN_DEFAULT;
+    this.lowerBound = stated.map(Duration::toNanos).orElse(MIN_DEFAULT);
   }
 
   /** Returns the objective that the run would have if none were stated. */
@@ -45,11 +45,12 @@ public final class LatencyObjective {
   }
 
   public long nanos() {
-    if (nanos == 0) {
-      BigDecimal twice = BigDecimal.valueOf(2 * normalP99(baseline.get()));
-      nanos = Math.max(MIN_DEFAULT, twice.round(TWO_DIGITS).longValue());
-    }
-    return nanos;
+    return isStated() ? lowerBound : byDefault.get();
+  }
+
+  private long twiceNormalP99() {
+    BigDecimal twice = BigDecimal.valueOf(2 * normalP99(baseline.get()));
+    return Math.max(MIN_DEFAULT, twice.round(TWO_DIGITS).longValue());
   }
 
   /** Leaves out the start-up, and the warm-up unless nothing succeeded after it. */
@@ -78,6 +79,11 @@ public final class LatencyObjective {
   /** Returns whether a latency is slow. A short one needs no baseline run to tell. */
   public boolean isMissedBy(long latency) {
     return latency > lowerBound && latency > nanos();
+  }
+
+  /** Returns whether a latency is too short, or too usual, to include a wait for an outage. */
+  boolean isPrompt(long latency) {
+    return latency < shortestOutage() || (latency >= MIN_DEFAULT && latency <= byDefault.get());
   }
 
   /** Returns the length of the shortest outage. */

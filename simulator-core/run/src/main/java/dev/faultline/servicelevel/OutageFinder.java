@@ -89,7 +89,13 @@ final class OutageFinder {
       // At a low rate, an ordinary gap between arrivals does not end a total outage.
       long meanGap = subject.isAll() ? faults.until() / Math.max(1, table.size()) : 0;
       for (SuccessGap whole :
-          SuccessGap.all(table, rows, objective.shortestOutage(), meanGap, faults.until())) {
+          SuccessGap.all(
+              table,
+              rows,
+              objective.shortestOutage(),
+              objective::isPrompt,
+              meanGap,
+              faults.until())) {
         SuccessGap gap =
             withoutStartUp(
                 rows, whole.withoutOverlap(table, rows, objective, faults.until()), subject);

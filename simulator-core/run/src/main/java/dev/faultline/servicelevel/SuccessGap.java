@@ -4,6 +4,7 @@ import static dev.faultline.servicelevel.OperationTable.NEVER;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * A period in which operations of a subject were scheduled and none of them succeeded. It is an
@@ -26,11 +27,17 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
    * Returns the gaps between successes that are at least this long.
    *
    * @param rows the operations of a subject, in order
+   * @param isPrompt whether a success with this latency did not wait for the end of an outage
    * @param meanGap the mean time between operations, or 0 to end a gap after {@link #MIN_IDLE}
    * @param until the end of the fault phase
    */
   static List<SuccessGap> all(
-      OperationTable table, int[] rows, long shortest, long meanGap, long until) {
+      OperationTable table,
+      int[] rows,
+      long shortest,
+      LongPredicate isPrompt,
+      long meanGap,
+      long until) {
     long[] nextSuccess = new long[rows.length + 1];
     nextSuccess[rows.length] = NEVER;
     for (int i = rows.length - 1; i >= 0; i--) {
@@ -43,7 +50,7 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
     for (int i = 0; i < rows.length; i++) {
       long previous = i == 0 ? -1 : nextSuccess[i - 1];
       if (Math.min(nextSuccess[i], until) - Math.max(0, previous) >= shortest) {
-        gaps.add(startingAt(table, rows, i, previous, nextSuccess[i], until, shortest, meanGap));
+        gaps.add(startingAt(table, rows, i, previous, nextSuccess[i], until, isPrompt, meanGap));
       }
     }
     return gaps;
@@ -56,7 +63,7 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
       long previous,
       long next,
       long until,
-      long shortest,
+      LongPredicate isPrompt,
       long meanGap) {
     long from = Math.max(previous, table.scheduled(rows[first]));
     long lastEnd = from;
@@ -64,15 +71,18 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
     int end = first;
     for (; end < rows.length && (end == first || table.scheduled(rows[end]) < next); end++) {
       int row = rows[end];
-      if (!table.isLost(row) && table.ended(row) == next && table.latency(row) < shortest) {
+      if (!table.isLost(row) && table.ended(row) == next) {
         // Within a burst, operations come more often than on average.
         long usual =
             end - first < MIN_BURST
                 ? meanGap
                 : Math.min(meanGap, (lastEnd - from) / (end - first - 1));
-        wasIdle =
-            table.scheduled(row) - lastEnd > Math.max(MIN_IDLE, Significance.CONCLUSIVE * usual);
-      } else if (!wasIdle) {
+        // If all losses ended before the previous success, nothing was missed in any idle time.
+        long longest =
+            lastEnd == previous ? 0 : Math.max(MIN_IDLE, Significance.CONCLUSIVE * usual);
+        wasIdle = table.scheduled(row) - lastEnd > longest && isPrompt.test(table.latency(row));
+      }
+      if (!wasIdle) {
         lastEnd = Math.max(lastEnd, table.ended(row));
       }
     }

@@ -1,0 +1,139 @@
+package dev.faultline.servicelevel;
+
+import dev.faultline.servicelevel.ChangePoints.Segment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Finds the bursts of bad operations in a run, by comparing it with its own best time.
+ *
+ * <p>The run is divided into segments with a constant load and a constant share of bad operations.
+ * Each is judged on its own, so a spike does not affect the verdict on a mild overload or an idle
+ * time beside it. A burst is a series of degraded segments.
+ */
+final class BurstFinder {
+  /**
+   * In a burst, this much more of the load is bad than at the best time. It includes the segments
+   * around it that are not clearly below that limit.
+   */
+  static final double MIN_EXCESS = 0.1;
+
+  /** The least number of bad operations in a burst. Each of its segments needs half as many. */
+  private static final int MIN_BAD = 20;
+
+  private final OperationSeries series;
+  private final List<Segment> segments;
+
+  /** The highest share of bad operations that the best time may truly have had. */
+  private final double usual;
+
+  /** Whether bad operations come in clusters even then, as the long waits of a busy queue do. */
+  private final boolean hasClusters;
+
+  /** The share of bad operations from which a segment is a burst. */
+  private final double limit;
+
+  /** The highest load, in operations per nanosecond, under which that share was clearly lower. */
+  private final double sustainedLoad;
+
+  /** Consecutive degraded segments, and the highest share of bad operations in one of them. */
+  private record Burst(Segment span, double peak) {
+    Burst followedBy(Burst next) {
+      return new Burst(new Segment(span.first(), next.span.end()), Math.max(peak, next.peak));
+    }
+  }
+
+  private BurstFinder(OperationSeries series) {
+    this.series = series;
+    this.segments = series.byLoadAndOutcome();
+    List<Segment> byLoad = series.byLoad();
+    // Under one load, the best segment may be luck. But the first shows queues before they fill.
+    Segment best =
+        Stream.concat(byLoad.stream(), Stream.of(segments.getFirst()))
+            .min(Comparator.comparingDouble(this::highestShare))
+            .orElseThrow();
+    this.usual = highestShare(best);
+    this.hasClusters = series.errorOfClusters(best) > series.error(best);
+    this.limit = series.share(best) + MIN_EXCESS;
+    this.sustainedLoad =
+        byLoad.stream()
+            .filter(segment -> series.length(segment) >= Dip.BRIEF && isClearlyBelowLimit(segment))
+            .mapToDouble(this::highestLoad)
+            .max()
+            .orElse(0);
+  }
+
+  /** Returns the bursts in time order. */
+  static List<Dip> find(OperationSeries series) {
+    return series.bad() < MIN_BAD ? List.of() : new BurstFinder(series).bursts();
+  }
+
+  private List<Dip> bursts() {
+    List<Burst> bursts = new ArrayList<>();
+    long normalSinceBurst = 0;
+    for (Segment segment : segments.stream().flatMap(this::splitAtRecoveries).toList()) {
+      if (isWorseThanUsual(segment) && !isClearlyBelowLimit(segment)) {
+        Segment span = series.trimmed(segment);
+        Burst burst = new Burst(span, series.share(span));
+        boolean continues = !bursts.isEmpty() && normalSinceBurst < Dip.BRIEF;
+        bursts.add(continues ? bursts.removeLast().followedBy(burst) : burst);
+        normalSinceBurst = 0;
+      } else {
+        boolean hasGood = series.bad(segment) < segment.size();
+        normalSinceBurst += hasGood ? series.length(segment) : series.idleAtEnd(segment);
+      }
+    }
+    boolean endsNormally = normalSinceBurst > 0;
+    return bursts.stream()
+        .filter(burst -> burst.peak() >= limit && series.bad(burst.span()) >= MIN_BAD)
+        .map(burst -> series.dip(burst.span(), endsNormally || !burst.equals(bursts.getLast())))
+        .toList();
+  }
+
+  /**
+   * An overloaded queue can have room for a while by chance. But under a load that the system
+   * sustains at another time, a series of good operations is a recovery, and a segment of its own.
+   */
+  private Stream<Segment> splitAtRecoveries(Segment segment) {
+    if (series.bad(segment) == 0
+        || segment.size() > sustainedLoad * (double) series.length(segment)) {
+      return Stream.of(segment);
+    }
+    double share = series.share(series.trimmed(segment));
+    List<Segment> parts = new ArrayList<>();
+    int first = segment.first();
+    for (Segment good : series.goodSeries(segment)) {
+      if (series.length(good) >= Dip.BRIEF && good.size() * share >= Significance.CONCLUSIVE) {
+        parts.addAll(List.of(new Segment(first, good.first()), good));
+        first = good.end();
+      }
+    }
+    parts.add(new Segment(first, segment.end()));
+    return parts.stream().filter(part -> part.size() > 0);
+  }
+
+  private boolean isWorseThanUsual(Segment segment) {
+    double share = series.share(segment);
+    int bad = (int) Math.round(share * segment.size());
+    return series.bad(segment) >= MIN_BAD / 2
+        && share - (hasClusters ? series.errorOfClusters(segment) : 0) > usual
+        && Significance.logLikelihoodRatio(bad, segment.size() - bad, usual)
+            >= Significance.CONCLUSIVE;
+  }
+
+  private boolean isClearlyBelowLimit(Segment segment) {
+    return series.share(segment) + series.error(segment) < limit;
+  }
+
+  /** Returns the highest true share that chance could have shown as that of a segment. */
+  private double highestShare(Segment segment) {
+    return series.share(segment) + Math.max(series.error(segment), series.errorOfClusters(segment));
+  }
+
+  private double highestLoad(Segment segment) {
+    double error = Significance.Z_SCORE * StrictMath.sqrt(segment.size());
+    return (segment.size() + error) / (double) series.length(segment);
+  }
+}
