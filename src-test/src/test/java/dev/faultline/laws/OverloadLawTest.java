@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.DoubleUnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,6 +50,10 @@ class OverloadLawTest {
     private final int capacity;
     private final int workers;
     private final int queue;
+
+    /** How many operations arrive together. All counts and tolerances grow with it. */
+    private final int batch;
+
     private final List<Step> steps = new ArrayList<>();
     private final List<Overload> overloads = new ArrayList<>();
 
@@ -53,8 +61,10 @@ class OverloadLawTest {
       this.seed = seed;
       this.random = new SplittableRandom(seed);
       this.capacity = pick(random, 10, 100, 1000);
-      this.workers = pick(random, 1, 4);
-      this.queue = pick(random, 5, 10, 30);
+      this.batch = pick(random, 1, 1, 1, 4);
+      // Workers that end a batch together leave gaps between successes, which count as outages.
+      this.workers = batch == 1 ? pick(random, 1, 4) : 1;
+      this.queue = batch * pick(random, 5, 10, 30);
       double usual = random.nextDouble(0.2, 0.45);
       add(usual, timeFor(random.nextInt(100, 400), usual));
       for (int left = random.nextInt(1, 4); left > 0; left--) {
@@ -69,7 +79,7 @@ class OverloadLawTest {
       int first = steps.size();
       for (int left = random.nextInt(1, 4); left > 0; left--) {
         double load = pick(random, 1.3, 1.5, 2.0, 4.0, 30.0);
-        add(load, timeFor(queue + random.nextInt(60, 400), load - 1));
+        add(load, timeFor(queue / batch + random.nextInt(60, 400), load - 1));
       }
       overloads.add(new Overload(steps.get(first), steps.getLast()));
     }
@@ -79,8 +89,8 @@ class OverloadLawTest {
       steps.add(new Step(from, from + Math.ceil(seconds * 1000 + 2) / 1000, load));
     }
 
-    private double timeFor(int operations, double load) {
-      return operations / (load * capacity);
+    private double timeFor(int batches, double load) {
+      return batch * batches / (load * capacity);
     }
 
     /** Describes the run if its dips are not the overloads. */
@@ -99,9 +109,9 @@ class OverloadLawTest {
     private boolean matches(Dip dip, Overload overload) {
       double late = dip.from() / 1e9 - overload.first().from();
       double early = overload.last().to() - dip.to() / 1e9;
-      double drain = timeFor(queue + workers + SLACK, 1);
+      double drain = timeFor(queue / batch + workers + SLACK, 1);
       return late >= -drain
-          && late <= timeWithoutLoss(overload.first(), 2 * (queue + workers))
+          && late <= timeWithoutLoss(overload.first(), 2 * (queue / batch + workers))
           && early >= -drain
           && early <= timeWithoutLoss(overload.last(), 0);
     }
@@ -118,8 +128,8 @@ class OverloadLawTest {
       duration: %dms
       system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { workers: %d, queue: %d } }
       network: { latency: 1ms, tcp: true }
-      workload: { clients: 4, open: unlimited, work: %dms, timeout: 20s, arrivals: { curve: [%s] } }
-      slo: { latency: 10s }
+      workload: { clients: 4, open: unlimited, work: %dms, timeout: 60s, arrivals: { %s } }
+      slo: { latency: 30s }
       """
           .formatted(
               seed,
@@ -127,7 +137,21 @@ class OverloadLawTest {
               workers,
               queue,
               1000 * workers / capacity,
-              steps.stream().map(this::points).collect(Collectors.joining(", ")));
+              batch == 1
+                  ? steps.stream()
+                      .map(this::points)
+                      .collect(Collectors.joining(", ", "curve: [", "]"))
+                  : steps.stream()
+                      .flatMap(this::batches)
+                      .collect(Collectors.joining(", ", "times: [", "]")));
+    }
+
+    private Stream<String> batches(Step step) {
+      RandomGenerator gaps = new SplittableRandom(seed + millis(step.from()));
+      DoubleUnaryOperator next = time -> time + gaps.nextExponential() * timeFor(1, step.load());
+      return DoubleStream.iterate(next.applyAsDouble(step.from()), time -> time < step.to(), next)
+          .mapToObj(time -> Math.round(time * 1e6) + "us")
+          .flatMap(time -> Collections.nCopies(batch, time).stream());
     }
 
     private String points(Step step) {

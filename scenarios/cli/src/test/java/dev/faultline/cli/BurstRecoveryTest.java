@@ -2,7 +2,10 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -270,6 +273,49 @@ class BurstRecoveryTest extends GatesFixture {
                 "system.config.queue=100",
                 recoversWithin("10s")))
         .startsWith("violation");
+  }
+
+  @Test
+  void anOverloadThatBeganInTheWarmUpIsComparedWithItsStart() {
+    String scenario = oneServer("10ms", 30, "0 40", "7.99 40", "8 300", "30 300");
+
+    assertThat(verdict(scenario, "measure.from=10s", recoversWithin("10s")))
+        .startsWith("violation");
+  }
+
+  /** The batches are ten times as large from 20 s to 40 s. */
+  @ParameterizedTest
+  @CsvSource({"1000, 30", "500, 4"})
+  void regularBatchesAreASteadyLoad(int periodMillis, int size) {
+    String times =
+        IntStream.iterate(0, time -> time < 60_000, time -> time + periodMillis)
+            .mapToObj(
+                time -> Collections.nCopies(time / 20_000 == 1 ? 10 * size : size, time + "ms"))
+            .flatMap(List::stream)
+            .collect(Collectors.joining(", "));
+    String scenario = oneServer("10ms", 60).replace("curve: [", "times: [" + times);
+    String queue = "system.config.queue=" + size;
+
+    assertThat(verdict(scenario, queue, recoversWithin("18s"))).startsWith("violation");
+    assertThat(verdict(scenario, queue, recoversWithin("21s"))).doesNotStartWith("violation");
+  }
+
+  /** There is no load from 11 s to 30 s. */
+  @ParameterizedTest
+  @CsvSource({"crash, 2s, 500, 3000", "pause, 20300ms, 20000, 21000"})
+  void anIdleTimeIsPartOfAnOutageOnlyIfTheNextOperationWaitsForTheFault(
+      String fault, String length, double least, double most) {
+    JsonNode outage =
+        result(
+                oneServer("400ms", 60, "0 20", "11 20", "11.01 0", "30 0", "30.01 20"),
+                "workload.timeout=2s",
+                "system.config.workers=50",
+                "slo.latency=1s",
+                "faults=[{ at: 10s, for: %s, %s: { target: s1 } }]".formatted(length, fault))
+            .at("/availability/outages/0");
+
+    assertThat(outage.get("toMillis").asDouble() - outage.get("fromMillis").asDouble())
+        .isBetween(least, most);
   }
 
   private static String recoversWithin(String limit) {

@@ -14,11 +14,8 @@ import java.util.stream.Stream;
  * time beside it. A burst is a series of degraded segments.
  */
 final class BurstFinder {
-  /**
-   * In a burst, this much more of the load is bad than at the best time. It includes the segments
-   * around it that are not clearly below that limit.
-   */
-  static final double MIN_EXCESS = 0.1;
+  /** At the peak of a burst, this much more of the load is bad than at the best time. */
+  static final double MIN_EXCESS_SHARE = 0.1;
 
   /** The least number of bad operations in a burst. Each of its segments needs half as many. */
   private static final int MIN_BAD = 20;
@@ -27,7 +24,7 @@ final class BurstFinder {
   private final List<Segment> segments;
 
   /** The highest share of bad operations that the best time may truly have had. */
-  private final double usual;
+  private final double highestUsualShare;
 
   /** Whether bad operations come in clusters even then, as the long waits of a busy queue do. */
   private final boolean hasClusters;
@@ -49,14 +46,16 @@ final class BurstFinder {
     this.series = series;
     this.segments = series.byLoadAndOutcome();
     List<Segment> byLoad = series.byLoad();
+    Stream<Segment> start =
+        segments.stream().limit(1).filter(first -> series.length(first) >= Dip.BRIEF);
     // Under one load, the best segment may be luck. But the first shows queues before they fill.
     Segment best =
-        Stream.concat(byLoad.stream(), Stream.of(segments.getFirst()))
+        Stream.concat(byLoad.stream(), start)
             .min(Comparator.comparingDouble(this::highestShare))
             .orElseThrow();
-    this.usual = highestShare(best);
+    this.highestUsualShare = highestShare(best);
     this.hasClusters = series.errorOfClusters(best) > series.error(best);
-    this.limit = series.share(best) + MIN_EXCESS;
+    this.limit = series.share(best) + MIN_EXCESS_SHARE;
     this.sustainedLoad =
         byLoad.stream()
             .filter(segment -> series.length(segment) >= Dip.BRIEF && isClearlyBelowLimit(segment))
@@ -67,7 +66,7 @@ final class BurstFinder {
 
   /** Returns the bursts in time order. */
   static List<Dip> find(OperationSeries series) {
-    return series.bad() < MIN_BAD ? List.of() : new BurstFinder(series).bursts();
+    return series.totalBad() < MIN_BAD ? List.of() : new BurstFinder(series).bursts();
   }
 
   private List<Dip> bursts() {
@@ -92,20 +91,16 @@ final class BurstFinder {
         .toList();
   }
 
-  /**
-   * An overloaded queue can have room for a while by chance. But under a load that the system
-   * sustains at another time, a series of good operations is a recovery, and a segment of its own.
-   */
+  /** Makes each recovery within a segment a segment of its own. */
   private Stream<Segment> splitAtRecoveries(Segment segment) {
-    if (series.bad(segment) == 0
-        || segment.size() > sustainedLoad * (double) series.length(segment)) {
+    if (series.bad(segment) == 0) {
       return Stream.of(segment);
     }
     double share = series.share(series.trimmed(segment));
     List<Segment> parts = new ArrayList<>();
     int first = segment.first();
     for (Segment good : series.goodSeries(segment)) {
-      if (series.length(good) >= Dip.BRIEF && good.size() * share >= Significance.CONCLUSIVE) {
+      if (series.length(good) >= Dip.BRIEF && isRecovery(good, segment, share)) {
         parts.addAll(List.of(new Segment(first, good.first()), good));
         first = good.end();
       }
@@ -114,12 +109,26 @@ final class BurstFinder {
     return parts.stream().filter(part -> part.size() > 0);
   }
 
+  /**
+   * An overloaded queue can have room for a while by chance. So unless the system sustains the load
+   * at another time, only a much longer series of good operations at either end is a recovery.
+   */
+  private boolean isRecovery(Segment good, Segment whole, double share) {
+    double missingBad = series.batches(good) * share;
+    if (whole.size() <= sustainedLoad * (double) series.length(whole)) {
+      return missingBad >= Significance.CONCLUSIVE;
+    }
+    return (good.first() == whole.first() || good.end() == whole.end())
+        && missingBad >= OperationSeries.DISPERSION * Significance.CONCLUSIVE;
+  }
+
   private boolean isWorseThanUsual(Segment segment) {
     double share = series.share(segment);
-    int bad = (int) Math.round(share * segment.size());
+    int all = (int) Math.ceil(series.batches(segment));
+    int bad = (int) Math.round(share * all);
     return series.bad(segment) >= MIN_BAD / 2
-        && share - (hasClusters ? series.errorOfClusters(segment) : 0) > usual
-        && Significance.logLikelihoodRatio(bad, segment.size() - bad, usual)
+        && share - (hasClusters ? series.errorOfClusters(segment) : 0) > highestUsualShare
+        && Significance.logLikelihoodRatio(bad, all - bad, highestUsualShare)
             >= Significance.CONCLUSIVE;
   }
 
@@ -133,7 +142,7 @@ final class BurstFinder {
   }
 
   private double highestLoad(Segment segment) {
-    double error = Significance.Z_SCORE * StrictMath.sqrt(segment.size());
-    return (segment.size() + error) / (double) series.length(segment);
+    double error = Significance.Z_SCORE / StrictMath.sqrt(series.batches(segment));
+    return segment.size() * (1 + error) / (double) series.length(segment);
   }
 }

@@ -71,7 +71,7 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
       successes -= levels.succeeded(Math.max(from, dip.from()), Math.min(to, dip.to()));
     }
     return losses >= MIN_BAD / 2
-        && (double) losses >= BurstFinder.MIN_EXCESS * (double) (losses + successes);
+        && (double) losses >= BurstFinder.MIN_EXCESS_SHARE * (double) (losses + successes);
   }
 
   private static long bad(ServiceLevels levels, long from, long to) {

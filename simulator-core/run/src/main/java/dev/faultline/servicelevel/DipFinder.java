@@ -111,8 +111,7 @@ final class DipFinder {
         BurstFinder.find(
             new OperationSeries(
                 table,
-                judgedRows(
-                    this::isBad, levels.measuredFrom(), isExcluded.or(inOutagesOfFaults()::get)),
+                judgedRows(this::isBad, 0, isExcluded.or(inOutagesOfFaults()::get)),
                 row -> isBad(table, row),
                 Math.min(table.censoredFrom(), levels.faults().until())));
     if (inRun.isEmpty() || baseline.get() == levels) {

@@ -81,9 +81,9 @@ public final class LatencyObjective {
     return latency > lowerBound && latency > nanos();
   }
 
-  /** Returns whether a latency is too short, or too usual, to include a wait for an outage. */
-  boolean isPrompt(long latency) {
-    return latency < shortestOutage() || (latency >= MIN_DEFAULT && latency <= byDefault.get());
+  /** Returns whether the default objective allows a latency, whatever the scenario states. */
+  boolean isUsual(long latency) {
+    return latency <= MIN_DEFAULT || latency <= byDefault.get();
   }
 
   /** Returns the length of the shortest outage. */

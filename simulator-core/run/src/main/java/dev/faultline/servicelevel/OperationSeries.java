@@ -1,6 +1,8 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.servicelevel.ChangePoints.Model;
 import dev.faultline.servicelevel.ChangePoints.Segment;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -14,23 +16,33 @@ final class OperationSeries {
    * A full queue rejects several operations in a row, so their outcomes vary about this much more
    * than independent ones.
    */
-  private static final double DISPERSION = 4;
+  static final double DISPERSION = 4;
 
-  private static final int BATCHES = 10;
+  private static final int PARTS = 10;
 
-  /** Operations can arrive together, so no arrival rate is measured over fewer nanoseconds. */
-  private static final long RESOLUTION = 1_000_000;
+  /** The operations that arrive within so many nanoseconds count as one batch. */
+  private static final long BATCH_WINDOW = 100_000_000;
+
+  /** Larger batches are evidence enough by themselves. */
+  private static final int MAX_BATCH = 16;
+
+  /** An operation joins a batch if its gap is this many times shorter than those around it. */
+  private static final int BATCH_CONTRAST = 20;
+
+  private static final int NEIGHBOURS = 32;
 
   private final OperationTable table;
   private final int[] rows;
 
-  /** The positions of the bad operations. */
-  private final int[] bad;
+  private final int[] badPositions;
 
   /** For each position, and for the end, how many earlier operations were bad. */
   private final int[] badBefore;
 
   private final long[] elapsed;
+
+  /** So many operations arrive together on average, and are the evidence of only one. */
+  private final double batchSize;
 
   /**
    * @param rows the rows that count, in time order
@@ -39,13 +51,46 @@ final class OperationSeries {
   OperationSeries(OperationTable table, int[] rows, IntPredicate isBad, long until) {
     this.table = table;
     this.rows = rows;
-    this.bad = IntStream.range(0, rows.length).filter(i -> isBad.test(rows[i])).toArray();
+    this.badPositions = IntStream.range(0, rows.length).filter(i -> isBad.test(rows[i])).toArray();
     this.badBefore = new int[rows.length + 1];
+    Arrays.stream(badPositions).forEach(position -> badBefore[position + 1] = 1);
     this.elapsed = new long[rows.length + 1];
     for (int i = 0; i < rows.length; i++) {
-      badBefore[i + 1] = badBefore[i] + (isBad.test(rows[i]) ? 1 : 0);
+      badBefore[i + 1] += badBefore[i];
       long next = rows[i] + 1 < table.size() ? table.scheduled(rows[i] + 1) : until;
       elapsed[i + 1] = elapsed[i] + Math.max(0, next - table.scheduled(rows[i]));
+    }
+    this.batchSize = estimateBatchSize();
+    spreadBatches();
+  }
+
+  private double estimateBatchSize() {
+    int all = 0;
+    int batches = 0;
+    for (int i = NEIGHBOURS; i + NEIGHBOURS < rows.length; i++) {
+      long around =
+          Math.min(elapsed[i] - elapsed[i - NEIGHBOURS], elapsed[i + NEIGHBOURS] - elapsed[i]);
+      all++;
+      batches += elapsed[i + 1] - elapsed[i] > around / NEIGHBOURS / BATCH_CONTRAST ? 1 : 0;
+    }
+    return Math.clamp((double) all / (batches + 1), 1, MAX_BATCH);
+  }
+
+  /**
+   * Spreads each batch evenly until the next, unless the load pauses in between. A log with whole
+   * seconds is then a steady load.
+   */
+  private void spreadBatches() {
+    for (int first = 0, end = 1; first < rows.length; first = end++) {
+      while (end < rows.length && elapsed[end] - elapsed[first] < BATCH_WINDOW) {
+        end++;
+      }
+      long length = elapsed[end] - elapsed[first];
+      boolean pauses = elapsed[end] - elapsed[end - 1] > Dip.BRIEF;
+      for (int i = first + 1; i < end; i++) {
+        elapsed[i] =
+            elapsed[first] + (pauses ? BATCH_WINDOW : length) * (i - first) / (end - first);
+      }
     }
   }
 
@@ -60,13 +105,13 @@ final class OperationSeries {
         (first, end) -> logLikelihoodOfArrivals(first, end) + logLikelihoodOfOutcomes(first, end));
   }
 
-  private List<Segment> segments(ChangePoints.Model model) {
+  private List<Segment> segments(Model model) {
     return ChangePoints.segments(
-        rows.length, model, StrictMath.log(rows.length / Significance.LEVEL));
+        rows.length, model, batchSize * StrictMath.log(rows.length / Significance.LEVEL));
   }
 
   private double logLikelihoodOfArrivals(int first, int end) {
-    return countTimesLog(end - first, Math.max(RESOLUTION, elapsed[end] - elapsed[first]));
+    return countTimesLog(end - first, Math.max(1, elapsed[end] - elapsed[first]));
   }
 
   private double logLikelihoodOfOutcomes(int first, int end) {
@@ -79,12 +124,17 @@ final class OperationSeries {
     return count == 0 ? 0 : count * StrictMath.log(count / (double) total);
   }
 
-  int bad() {
-    return bad.length;
+  int totalBad() {
+    return badPositions.length;
   }
 
   int bad(Segment segment) {
     return badBefore[segment.end()] - badBefore[segment.first()];
+  }
+
+  /** Returns the number of independent arrivals. */
+  double batches(Segment segment) {
+    return segment.size() / batchSize;
   }
 
   long length(Segment segment) {
@@ -99,7 +149,8 @@ final class OperationSeries {
 
   /** Returns the part from the first to the last bad operation, of a segment that has one. */
   Segment trimmed(Segment segment) {
-    return new Segment(bad[badBefore[segment.first()]], bad[badBefore[segment.end()] - 1] + 1);
+    return new Segment(
+        badPositions[badBefore[segment.first()]], badPositions[badBefore[segment.end()] - 1] + 1);
   }
 
   /** Returns the good operations before each bad one, and after the last. Some may be empty. */
@@ -109,7 +160,8 @@ final class OperationSeries {
     return IntStream.rangeClosed(first, end)
         .mapToObj(i ->
             new Segment(
-                i == first ? segment.first() : bad[i - 1] + 1, i == end ? segment.end() : bad[i]))
+                i == first ? segment.first() : badPositions[i - 1] + 1,
+                i == end ? segment.end() : badPositions[i]))
         .toList();
   }
 
@@ -127,22 +179,22 @@ final class OperationSeries {
   /** Returns how far the share can be off by chance, if outcomes are independent. */
   double error(Segment segment) {
     double share = share(segment);
-    double variance = share * (1 - share) * segment.size();
-    return Significance.Z_SCORE * StrictMath.sqrt(variance + 1) / segment.size();
+    double variance = share * (1 - share) * batches(segment);
+    return Significance.Z_SCORE * StrictMath.sqrt(variance + 1) / batches(segment);
   }
 
   /** Returns the same for outcomes that come in clusters, by the method of batch means. */
   double errorOfClusters(Segment segment) {
     double share = share(segment);
-    int batches = Math.min(BATCHES, segment.size());
+    int parts = Math.min(PARTS, segment.size());
     double squares = 0;
-    for (int i = 0; i < batches; i++) {
-      int first = segment.first() + segment.size() * i / batches;
-      int end = segment.first() + segment.size() * (i + 1) / batches;
+    for (int i = 0; i < parts; i++) {
+      int first = segment.first() + segment.size() * i / parts;
+      int end = segment.first() + segment.size() * (i + 1) / parts;
       double deviation = share(new Segment(first, end)) - share;
       squares += deviation * deviation;
     }
-    return Significance.Z_SCORE * StrictMath.sqrt(squares) / batches;
+    return Significance.Z_SCORE * StrictMath.sqrt(squares) / parts;
   }
 
   Dip dip(Segment segment, boolean hasEnded) {

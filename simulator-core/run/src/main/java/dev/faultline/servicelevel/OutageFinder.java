@@ -90,12 +90,7 @@ final class OutageFinder {
       long meanGap = subject.isAll() ? faults.until() / Math.max(1, table.size()) : 0;
       for (SuccessGap whole :
           SuccessGap.all(
-              table,
-              rows,
-              objective.shortestOutage(),
-              objective::isPrompt,
-              meanGap,
-              faults.until())) {
+              table, rows, objective.shortestOutage(), this::isPrompt, meanGap, faults.until())) {
         SuccessGap gap =
             withoutStartUp(
                 rows, whole.withoutOverlap(table, rows, objective, faults.until()), subject);
@@ -131,6 +126,13 @@ final class OutageFinder {
         noteUnresolved(partition.subject(each.subject()), rows, each.gap(), explained);
       }
     }
+  }
+
+  /** Returns whether a success cannot have waited for the end of an outage. */
+  private boolean isPrompt(int row) {
+    return table.latency(row) < objective.shortestOutage()
+        || (faults.changeAfter(table.scheduled(row)) > table.ended(row)
+            && objective.isUsual(table.latency(row)));
   }
 
   /** A part with few operations can share the outage of a busier one, as on the same server. */

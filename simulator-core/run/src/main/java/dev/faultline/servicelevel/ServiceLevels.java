@@ -485,7 +485,8 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   /** Returns the times of at least this length without a success, whatever their operations. */
   public List<Tally.Span> gapsBetweenSuccesses(long shortest) {
     int[] rows = IntStream.range(0, table().size()).toArray();
-    return SuccessGap.all(table(), rows, shortest, latency -> latency < shortest, 0, faults.until())
+    return SuccessGap.all(
+            table(), rows, shortest, row -> table().latency(row) < shortest, 0, faults.until())
         .stream()
         .filter(gap -> gap.length() >= shortest)
         .map(gap -> new Tally.Span(gap.from(), gap.to()))

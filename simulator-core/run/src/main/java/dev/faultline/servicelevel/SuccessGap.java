@@ -4,7 +4,7 @@ import static dev.faultline.servicelevel.OperationTable.NEVER;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongPredicate;
+import java.util.function.IntPredicate;
 
 /**
  * A period in which operations of a subject were scheduled and none of them succeeded. It is an
@@ -27,7 +27,7 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
    * Returns the gaps between successes that are at least this long.
    *
    * @param rows the operations of a subject, in order
-   * @param isPrompt whether a success with this latency did not wait for the end of an outage
+   * @param isPrompt whether the success in a row did not wait for the end of an outage
    * @param meanGap the mean time between operations, or 0 to end a gap after {@link #MIN_IDLE}
    * @param until the end of the fault phase
    */
@@ -35,7 +35,7 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
       OperationTable table,
       int[] rows,
       long shortest,
-      LongPredicate isPrompt,
+      IntPredicate isPrompt,
       long meanGap,
       long until) {
     long[] nextSuccess = new long[rows.length + 1];
@@ -63,7 +63,7 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
       long previous,
       long next,
       long until,
-      LongPredicate isPrompt,
+      IntPredicate isPrompt,
       long meanGap) {
     long from = Math.max(previous, table.scheduled(rows[first]));
     long lastEnd = from;
@@ -77,10 +77,10 @@ record SuccessGap(int first, int end, long previousSuccess, long from, long next
             end - first < MIN_BURST
                 ? meanGap
                 : Math.min(meanGap, (lastEnd - from) / (end - first - 1));
-        // If all losses ended before the previous success, nothing was missed in any idle time.
-        long longest =
-            lastEnd == previous ? 0 : Math.max(MIN_IDLE, Significance.CONCLUSIVE * usual);
-        wasIdle = table.scheduled(row) - lastEnd > longest && isPrompt.test(table.latency(row));
+        // Then nothing shows that service was down at all, however short the idle time is.
+        boolean lossesEndedBefore = lastEnd == previous;
+        long longest = lossesEndedBefore ? 0 : Math.max(MIN_IDLE, Significance.CONCLUSIVE * usual);
+        wasIdle = table.scheduled(row) - lastEnd > longest && isPrompt.test(row);
       }
       if (!wasIdle) {
         lastEnd = Math.max(lastEnd, table.ended(row));
