@@ -283,21 +283,35 @@ class BurstRecoveryTest extends GatesFixture {
         .startsWith("violation");
   }
 
-  /** The batches are ten times as large from 20 s to 40 s. */
   @ParameterizedTest
-  @CsvSource({"1000, 30", "500, 4"})
-  void regularBatchesAreASteadyLoad(int periodMillis, int size) {
-    String times =
-        IntStream.iterate(0, time -> time < 60_000, time -> time + periodMillis)
-            .mapToObj(
-                time -> Collections.nCopies(time / 20_000 == 1 ? 10 * size : size, time + "ms"))
-            .flatMap(List::stream)
-            .collect(Collectors.joining(", "));
-    String scenario = oneServer("10ms", 60).replace("curve: [", "times: [" + times);
+  @CsvSource({"1000, 30, 300", "500, 4, 40", "1000, 28, 45", "1000, 4, 12"})
+  void regularBatchesAreASteadyLoad(int periodMillis, int size, int sizeInOverload) {
+    String scenario = batches(periodMillis, size, sizeInOverload);
     String queue = "system.config.queue=" + size;
 
     assertThat(verdict(scenario, queue, recoversWithin("18s"))).startsWith("violation");
     assertThat(verdict(scenario, queue, recoversWithin("21s"))).doesNotStartWith("violation");
+  }
+
+  @Test
+  void batchesThatAlwaysLoseTheirSecondHalfAreAnErrorRate() {
+    assertThat(
+            verdict(
+                batches(1000, 400, 400),
+                "system.config={ workers: 10, queue: 190 }",
+                recoversWithin("5s")))
+        .doesNotStartWith("violation");
+  }
+
+  /** The batches have another size from 20 s to 40 s. */
+  private static String batches(int periodMillis, int size, int otherSize) {
+    String times =
+        IntStream.iterate(0, time -> time < 60_000, time -> time + periodMillis)
+            .mapToObj(
+                time -> Collections.nCopies(time / 20_000 == 1 ? otherSize : size, time + "ms"))
+            .flatMap(List::stream)
+            .collect(Collectors.joining(", "));
+    return oneServer("10ms", 60).replace("curve: [", "times: [" + times);
   }
 
   /** There is no load from 11 s to 30 s. */

@@ -114,7 +114,7 @@ final class BurstFinder {
    * at another time, only a much longer series of good operations at either end is a recovery.
    */
   private boolean isRecovery(Segment good, Segment whole, double share) {
-    double missingBad = series.batches(good) * share;
+    double missingBad = series.trials(good) * share;
     if (whole.size() <= sustainedLoad * (double) series.length(whole)) {
       return missingBad >= Significance.CONCLUSIVE;
     }
@@ -124,7 +124,7 @@ final class BurstFinder {
 
   private boolean isWorseThanUsual(Segment segment) {
     double share = series.share(segment);
-    int all = (int) Math.ceil(series.batches(segment));
+    int all = (int) Math.ceil(series.trials(segment));
     int bad = (int) Math.round(share * all);
     return series.bad(segment) >= MIN_BAD / 2
         && share - (hasClusters ? series.errorOfClusters(segment) : 0) > highestUsualShare
@@ -142,7 +142,7 @@ final class BurstFinder {
   }
 
   private double highestLoad(Segment segment) {
-    double error = Significance.Z_SCORE / StrictMath.sqrt(series.batches(segment));
+    double error = Significance.Z_SCORE / StrictMath.sqrt(series.trials(segment));
     return segment.size() * (1 + error) / (double) series.length(segment);
   }
 }

@@ -20,11 +20,11 @@ final class OperationSeries {
 
   private static final int PARTS = 10;
 
-  /** The operations that arrive within so many nanoseconds count as one batch. */
-  private static final long BATCH_WINDOW = 100_000_000;
+  /** The order of the operations within so many nanoseconds says nothing about the load. */
+  private static final long WINDOW = 100_000_000;
 
   /** Larger batches are evidence enough by themselves. */
-  private static final int MAX_BATCH = 16;
+  private static final int MAX_DISPERSION = 16;
 
   /** An operation joins a batch if its gap is this many times shorter than those around it. */
   private static final int BATCH_CONTRAST = 20;
@@ -41,8 +41,11 @@ final class OperationSeries {
 
   private final long[] elapsed;
 
-  /** So many operations arrive together on average, and are the evidence of only one. */
-  private final double batchSize;
+  /** The first position of each window, and the end. Segments consist of whole windows. */
+  private final int[] windows;
+
+  /** Where batches arrive at random, so many operations are the evidence of only one. */
+  private final double arrivalDispersion;
 
   /**
    * @param rows the rows that count, in time order
@@ -60,38 +63,54 @@ final class OperationSeries {
       long next = rows[i] + 1 < table.size() ? table.scheduled(rows[i] + 1) : until;
       elapsed[i + 1] = elapsed[i] + Math.max(0, next - table.scheduled(rows[i]));
     }
-    this.batchSize = estimateBatchSize();
-    spreadBatches();
-  }
-
-  private double estimateBatchSize() {
-    int all = 0;
-    int batches = 0;
-    for (int i = NEIGHBOURS; i + NEIGHBOURS < rows.length; i++) {
-      long around =
-          Math.min(elapsed[i] - elapsed[i - NEIGHBOURS], elapsed[i + NEIGHBOURS] - elapsed[i]);
-      all++;
-      batches += elapsed[i + 1] - elapsed[i] > around / NEIGHBOURS / BATCH_CONTRAST ? 1 : 0;
-    }
-    return Math.clamp((double) all / (batches + 1), 1, MAX_BATCH);
+    this.arrivalDispersion = estimateDispersion();
+    this.windows = spreadWindows();
   }
 
   /**
-   * Spreads each batch evenly until the next, unless the load pauses in between. A log with whole
-   * seconds is then a steady load.
+   * Multiplies the mean size of a batch by the local variation of the gaps between batches, which
+   * is 1 for random gaps and 0 for regular ones, whatever their length (Shinomoto et al., 2003).
    */
-  private void spreadBatches() {
+  private double estimateDispersion() {
+    int all = 0;
+    int batches = 0;
+    double variation = 0;
+    long previous = 0;
+    for (int i = NEIGHBOURS; i + NEIGHBOURS < rows.length; i++, all++) {
+      long around =
+          Math.min(elapsed[i] - elapsed[i - NEIGHBOURS], elapsed[i + NEIGHBOURS] - elapsed[i]);
+      long gap = elapsed[i + 1] - elapsed[i];
+      if (gap > around / NEIGHBOURS / BATCH_CONTRAST) {
+        double change = batches++ == 0 ? 0 : (gap - previous) / (double) (gap + previous);
+        variation += 3 * change * change;
+        previous = gap;
+      }
+    }
+    return Math.clamp(
+        all / (batches + 1.0) * Math.min(1, variation / (batches + 1)), 1, MAX_DISPERSION);
+  }
+
+  /**
+   * Spreads each window evenly until the next, so that a log with whole seconds is a steady load,
+   * and returns their starts and the end. A pause is a window of its own.
+   */
+  private int[] spreadWindows() {
+    IntStream.Builder starts = IntStream.builder();
     for (int first = 0, end = 1; first < rows.length; first = end++) {
-      while (end < rows.length && elapsed[end] - elapsed[first] < BATCH_WINDOW) {
+      while (end < rows.length && elapsed[end] - elapsed[first] < WINDOW) {
         end++;
       }
       long length = elapsed[end] - elapsed[first];
       boolean pauses = elapsed[end] - elapsed[end - 1] > Dip.BRIEF;
       for (int i = first + 1; i < end; i++) {
-        elapsed[i] =
-            elapsed[first] + (pauses ? BATCH_WINDOW : length) * (i - first) / (end - first);
+        elapsed[i] = elapsed[first] + (pauses ? WINDOW : length) * (i - first) / (end - first);
+      }
+      starts.add(first);
+      if (pauses && end - 1 > first) {
+        starts.add(end - 1);
       }
     }
+    return starts.add(rows.length).build().toArray();
   }
 
   /** Returns the segments with a constant arrival rate, as in a Poisson process. */
@@ -107,7 +126,12 @@ final class OperationSeries {
 
   private List<Segment> segments(Model model) {
     return ChangePoints.segments(
-        rows.length, model, batchSize * StrictMath.log(rows.length / Significance.LEVEL));
+            windows.length - 1,
+            (first, end) -> model.logLikelihood(windows[first], windows[end]),
+            arrivalDispersion * StrictMath.log(rows.length / Significance.LEVEL))
+        .stream()
+        .map(segment -> new Segment(windows[segment.first()], windows[segment.end()]))
+        .toList();
   }
 
   private double logLikelihoodOfArrivals(int first, int end) {
@@ -132,9 +156,9 @@ final class OperationSeries {
     return badBefore[segment.end()] - badBefore[segment.first()];
   }
 
-  /** Returns the number of independent arrivals. */
-  double batches(Segment segment) {
-    return segment.size() / batchSize;
+  /** Returns how many independent operations would be the same evidence. */
+  double trials(Segment segment) {
+    return segment.size() / arrivalDispersion;
   }
 
   long length(Segment segment) {
@@ -179,8 +203,8 @@ final class OperationSeries {
   /** Returns how far the share can be off by chance, if outcomes are independent. */
   double error(Segment segment) {
     double share = share(segment);
-    double variance = share * (1 - share) * batches(segment);
-    return Significance.Z_SCORE * StrictMath.sqrt(variance + 1) / batches(segment);
+    double variance = share * (1 - share) * trials(segment);
+    return Significance.Z_SCORE * StrictMath.sqrt(variance + 1) / trials(segment);
   }
 
   /** Returns the same for outcomes that come in clusters, by the method of batch means. */
