@@ -34,7 +34,14 @@ public final class LaunchValidator {
     config
         .roles()
         .forEach((name, role) ->
-            checkMain("roles." + name + ".main", role.launch().over(config.launch()), specs));
+            role.postgres()
+                .ifPresentOrElse(
+                    server -> checkPostgres("roles." + name + ".postgres", server),
+                    () ->
+                        checkMain(
+                            "roles." + name + ".main",
+                            role.launch().over(config.launch()),
+                            specs)));
     if (config.roles().values().stream().mapToInt(role -> role.nodes().size()).sum()
         < specs.servers().size()) {
       checkMain("main", config.launch(), specs);
@@ -96,19 +103,30 @@ public final class LaunchValidator {
               setting,
               "'" + entry + "' is neither a folder nor a jar that can be read"));
     }
-    launch
-        .copy()
-        .forEach((path, source) -> {
-          String setting = prefix + "copy." + path;
-          require(
-              Files.isRegularFile(source) && Files.isReadable(source),
-              setting,
-              "there is no readable file '" + source + "'");
-          require(
-              source.toFile().length() <= (long) MAX_COPY_MEGABYTES << 20,
-              setting,
-              "'" + source + "' is larger than " + MAX_COPY_MEGABYTES + " MB");
-        });
+    launch.copy().forEach((path, source) -> checkCopied(prefix + "copy." + path, source));
+  }
+
+  private static void checkCopied(String setting, Path source) {
+    require(
+        Files.isRegularFile(source) && Files.isReadable(source),
+        setting,
+        "there is no readable file '" + source + "'");
+    require(
+        source.toFile().length() <= (long) MAX_COPY_MEGABYTES << 20,
+        setting,
+        "'" + source + "' is larger than " + MAX_COPY_MEGABYTES + " MB");
+  }
+
+  private static void checkPostgres(String setting, PostgresConfig server) {
+    for (int i = 0; i < server.scripts().size(); i++) {
+      checkCopied(setting + ".scripts[" + i + "]", server.scripts().get(i));
+    }
+    try {
+      server.installation();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          setting + (server.binaries().isPresent() ? ".binaries: " : ": ") + e.getMessage(), e);
+    }
   }
 
   private static boolean isJar(Path file) {

@@ -1,6 +1,7 @@
 package dev.faultline.program.config;
 
 import dev.faultline.node.SimulatorFailureException;
+import dev.faultline.program.wire.PostgresSpec;
 import dev.faultline.program.wire.ProcessSpec;
 import dev.faultline.simulation.FinalChecker;
 import dev.faultline.values.NodeId;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Turns the configuration into what each node's process is started with. */
@@ -30,6 +32,7 @@ public record ProcessSpecBuilder(
 
   private ProcessSpec of(NodeId node, JvmLaunchConfig launch) {
     boolean isClient = !servers.contains(node);
+    Optional<PostgresConfig> postgres = config.postgresOf(node);
     JvmOptions options = JvmOptions.parse(config.jvmOptions());
     SortedMap<String, String> properties = options.properties();
     properties.putAll(launch.properties());
@@ -38,19 +41,22 @@ public record ProcessSpecBuilder(
         node.name(),
         servers.stream().map(NodeId::name).toList(),
         isClient,
-        entryPoint(node, launch),
+        postgres.isPresent() ? PostgresSpec.NAME : entryPoint(node, launch),
         launch.args().stream().map(templates::expand).toList(),
         classPath(launch),
         config.ownCode(),
         templates.expand(properties),
         templates.expand(launch.env()),
-        files(launch, templates),
+        postgres.isPresent()
+            ? new TreeMap<>(Map.of(PostgresSpec.LOG_POSITION_FILE, ""))
+            : files(launch, templates),
         config.unavailable(),
         options.memory(),
         config.preemption().value(),
         config.preemptionDelay().toNanos(),
         config.partialReads().value(),
-        config.writeback().toNanos());
+        config.writeback().toNanos(),
+        postgres.map(PostgresConfig::spec));
   }
 
   public StartupConfig startupOf(NodeId node) {
@@ -139,7 +145,7 @@ public record ProcessSpecBuilder(
     return files;
   }
 
-  private static String read(Path file) {
+  static String read(Path file) {
     try {
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package dev.faultline.program.config;
 
 import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.OwnPackages;
+import dev.faultline.program.wire.PostgresSpec;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.LogLineFactExtractor;
@@ -177,6 +178,9 @@ public record ProgramConfig(
   /** Returns a role's startup settings, which it inherits unless it has its own main class. */
   public StartupConfig startupOf(String name) {
     ServerRoleConfig role = Objects.requireNonNull(roles.get(name));
+    if (role.postgres().isPresent()) {
+      return role.startup().over(StartupConfig.listeningOn(PostgresSpec.PORT), name);
+    }
     return role.launch().main().isPresent() ? role.startup() : role.startup().over(startup, name);
   }
 
@@ -185,6 +189,11 @@ public record ProgramConfig(
         .filter(role -> role.getValue().nodes().contains(server))
         .map(Map.Entry::getKey)
         .findFirst();
+  }
+
+  /** Returns the real server that a node runs, if any. */
+  public Optional<PostgresConfig> postgresOf(NodeId node) {
+    return roleOf(node).map(roles::get).flatMap(ServerRoleConfig::postgres);
   }
 
   public JvmLaunchConfig launchOfClients() {
@@ -226,9 +235,13 @@ public record ProgramConfig(
 
   @Override
   public List<String> inputs() {
-    return sections().values().stream()
-        .flatMap(section ->
-            Stream.concat(section.classpath().stream(), section.copy().values().stream()))
+    return Stream.concat(
+            sections().values().stream()
+                .flatMap(section ->
+                    Stream.concat(section.classpath().stream(), section.copy().values().stream())),
+            roles.values().stream()
+                .flatMap(role -> role.postgres().stream())
+                .flatMap(server -> server.scripts().stream()))
         .map(Path::toString)
         .toList();
   }

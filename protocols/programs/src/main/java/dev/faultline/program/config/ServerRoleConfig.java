@@ -15,15 +15,25 @@ public record ServerRoleConfig(
     @Inline StartupConfig startup,
     @About(
             "The most servers of this role that may be down at once; with 0, campaigns neither stop them nor damage their disks.")
-        Optional<Integer> maxDown) {
+        Optional<Integer> maxDown,
+    @About("Runs a real PostgreSQL server instead of a Java program.")
+        Optional<PostgresConfig> postgres) {
 
   @Defaults
   public static final ServerRoleConfig DEFAULT =
       new ServerRoleConfig(
-          List.of(), JvmLaunchConfig.DEFAULT, StartupConfig.DEFAULT, Optional.empty());
+          List.of(),
+          JvmLaunchConfig.DEFAULT,
+          StartupConfig.DEFAULT,
+          Optional.empty(),
+          Optional.empty());
 
   public ServerRoleConfig {
     maxDown.ifPresent(count -> Require.atLeast(0, "maxDown", count));
+    ConfigValidator.require(
+        postgres.isEmpty() || (launch.equals(JvmLaunchConfig.DEFAULT) && startup.init().isEmpty()),
+        "postgres",
+        "a role with a real server has no main, args, init or other setting of a Java program; its SQL files go in postgres.scripts");
   }
 
   /** Returns whether campaigns must leave its processes and disks alone. */

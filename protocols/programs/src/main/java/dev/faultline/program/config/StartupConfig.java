@@ -23,6 +23,13 @@ public record StartupConfig(
   public static final StartupConfig DEFAULT =
       new StartupConfig(List.of(), List.of(), Optional.empty());
 
+  static StartupConfig listeningOn(int port) {
+    return new StartupConfig(
+        List.of(),
+        List.of(),
+        Optional.of(new ReadinessCondition(Optional.of(port), Optional.empty())));
+  }
+
   /** Returns the settings of a role, with those that it omits taken from the top level. */
   StartupConfig over(StartupConfig base, String role) {
     return new StartupConfig(

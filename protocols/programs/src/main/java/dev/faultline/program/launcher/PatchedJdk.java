@@ -2,6 +2,7 @@ package dev.faultline.program.launcher;
 
 import com.samskivert.mustache.Mustache;
 import dev.faultline.program.bridge.InstrumentationHooks;
+import dev.faultline.program.postgres.PostgresClusters;
 import dev.faultline.program.rewrite.RewrittenClassCache;
 import dev.faultline.program.runtime.EnvironmentInterceptors;
 import dev.faultline.program.worker.JdkPatcherMain;
@@ -214,6 +215,11 @@ public final class PatchedJdk {
     worker
         .environment()
         .put(RewrittenClassCache.FOLDER_VARIABLE, patches.resolve("classes").toString());
+    // A worker finds and prepares the same real servers as this JVM would.
+    worker.environment().put("PATH", System.getenv().getOrDefault("PATH", ""));
+    worker
+        .environment()
+        .put(PostgresClusters.CACHE_VARIABLE, patches.resolveSibling("servers").toString());
     return worker;
   }
 

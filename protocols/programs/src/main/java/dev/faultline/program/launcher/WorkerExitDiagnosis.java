@@ -2,6 +2,7 @@ package dev.faultline.program.launcher;
 
 import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.ProcessOutputAction;
+import dev.faultline.program.worker.RealServerException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,6 +59,9 @@ final class WorkerExitDiagnosis {
 
   /** Describes an exit for which no guest is to blame. */
   static String ofWorker(WorkerProcess.Exit exit) {
+    if (exit.status() == RealServerException.EXIT_STATUS) {
+      return exit.errors().strip();
+    }
     return exit.status() == SIGKILL_STATUS
         ? "a worker JVM was killed from outside; if memory ran out, use fewer --jobs"
         : "a worker JVM failed with status "

@@ -5,6 +5,7 @@ import dev.faultline.program.wire.ResponseBatch;
 import dev.faultline.program.wire.WorkerCommand;
 import dev.faultline.program.wire.WorkerRequest;
 import dev.faultline.program.wire.WorkerResponse;
+import dev.faultline.program.worker.RealServerException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +85,9 @@ final class StreamingProcessHost implements ProcessHost {
     if (failure != null) {
       // The command's run may end before the event that has failed.
       flush(false, Optional.empty());
-      throw new IllegalStateException("a process could not handle an event", failure);
+      throw failure instanceof RealServerException forUsers
+          ? forUsers
+          : new IllegalStateException("a process could not handle an event", failure);
     }
     flush(true, exception);
   }

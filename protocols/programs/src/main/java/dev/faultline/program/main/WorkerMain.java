@@ -5,6 +5,7 @@ import dev.faultline.program.wire.WorkerCommand;
 import dev.faultline.program.wire.WorkerRequest;
 import dev.faultline.program.wire.WorkerResponse;
 import dev.faultline.program.worker.ProcessTable;
+import dev.faultline.program.worker.RealServerException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -26,6 +27,9 @@ public final class WorkerMain {
       new WorkerMain().serve();
     } catch (IOException commandEnded) {
       Runtime.getRuntime().halt(0);
+    } catch (RealServerException e) {
+      System.err.println(e.getMessage());
+      Runtime.getRuntime().halt(RealServerException.EXIT_STATUS);
     } catch (RuntimeException | Error thrown) {
       thrown.printStackTrace();
       Runtime.getRuntime().halt(1);

@@ -1,6 +1,7 @@
 package dev.faultline.program.wire;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -12,6 +13,7 @@ import java.util.SortedMap;
  * @param unavailable the calls that throw instead of ending the run
  * @param preemption the probability that a thread is preempted at a switch point
  * @param preemptionDelayNanos the longest time for which a preempted thread does not run
+ * @param postgres the real server that runs instead of a Java program, if any
  */
 public record ProcessSpec(
     String host,
@@ -29,4 +31,5 @@ public record ProcessSpec(
     double preemption,
     long preemptionDelayNanos,
     double partialReads,
-    long writebackNanos) {}
+    long writebackNanos,
+    Optional<PostgresSpec> postgres) {}

@@ -1,6 +1,7 @@
 package dev.faultline.program.worker;
 
 import dev.faultline.program.loader.ClassPath;
+import dev.faultline.program.postgres.PostgresClusters;
 import dev.faultline.program.rewrite.Probes;
 import dev.faultline.program.wire.OwnPackages;
 import dev.faultline.program.wire.ProcessInputEvent;
@@ -15,20 +16,22 @@ import java.util.Objects;
 /** The live processes of a worker, by their ids. */
 public final class ProcessTable {
   private final HeapTrimmer heap = new HeapTrimmer();
-  private final Map<Long, ReplayableProcess> processes = new HashMap<>();
+  private final Map<Long, NodeProcess> processes = new HashMap<>();
   private final Map<Code, ClassPath> classPaths = new HashMap<>();
 
   private final Runnable heartbeat;
+  private final PostgresClusters clusters;
 
   private record Code(List<String> classPath, OwnPackages own, Probes probes) {}
 
   /**
    * Creates an empty table.
    *
-   * @param heartbeat is called between the events that one request makes a process repeat
+   * @param heartbeat is called while one request takes long without being stuck
    */
   public ProcessTable(Runnable heartbeat) {
     this.heartbeat = heartbeat;
+    this.clusters = new PostgresClusters(heartbeat);
   }
 
   /** Passes an event to its process, which {@code Start} creates and {@code Destroy} removes. */
@@ -39,8 +42,13 @@ public final class ProcessTable {
       }
       processes.put(
           request.process(),
-          new ReplayableProcess(
-              request, start, classPath(start.spec(), request.watch().isProfiling()), heartbeat));
+          start.spec().postgres().isPresent()
+              ? new RealServerProcess(clusters, request, start)
+              : new ReplayableProcess(
+                  request,
+                  start,
+                  classPath(start.spec(), request.watch().isProfiling()),
+                  heartbeat));
     }
     if (request.input() instanceof ProcessInputEvent.Destroy) {
       return destroy(List.of(request.process()));
@@ -60,8 +68,14 @@ public final class ProcessTable {
 
   /** Destroys the processes that a run has left. */
   public WorkerResponse endRun(long run) {
-    return destroy(
-        processes.keySet().stream().filter(id -> WorkerRequest.runOf(id) == run).sorted().toList());
+    WorkerResponse response =
+        destroy(
+            processes.keySet().stream()
+                .filter(id -> WorkerRequest.runOf(id) == run)
+                .sorted()
+                .toList());
+    clusters.endRun(run);
+    return response;
   }
 
   private WorkerResponse destroy(List<Long> ids) {

@@ -16,7 +16,7 @@ import java.util.List;
  * of a name that the process generates. The process is then run again from its start, unnoticed by
  * its node, because its requests decide all that it does.
  */
-final class ReplayableProcess {
+final class ReplayableProcess implements NodeProcess {
 
   /** A process whose requests exceed this moves to a new loader, where it needs no history. */
   private static final long MAX_HISTORY_BYTES = 64 << 20;
@@ -43,7 +43,8 @@ final class ReplayableProcess {
     this.process = new GuestProcess(start, input, classPath);
   }
 
-  WorkerResponse handle(WorkerRequest request) {
+  @Override
+  public WorkerResponse handle(WorkerRequest request) {
     if (!process.loader().mayConflict()) {
       history.clear();
       return process.handle(request);
@@ -95,8 +96,8 @@ final class ReplayableProcess {
         };
   }
 
-  /** Releases the process; returns false if some of its threads remain. */
-  boolean destroy() {
+  @Override
+  public boolean destroy() {
     return process.destroy() && !hasLeaked;
   }
 }

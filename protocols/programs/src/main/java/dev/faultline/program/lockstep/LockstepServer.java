@@ -1,0 +1,256 @@
+package dev.faultline.program.lockstep;
+
+import dev.faultline.program.kernel.ProcessTimers;
+import dev.faultline.program.wire.WorkerResponse;
+import dev.faultline.simulation.HangTimer;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The processes of a native server: a parent and the children that it forks. One runs at a time,
+ * until it would block. Of those that can go on, the seed picks the next.
+ */
+public final class LockstepServer implements Closeable {
+  private static final int MAX_TURNS_PER_EVENT = 1_000_000;
+  private static final int SECONDS_TO_EXIT = 5;
+
+  private final Process root;
+  private final ServerSocketChannel listener;
+  private final ProcessTimers clock;
+  private final SplittableRandom random;
+  private final Runnable heartbeat;
+
+  /** By virtual process id, so the parent is the first. */
+  private final NavigableMap<Integer, Member> members = new TreeMap<>();
+
+  private final List<Member> ready = new ArrayList<>();
+  private final List<LogWrite> writes = new ArrayList<>();
+  private final Member parent;
+
+  /** A process, which waits unless it has its turn. */
+  public static final class Member {
+    private final int pid;
+    private final long realPid;
+    private final ControlChannel channel;
+    private Report.Kind state = Report.Kind.WAITS;
+    private long deadline = WorkerResponse.NEVER;
+    private long turns;
+    private int signal;
+    private int error;
+
+    private Member(int pid, long realPid, ControlChannel channel) {
+      this.pid = pid;
+      this.realPid = realPid;
+      this.channel = channel;
+    }
+
+    public long turns() {
+      return turns;
+    }
+  }
+
+  /**
+   * Starts a server, whose first turn is the next.
+   *
+   * @param command preloads the {@link LockstepLibrary}
+   * @param socket the path of the control socket, in a private folder
+   */
+  public LockstepServer(
+      ProcessBuilder command,
+      Path socket,
+      ProcessTimers clock,
+      SplittableRandom random,
+      Runnable heartbeat)
+      throws IOException {
+    this.clock = clock;
+    this.random = random;
+    this.heartbeat = heartbeat;
+    Files.deleteIfExists(socket);
+    this.listener =
+        ServerSocketChannel.open(StandardProtocolFamily.UNIX)
+            .bind(UnixDomainSocketAddress.of(socket), 1024);
+    ServerUser.give(socket);
+    listener.configureBlocking(false);
+    command.environment().put("LOCKSTEP_SOCKET", socket.toString());
+    command.environment().put("LOCKSTEP_SEED", Long.toUnsignedString(random.nextLong()));
+    this.root = command.start();
+    this.parent = admit();
+    wake(parent);
+  }
+
+  /** Waits until a new process has connected, and has ended its set-up. */
+  private Member admit() throws IOException {
+    TurnWatchdog watchdog = new TurnWatchdog(root.pid(), heartbeat);
+    try (Selector selector = Selector.open()) {
+      listener.register(selector, SelectionKey.OP_ACCEPT);
+      while (selector.select(HangTimer.POLL_INTERVAL.toMillis()) == 0) {
+        if (!root.isAlive()) {
+          throw new IOException(
+              "it exited with status " + root.exitValue() + " before its first turn");
+        }
+        watchdog.poll();
+      }
+    }
+    ControlChannel channel = new ControlChannel(Objects.requireNonNull(listener.accept()));
+    long ids = channel.read(watchdog).orElseThrow().value();
+    channel.read(watchdog).orElseThrow();
+    Member member = new Member((int) (ids >>> Integer.SIZE), (int) ids, channel);
+    members.put(member.pid, member);
+    return member;
+  }
+
+  /** Lets a process go on, because something has happened that it may wait for. */
+  public void wake(Member member) {
+    if (member.state != Report.Kind.WRITES_LOG
+        && members.containsKey(member.pid)
+        && !ready.contains(member)) {
+      ready.add(member);
+    }
+  }
+
+  /** Gives the parent a turn to accept a connection, and returns those that may serve it. */
+  public List<Member> accept() throws IOException {
+    int last = members.lastKey();
+    turn(parent, 0);
+    List<Member> forked = List.copyOf(members.tailMap(last, false).values());
+    return forked.isEmpty() ? List.of(parent) : forked;
+  }
+
+  public void signal(int signal) {
+    parent.signal = signal;
+    wake(parent);
+  }
+
+  /** Gives turns until all processes wait. */
+  public void run() throws IOException {
+    members.values().stream()
+        .filter(member -> member.deadline <= clock.nanoTime())
+        .forEach(this::wake);
+    for (int turns = 0; !ready.isEmpty() && isRunning(); turns++) {
+      if (turns == MAX_TURNS_PER_EVENT) {
+        throw new IOException(
+            "its processes keep waking each other, and simulated time cannot pass");
+      }
+      turn(ready.get(random.nextInt(ready.size())), 0);
+    }
+  }
+
+  private void turn(Member member, int exited) throws IOException {
+    ready.remove(member);
+    member.turns++;
+    member.channel.send(
+        new Grant(clock.nanoTime(), clock.epochNanos(), member.signal, exited, member.error));
+    member.signal = 0;
+    member.error = 0;
+    int forks = follow(member, new TurnWatchdog(member.realPid, heartbeat));
+    int last = members.isEmpty() ? 0 : members.lastKey();
+    // Children connect in any order, which must not decide that of their turns.
+    for (int i = 0; i < forks; i++) {
+      admit();
+    }
+    members.tailMap(last, false).values().forEach(this::wake);
+    if (!members.containsKey(member.pid) && isRunning()) {
+      turn(parent, member.pid);
+    }
+  }
+
+  /** Reads the reports of a turn, and returns how many children the process has forked. */
+  private int follow(Member member, TurnWatchdog watchdog) throws IOException {
+    int forks = 0;
+    while (true) {
+      Optional<Report> next = member.channel.read(watchdog);
+      if (next.isEmpty()) {
+        members.remove(member.pid);
+        member.channel.close();
+        return forks;
+      }
+      Report report = next.get();
+      switch (report.kind()) {
+        case STARTED -> throw new IllegalStateException("a process has started twice");
+        case FORKED -> forks++;
+        case SIGNALLED ->
+            Optional.ofNullable(members.get((int) report.value())).ifPresent(this::wake);
+        case POSTED ->
+            members.values().stream()
+                .filter(other ->
+                    !other.equals(member) && other.state == Report.Kind.WAITS_FOR_SEMAPHORE)
+                .forEach(this::wake);
+        case WAITS, WAITS_FOR_SEMAPHORE -> {
+          member.state = report.kind();
+          member.deadline = report.value();
+          return forks;
+        }
+        case WRITES_LOG -> {
+          member.state = report.kind();
+          member.deadline = WorkerResponse.NEVER;
+          writes.add(member.channel.readLogWrite(member.pid, (int) report.value(), watchdog));
+          return forks;
+        }
+      }
+    }
+  }
+
+  /** Returns the writes that have begun since the last call. Each needs a {@link #complete}. */
+  public List<LogWrite> takeWrites() {
+    List<LogWrite> taken = List.copyOf(writes);
+    writes.clear();
+    return taken;
+  }
+
+  /** Ends the wait for a write, with an {@code errno} or 0. */
+  public void complete(LogWrite write, int error) {
+    Member writer = Objects.requireNonNull(members.get(write.process()));
+    writer.state = Report.Kind.WAITS;
+    writer.error = error;
+    wake(writer);
+  }
+
+  /** Returns the monotonic time of the next timeout of any process. */
+  public long nextDeadline() {
+    return members.values().stream()
+        .mapToLong(member -> member.deadline)
+        .min()
+        .orElse(WorkerResponse.NEVER);
+  }
+
+  public boolean isRunning() {
+    return members.containsKey(parent.pid);
+  }
+
+  /** Ends all processes without another turn, as a crash does. */
+  @Override
+  public void close() throws IOException {
+    listener.close();
+    for (Member member : members.values()) {
+      member.channel.close();
+    }
+    members.clear();
+    try {
+      root.waitFor(SECONDS_TO_EXIT, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    // Linux then kills whatever is left.
+    root.getOutputStream().close();
+  }
+
+  /** Returns the parent's exit status, after {@link #close}. */
+  public int exitStatus() {
+    return root.onExit().join().exitValue();
+  }
+}

@@ -1,0 +1,48 @@
+package dev.faultline.program.lockstep;
+
+import dev.faultline.simulation.HangTimer;
+import java.io.File;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Finds and runs the programs that prepare a server, in real time. */
+public final class Programs {
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  private Programs() {}
+
+  /** Ignores relative entries, because a worker has another working directory. */
+  public static Optional<Path> onPath(String name) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+        .map(folder -> Path.of(folder, name))
+        .filter(file -> file.isAbsolute() && Files.isRegularFile(file) && Files.isExecutable(file))
+        .findFirst();
+  }
+
+  /** Runs a command to its end, and throws with its output if it fails. */
+  public static void run(ProcessBuilder command, Path log, Runnable heartbeat) throws IOException {
+    Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    try {
+      for (long polls = LIMIT.dividedBy(HangTimer.POLL_INTERVAL);
+          polls > 0 && !process.waitFor(HangTimer.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+          polls--) {
+        heartbeat.run();
+      }
+      if (process.destroyForcibly().waitFor() != 0) {
+        String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+        throw new IOException(command.command().getFirst() + " failed: " + output.strip());
+      }
+    } catch (InterruptedException e) {
+      process.destroyForcibly();
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package dev.faultline.program.lockstep;
+
+import dev.faultline.simulation.HangTimer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Limits the time that a real process may take for one step, and keeps its worker alive so long.
+ */
+public final class TurnWatchdog {
+  public static final Duration LIMIT = Duration.ofSeconds(30);
+
+  private final long pid;
+  private final Runnable heartbeat;
+  private final HangTimer timer = new HangTimer();
+
+  public TurnWatchdog(long pid, Runnable heartbeat) {
+    this.pid = pid;
+    this.heartbeat = heartbeat;
+  }
+
+  /** Must be called after each {@link HangTimer#POLL_INTERVAL} of waiting. */
+  public void poll() throws IOException {
+    heartbeat.run();
+    Duration cpu =
+        ProcessHandle.of(pid)
+            .flatMap(process -> process.info().totalCpuDuration())
+            .orElse(Duration.ZERO);
+    if (timer.poll(cpu.toNanos(), this::isAsleep).compareTo(LIMIT) >= 0) {
+      throw new IOException(
+          "one of its processes has not finished its turn within "
+              + LIMIT.toSeconds()
+              + " s; simulated time stands still while a statement runs, so no timeout ends an endless one");
+    }
+  }
+
+  private boolean isAsleep() {
+    try {
+      String state =
+          Files.readString(Path.of("/proc/" + pid + "/stat"), StandardCharsets.ISO_8859_1);
+      return !state.contains(") R ") && !state.contains(") D ");
+    } catch (IOException hasExited) {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package dev.faultline.program.postgres;
+
+import dev.faultline.program.kernel.FileDescriptorTarget;
+import dev.faultline.program.lockstep.LockstepServer;
+import dev.faultline.program.lockstep.LockstepServer.Member;
+import dev.faultline.program.net.TcpListener;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Moves the bytes of one connection between its simulated socket and the server's real one. */
+final class ClientRelay {
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  /** After this much output at once, the backend may be waiting for room in its socket. */
+  private static final int MAY_HAVE_BLOCKED = 1 << 14;
+
+  private final TcpListener.Stream client;
+  private final LockstepServer server;
+  private final SocketChannel socket;
+  private final List<Member> backends;
+  private final ByteBuffer toServer = ByteBuffer.allocate(BUFFER_BYTES).flip();
+  private final ByteBuffer toClient = ByteBuffer.allocate(BUFFER_BYTES).flip();
+  private boolean hasClientEnded;
+
+  /** The backends' turns when their output was last read to its end. There is none without one. */
+  private long turnsWhenDrained = -1;
+
+  ClientRelay(TcpListener.Stream client, LockstepServer server, Path serverSocket)
+      throws IOException {
+    this.client = client;
+    this.server = server;
+    this.socket = SocketChannel.open(UnixDomainSocketAddress.of(serverSocket));
+    socket.configureBlocking(false);
+    this.backends = server.accept();
+  }
+
+  /** Moves what it can without waiting, and returns whether the server has more to do. */
+  boolean pump() throws IOException {
+    boolean wakes;
+    try {
+      wakes = pumpOutput();
+      wakes |= isOpen() && pumpInput();
+    } catch (IOException clientHasReset) {
+      close();
+      wakes = true;
+    }
+    if (wakes) {
+      backends.forEach(server::wake);
+    }
+    return wakes;
+  }
+
+  private boolean pumpInput() throws IOException {
+    boolean hasMoved = false;
+    while (!hasClientEnded) {
+      if (!toServer.hasRemaining()) {
+        int count = client.read(toServer.clear());
+        toServer.flip();
+        if (count == FileDescriptorTarget.EOF) {
+          hasClientEnded = true;
+          socket.shutdownOutput();
+          return true;
+        }
+      }
+      if (!toServer.hasRemaining() || socket.write(toServer) == 0) {
+        break;
+      }
+      hasMoved = true;
+    }
+    return hasMoved;
+  }
+
+  private boolean pumpOutput() throws IOException {
+    long turns = backends.stream().mapToLong(Member::turns).sum();
+    int moved = 0;
+    while (toClient.hasRemaining() ? client.write(toClient) > 0 : turns != turnsWhenDrained) {
+      if (!toClient.hasRemaining()) {
+        int count = receive();
+        if (count < 0) {
+          close();
+          return false;
+        }
+        moved += count;
+        turnsWhenDrained = count == 0 ? turns : -1;
+      }
+    }
+    return moved >= MAY_HAVE_BLOCKED;
+  }
+
+  private int receive() {
+    try {
+      return socket.read(toClient.clear());
+    } catch (IOException endedWithUnreadInput) {
+      return -1;
+    } finally {
+      toClient.flip();
+    }
+  }
+
+  boolean isOpen() {
+    return socket.isOpen();
+  }
+
+  void close() throws IOException {
+    client.close();
+    socket.close();
+  }
+}

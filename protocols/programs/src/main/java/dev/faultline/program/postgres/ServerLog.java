@@ -1,0 +1,35 @@
+package dev.faultline.program.postgres;
+
+import java.io.Closeable;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** Follows what a server writes to standard error. It writes whole lines, and only in its turns. */
+final class ServerLog implements Closeable {
+  private final InputStream input;
+  private final String folder;
+
+  ServerLog(ClusterFolder cluster) throws IOException {
+    this.input = new FileInputStream(cluster.log().toFile());
+    this.folder = cluster.data().toString();
+  }
+
+  /** Returns the new lines, without the name of the private folder, which differs between runs. */
+  List<String> takeLines() throws IOException {
+    int available = input.available();
+    return available == 0
+        ? List.of()
+        : new String(input.readNBytes(available), StandardCharsets.UTF_8)
+            .replace(folder, "/data")
+            .lines()
+            .toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    input.close();
+  }
+}

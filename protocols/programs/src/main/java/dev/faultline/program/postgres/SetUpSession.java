@@ -1,0 +1,144 @@
+package dev.faultline.program.postgres;
+
+import dev.faultline.program.kernel.FileDescriptorTarget;
+import dev.faultline.program.net.TcpListener;
+import dev.faultline.program.wire.PostgresSpec;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** A client that runs one text of SQL in a new cluster, as a single simple query, and leaves. */
+final class SetUpSession implements TcpListener.Stream {
+  private static final int PROTOCOL_VERSION = 3 << 16;
+  private static final int HEADER_BYTES = 1 + Integer.BYTES;
+
+  /** pg_dump writes these commands of psql, which mean nothing to the server. */
+  private static final Pattern PSQL_GUARD = Pattern.compile("(?m)^\\\\(un)?restrict .*$");
+
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  private final String name;
+  private final String sql;
+  private final ByteBuffer request;
+  private final ByteArrayOutputStream response = new ByteArrayOutputStream();
+  private boolean isClosed;
+
+  private SetUpSession(String name, String user, String database, String sql) {
+    this.name = name;
+    this.sql = sql;
+    byte[] login = utf8("user\0" + user + "\0database\0" + database + "\0\0");
+    byte[] query = utf8(sql + "\0");
+    this.request =
+        ByteBuffer.allocate(2 * Integer.BYTES + login.length + 2 * HEADER_BYTES + query.length);
+    request.putInt(2 * Integer.BYTES + login.length).putInt(PROTOCOL_VERSION).put(login);
+    request.put((byte) 'Q').putInt(Integer.BYTES + query.length).put(query);
+    request.put((byte) 'X').putInt(Integer.BYTES).flip();
+  }
+
+  /** Returns the sessions that create the user and the database, and then run each script. */
+  static List<SetUpSession> of(PostgresSpec spec) {
+    String superuser = ClusterFolders.SUPERUSER;
+    String user = quoted(spec.user());
+    String database = quoted(spec.database());
+    String sql =
+        (spec.user().equals(superuser) ? "" : "create role " + user + " superuser login;")
+            + (spec.database().equals("postgres")
+                ? ""
+                : "alter database "
+                    + ClusterFolders.SPARE_DATABASE
+                    + " rename to "
+                    + database
+                    + ";")
+            + "alter database "
+            + database
+            + " owner to "
+            + user;
+    List<SetUpSession> sessions = new ArrayList<>();
+    sessions.add(
+        new SetUpSession("the creation of the user and the database", superuser, "postgres", sql));
+    for (PostgresSpec.Script script : spec.scripts()) {
+      String text =
+          new String(script.bytes().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+      String plain =
+          PSQL_GUARD
+              .matcher(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text)
+              .replaceAll("");
+      sessions.add(new SetUpSession(script.name(), spec.user(), spec.database(), plain));
+    }
+    return sessions;
+  }
+
+  private static String quoted(String identifier) {
+    return '"' + identifier.replace("\"", "\"\"") + '"';
+  }
+
+  private static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public int read(ByteBuffer target) {
+    int count = Math.min(request.remaining(), target.remaining());
+    target.put(request.slice().limit(count));
+    request.position(request.position() + count);
+    return count > 0 ? count : FileDescriptorTarget.WOULD_BLOCK;
+  }
+
+  @Override
+  public int write(ByteBuffer source) {
+    byte[] bytes = new byte[source.remaining()];
+    source.get(bytes);
+    response.writeBytes(bytes);
+    return bytes.length;
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+  }
+
+  boolean hasEnded() {
+    return isClosed;
+  }
+
+  /** Returns the server's first error with its place, such as {@code a.sql:3: syntax error}. */
+  Optional<String> error() {
+    ByteBuffer messages = ByteBuffer.wrap(response.toByteArray());
+    while (messages.remaining() >= HEADER_BYTES) {
+      byte type = messages.get();
+      byte[] body = new byte[messages.getInt() - Integer.BYTES];
+      messages.get(body);
+      if (type == 'G') {
+        return Optional.of(
+            name + ": COPY FROM stdin needs psql; use INSERT, as pg_dump --inserts does");
+      }
+      if (type == 'E') {
+        return Optional.of(describe(new String(body, StandardCharsets.UTF_8)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private String describe(String errorResponse) {
+    Map<Character, String> fields = new HashMap<>();
+    Pattern.compile("\0")
+        .splitAsStream(errorResponse)
+        .forEach(field -> fields.put(field.charAt(0), field.substring(1)));
+    String line =
+        Optional.ofNullable(fields.get('P'))
+            .map(position ->
+                sql.codePoints()
+                    .limit(Long.parseLong(position))
+                    .filter(each -> each == '\n')
+                    .count())
+            .map(breaks -> ":" + (breaks + 1))
+            .orElse("");
+    return name + line + ": " + fields.get('M');
+  }
+}

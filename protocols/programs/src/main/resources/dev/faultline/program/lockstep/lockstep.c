@@ -1,0 +1,316 @@
+/*
+ * Preloaded into an unmodified server, this library makes its processes take turns in virtual time.
+ * A process runs only after a grant from the driver, until it would block. LockstepProcess.java is
+ * the other side.
+ */
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <grp.h>
+#include <semaphore.h>
+#include <signal.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/epoll.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/shm.h>
+#include <sys/socket.h>
+#include <sys/time.h>
+#include <sys/un.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+/* Declares `real`, the function that this one replaces. Without a driver, it only calls that. */
+#define REPLACES(function, ...)                  \
+  static __typeof__(function) *real;             \
+  if (!real) real = dlsym(RTLD_NEXT, #function); \
+  if (control < 0) return real(__VA_ARGS__)
+
+#define NEVER INT64_MAX
+#define SECOND 1000000000LL
+#define FIRST_PID 100
+#define MAX_PID (1 << 22)
+#define WAL_NAME_LENGTH 24
+
+enum report { STARTED, FORKED, SIGNALLED, POSTED, WAITS, WAITS_FOR_SEMAPHORE, WRITES_LOG };
+
+static struct {
+  int64_t monotonic, wall; /* in nanoseconds */
+  int64_t signal;          /* to raise, or 0 */
+  int64_t exited;          /* a child that has exited, or 0 */
+  int64_t error;           /* of a write to the log, or 0 */
+} grant;
+
+static struct sockaddr_un driver = {.sun_family = AF_UNIX};
+static int control = -1;
+static int64_t alarm_at = NEVER;
+static uint64_t random_state;
+
+/* Process ids reach clients, so the server sees virtual ones. All its processes share the table. */
+static struct { pid_t last, real[MAX_PID]; } *pids;
+static pid_t self;
+
+static void fail(const char *what) {
+  perror(what);
+  _exit(1);
+}
+
+static void send_all(const void *bytes, size_t size) {
+  for (ssize_t sent; size > 0; bytes = (const char *)bytes + sent, size -= sent)
+    if ((sent = TEMP_FAILURE_RETRY(send(control, bytes, size, MSG_NOSIGNAL))) < 0) _exit(1);
+}
+
+static void report(enum report kind, int64_t value) {
+  send_all((int64_t[]){kind, value}, 2 * sizeof(int64_t));
+}
+
+/* Signals wait for the next turn. */
+static sigset_t end_turn(void) {
+  sigset_t all, mask;
+  sigfillset(&all);
+  sigprocmask(SIG_BLOCK, &all, &mask);
+  return mask;
+}
+
+/* Returns whether a signal handler has run. */
+static int await_turn(const sigset_t *mask) {
+  if (recv(control, &grant, sizeof grant, MSG_WAITALL) != sizeof grant) {
+    while (wait(NULL) > 0) continue;
+    _exit(1);
+  }
+  if (grant.exited) waitid(P_PID, pids->real[grant.exited], &(siginfo_t){0}, WEXITED | WNOWAIT);
+  if (grant.signal) raise(grant.signal);
+  if (grant.monotonic >= alarm_at) {
+    alarm_at = NEVER;
+    raise(SIGALRM);
+  }
+  sigset_t pending;
+  sigpending(&pending);
+  int interrupted = 0;
+  for (int signal = 1; signal < SIGRTMIN; signal++)
+    interrupted |= sigismember(&pending, signal) == 1 && !sigismember(mask, signal);
+  sigprocmask(SIG_SETMASK, mask, NULL);
+  return interrupted;
+}
+
+/* Ends the turn. Returns -1 with EINTR if the next one begins with a signal, and otherwise 0. */
+static int block(enum report kind, int64_t deadline) {
+  sigset_t mask = end_turn();
+  report(kind, deadline < alarm_at ? deadline : alarm_at);
+  if (!await_turn(&mask)) return 0;
+  errno = EINTR;
+  return -1;
+}
+
+static void join(pid_t real_pid) {
+  /* Only the driver can write to standard input. When it dies, Linux kills even a busy process. */
+  static int input = -1;
+  if (input >= 0) close(input);
+  input = open("/proc/self/fd/0", O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+  if (fcntl(input, F_SETOWN, real_pid) || fcntl(input, F_SETSIG, SIGKILL) ||
+      fcntl(input, F_SETFL, O_ASYNC))
+    fail("cannot watch standard input");
+  control = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (connect(control, (struct sockaddr *)&driver, sizeof driver)) fail("cannot reach the driver");
+  report(STARTED, (int64_t)self << 32 | real_pid);
+  block(WAITS, NEVER);
+}
+
+static pid_t real_self(void) {
+  return ((pid_t(*)(void))dlsym(RTLD_NEXT, "getpid"))();
+}
+
+__attribute__((constructor)) static void start(void) {
+  const char *user = getenv("LOCKSTEP_USER"), *path = getenv("LOCKSTEP_SOCKET");
+  /* A program that the server starts runs in real time. */
+  unsetenv("LD_PRELOAD");
+  int id = user ? atoi(user) : 0;
+  if (user && (fchown(0, id, id) || setgroups(0, NULL) || setgid(id) || setuid(id)))
+    fail("cannot give up the privileges of root");
+  if (!path) return;
+  strncpy(driver.sun_path, path, sizeof driver.sun_path - 1);
+  random_state = strtoull(getenv("LOCKSTEP_SEED"), NULL, 10);
+  pids = mmap(NULL, sizeof *pids, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  self = pids->last = FIRST_PID;
+  pids->real[self] = real_self();
+  join(real_self());
+}
+
+/* Randomness: SplitMix64 */
+
+static uint64_t next_random(void) {
+  uint64_t bits = random_state += 0x9e3779b97f4a7c15;
+  bits = (bits ^ bits >> 30) * 0xbf58476d1ce4e5b9;
+  bits = (bits ^ bits >> 27) * 0x94d049bb133111eb;
+  return bits ^ bits >> 31;
+}
+
+ssize_t getrandom(void *bytes, size_t size, unsigned flags) {
+  REPLACES(getrandom, bytes, size, flags);
+  for (size_t i = 0; i < size; i++) ((unsigned char *)bytes)[i] = next_random();
+  return size;
+}
+
+int RAND_bytes(unsigned char *bytes, int size) {
+  return getrandom(bytes, size, 0) == size;
+}
+
+/* Processes */
+
+pid_t getpid(void) {
+  REPLACES(getpid);
+  return self;
+}
+
+pid_t fork(void) {
+  REPLACES(fork);
+  if (pids->last + 1 == MAX_PID) return errno = EAGAIN, -1;
+  pid_t child = ++pids->last;
+  uint64_t seed = next_random();
+  pid_t real_child = real();
+  if (real_child < 0) return -1;
+  if (real_child > 0) {
+    pids->real[child] = real_child;
+    report(FORKED, child);
+    return child;
+  }
+  self = child, random_state = seed, alarm_at = NEVER;
+  close(control);
+  join(real_self());
+  return 0;
+}
+
+/* The server only ever waits for any child. */
+pid_t waitpid(pid_t pid, int *status, int options) {
+  REPLACES(waitpid, pid, status, options);
+  pid_t ended = real(pid, status, options);
+  for (pid_t each = pids->last; ended > 0 && each > FIRST_PID; each--)
+    if (pids->real[each] == ended) return pids->real[each] = 0, each;
+  return ended;
+}
+
+/* Each process is its own group, so a negative id names the same one. */
+int kill(pid_t pid, int signal) {
+  REPLACES(kill, pid, signal);
+  pid = abs(pid);
+  if (pid >= MAX_PID || !pids->real[pid]) return errno = ESRCH, -1;
+  if (pid != self && signal) report(SIGNALLED, pid);
+  return real(pids->real[pid], signal);
+}
+
+/* Linux then removes the segment with its last process, however that ends. */
+void *shmat(int id, const void *address, int flags) {
+  REPLACES(shmat, id, address, flags);
+  void *segment = real(id, address, flags);
+  struct shmid_ds info;
+  if (!shmctl(id, IPC_STAT, &info) && info.shm_cpid == real_self()) shmctl(id, IPC_RMID, NULL);
+  return segment;
+}
+
+/* Waits */
+
+int epoll_wait(int epoll, struct epoll_event *events, int most, int millis) {
+  REPLACES(epoll_wait, epoll, events, most, millis);
+  int64_t deadline = millis < 0 ? NEVER : grant.monotonic + millis * (SECOND / 1000);
+  for (;;) {
+    int ready = real(epoll, events, most, 0);
+    if (ready || grant.monotonic >= deadline) return ready;
+    if (block(WAITS, deadline)) return -1;
+  }
+}
+
+int select(int count, fd_set *read, fd_set *write, fd_set *except, struct timeval *timeout) {
+  REPLACES(select, count, read, write, except, timeout);
+  int64_t deadline =
+      timeout ? grant.monotonic + timeout->tv_sec * SECOND + timeout->tv_usec * 1000 : NEVER;
+  fd_set wanted = read ? *read : (fd_set){0};
+  for (;;) {
+    if (read) *read = wanted;
+    int ready = real(count, read, write, except, &(struct timeval){0});
+    if (ready || grant.monotonic >= deadline) return ready;
+    if (block(WAITS, deadline)) return -1;
+  }
+}
+
+int nanosleep(const struct timespec *time, struct timespec *left) {
+  REPLACES(nanosleep, time, left);
+  int64_t deadline = grant.monotonic + time->tv_sec * SECOND + time->tv_nsec;
+  if (left) *left = (struct timespec){0};
+  while (grant.monotonic < deadline)
+    if (block(WAITS, deadline)) return -1;
+  return 0;
+}
+
+int sem_wait(sem_t *semaphore) {
+  REPLACES(sem_wait, semaphore);
+  while (sem_trywait(semaphore))
+    if (block(WAITS_FOR_SEMAPHORE, NEVER)) return -1;
+  return 0;
+}
+
+int sem_post(sem_t *semaphore) {
+  REPLACES(sem_post, semaphore);
+  report(POSTED, 0);
+  return real(semaphore);
+}
+
+/* The driver writes to the write-ahead log itself, once the simulated disk has the bytes. */
+ssize_t pwrite(int file, const void *bytes, size_t size, off_t offset) {
+  REPLACES(pwrite, file, bytes, size, offset);
+  char link[32], path[4096];
+  snprintf(link, sizeof link, "/proc/self/fd/%d", file);
+  ssize_t length = readlink(link, path, sizeof path);
+  const char *name = path + length - WAL_NAME_LENGTH;
+  if (length < WAL_NAME_LENGTH + 8 || memcmp(name - 8, "/pg_wal/", 8))
+    return real(file, bytes, size, offset);
+  sigset_t mask = end_turn();
+  report(WRITES_LOG, size);
+  send_all(&(int64_t){offset}, sizeof(int64_t));
+  send_all(name, WAL_NAME_LENGTH);
+  send_all(bytes, size);
+  await_turn(&mask);
+  return grant.error ? (errno = grant.error, -1) : (ssize_t)size;
+}
+
+ssize_t pwrite64(int file, const void *bytes, size_t size, off64_t offset)
+    __attribute__((alias("pwrite")));
+
+/* Time, which stands still during a turn */
+
+int clock_gettime(clockid_t clock, struct timespec *time) {
+  REPLACES(clock_gettime, clock, time);
+  int is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE;
+  int64_t now = is_wall ? grant.wall : grant.monotonic;
+  *time = (struct timespec){now / SECOND, now % SECOND};
+  return 0;
+}
+
+int gettimeofday(struct timeval *time, void *zone) {
+  REPLACES(gettimeofday, time, zone);
+  *time = (struct timeval){grant.wall / SECOND, grant.wall % SECOND / 1000};
+  return 0;
+}
+
+time_t time(time_t *result) {
+  REPLACES(time, result);
+  if (result) *result = grant.wall / SECOND;
+  return grant.wall / SECOND;
+}
+
+int setitimer(__itimer_which_t which, const struct itimerval *timer, struct itimerval *old) {
+  REPLACES(setitimer, which, timer, old);
+  int64_t delay = timer->it_value.tv_sec * SECOND + timer->it_value.tv_usec * 1000;
+  alarm_at = delay ? grant.monotonic + delay : NEVER;
+  return 0;
+}
+
+int getrusage(__rusage_who_t who, struct rusage *usage) {
+  REPLACES(getrusage, who, usage);
+  *usage = (struct rusage){0};
+  return 0;
+}
