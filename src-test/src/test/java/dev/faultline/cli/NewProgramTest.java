@@ -101,6 +101,23 @@ class NewProgramTest {
   }
 
   @Test
+  void aFailureShowsItsRequestsAndHasTheLogs() throws IOException {
+    assertThat(run("explain", BUG).output())
+        .containsPattern("c\\d to n1, about \\S+ P\\w+ /k\\d+ -> 200 OK");
+    assertThat(run("trace", BUG, "--from=1s", "--to=2s").output())
+        .containsPattern("c\\d sends Data\\[connection \\d+: GET /k\\d+] to n1")
+        .containsPattern("c\\d handles Data\\[connection \\d+: HTTP GET -> 200 OK] from n1")
+        .doesNotContain("HTTP/1.1");
+
+    String[] campaign = {BUG, "--seeds=4", "--jobs=1", "--no-shrink", "--out", path("failing")};
+    assertThat(run("fuzz", campaign).exit()).isOne();
+    try (Stream<Path> files = Files.walk(folder.resolve("failing"))) {
+      Path failure = files.filter(file -> file.endsWith("found.yaml")).findFirst().orElseThrow();
+      assertThat(failure.resolveSibling("logs/n1.log")).content().contains("listening on port");
+    }
+  }
+
+  @Test
   void aRunAndAWhatIfReplayWriteLogs() throws IOException {
     Done run = run("run", "--out", path("run"));
     assertThat(run.exit()).as(run.output()).isZero();

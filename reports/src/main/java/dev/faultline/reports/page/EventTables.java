@@ -12,6 +12,7 @@ import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
 import dev.faultline.service.CustomOperation;
+import dev.faultline.trace.DecodedSegment;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry.Lost;
 import java.util.Arrays;
@@ -42,7 +43,8 @@ record EventTables(Recording recording, NodeIndex nodes, StringTable names) {
             micros(step.time()),
             nodes.of(step.node()),
             KINDS.indexOf(step.kind()),
-            names.indexOf(step.type()),
+            names.indexOf(
+                step.content() instanceof DecodedSegment decoded ? decoded.inWords() : step.type()),
             step.cause() == 0 ? 0 : step.event() - step.cause(),
             step.message());
       }

@@ -2,6 +2,8 @@ package dev.faultline.reports.story;
 
 import dev.faultline.network.Envelope;
 import dev.faultline.network.NamedMessage;
+import dev.faultline.trace.ByteStreamSegment;
+import dev.faultline.trace.DecodedSegment;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.TraceEntry.Lost;
 import dev.faultline.values.Durations;
@@ -117,6 +119,13 @@ public final class ContentFormatter {
 
   /** Formats a message; one that is no record is shown only by its type. */
   public String message(String type, @Nullable Object content) {
+    if (content instanceof DecodedSegment decoded) {
+      return decoded.inWords();
+    }
+    if (content instanceof ByteStreamSegment segment && !segment.payload().isEmpty()) {
+      // Its own text masks secrets, and its components do not.
+      return segment.toString();
+    }
     return content != null && Envelope.open(content) instanceof Record record ? of(record) : type;
   }
 

@@ -39,7 +39,7 @@ public class ExplanationBuilder {
         PluginLoader.providers(RunExplainerPlugin.class).stream()
             .flatMap(family -> family.explain(account).stream())
             .findFirst()
-            .orElseGet(() -> general(account));
+            .orElseGet(() -> extended(account, general(account)));
     String diagnosis = account.result().diagnosis();
     if (diagnosis.isEmpty()) {
       return story;
@@ -49,6 +49,14 @@ public class ExplanationBuilder {
             .collect(Collectors.joining("\n"));
     return new Story(
         story.opening(), story.headline(), story.reason(), stack, story.steps(), story.picture());
+  }
+
+  private static Story extended(Account account, Story general) {
+    Story story = general;
+    for (RunExplainerPlugin family : PluginLoader.providers(RunExplainerPlugin.class)) {
+      story = family.extend(account, story);
+    }
+    return story;
   }
 
   private static Story general(Account account) {

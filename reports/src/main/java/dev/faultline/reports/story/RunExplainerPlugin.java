@@ -14,6 +14,11 @@ public interface RunExplainerPlugin {
     return Optional.empty();
   }
 
+  /** Returns an explanation that no provider has replaced, with further steps if there are any. */
+  default Story extend(Account account, Story story) {
+    return story;
+  }
+
   /** Returns the lines of logs to show with an explanation, or empty for the last of each log. */
   default Optional<List<NodeLogExcerpt>> logs(Account account, Story story) {
     return Optional.empty();

@@ -7,6 +7,8 @@ import dev.faultline.values.NodeNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * An explanation of a run: a few sentences and a diagram of the same events.
@@ -46,6 +48,30 @@ public record Story(
         stack,
         steps.stream().map(step -> step.named(names)).toList(),
         picture);
+  }
+
+  /** Returns a copy with further steps, and with the events and nodes that draw them. */
+  public Story with(List<Step> further, Picture drawing) {
+    SortedSet<Long> events = new TreeSet<>(picture.events());
+    events.addAll(drawing.events());
+    return new Story(
+        opening,
+        headline,
+        reason,
+        stack,
+        Stream.concat(further.stream(), steps.stream())
+            .sorted(Comparator.comparingLong(Step::time))
+            .toList(),
+        new Picture(
+            events,
+            Stream.concat(picture.nodes().stream(), drawing.nodes().stream()).distinct().toList(),
+            picture.subject(),
+            picture.values(),
+            picture.marks(),
+            picture.contradiction(),
+            picture.operations(),
+            picture.gaps(),
+            picture.faults()));
   }
 
   /** Returns the steps that are needed, and the best of the others up to a total. */

@@ -3,6 +3,7 @@ package dev.faultline.campaign;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.DecodingTape;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationStartListener;
@@ -42,7 +43,7 @@ public final class HungRunRecorder {
     }
     try {
       new SimulationFactory(scenario, protocols, SimulationStartListener.NONE)
-          .start(Options.DEFAULT.taping(recording))
+          .start(Options.DEFAULT.taping(DecodingTape.around(recording, scenario, protocols)))
           .runUntilEvent(hang.event());
     } catch (Reached reached) {
       // The event is recorded, and its handler has not started.

@@ -276,7 +276,7 @@ public final class Execution {
     boolean continues = keepGoing && !request.stopsAtViolation();
     Options options = request.options().keepGoing(continues);
     Optional<WitnessAdapter> watcher = request.witness().map(WitnessAdapter::new);
-    Simulation simulation = setup.start(watcher.map(options::tracing).orElse(options));
+    Simulation simulation = setup.start(decoding(watcher.map(options::tracing).orElse(options)));
     watcher.ifPresent(each -> each.simulation = simulation);
     // The fault phase advances in steps of virtual time; pausing does not change a run.
     List<Checkpoint> checkpoints = new ArrayList<>();
@@ -314,6 +314,13 @@ public final class Execution {
     CompletedRun run =
         completed(result, prepared, checkpoints, continues, System.nanoTime() - began);
     return Optional.of(new PreparedResult(run, prepared));
+  }
+
+  private Options decoding(Options options) {
+    return options
+        .tape()
+        .map(tape -> options.taping(DecodingTape.around(tape, scenario, protocols)))
+        .orElse(options);
   }
 
   /** Describes a result that was obtained elsewhere, as in a campaign. */

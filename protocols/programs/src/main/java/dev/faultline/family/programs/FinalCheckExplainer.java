@@ -24,10 +24,15 @@ record FinalCheckExplainer(Account account, Violation violation) {
 
   Story story() {
     ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
-    ProgramOperationDescriber sentences =
-        new ProgramOperationDescriber(account, builder, violation.time());
     List<Operation> named = violation.operations();
+    ProgramOperationDescriber sentences =
+        new ProgramOperationDescriber(account, builder, violation.time(), named.size());
     named.forEach(operation -> sentences.describe(operation, Priority.SUBJECT));
+    long from = named.isEmpty() ? 0 : named.getFirst().invoked();
+    sentences.exchanges().describeProblems(from);
+    if (named.isEmpty()) {
+      sentences.exchanges().describeFrequent(from);
+    }
     builder.add(
         violation.time(),
         violation.event(),
@@ -38,7 +43,6 @@ record FinalCheckExplainer(Account account, Violation violation) {
     account.recording().step(violation.event()).ifPresent(last -> events.add(last.event()));
     SortedSet<NodeId> nodes = account.servers();
     named.forEach(operation -> nodes.add(operation.client()));
-    long from = named.isEmpty() ? 0 : named.getFirst().invoked();
     RelevantFaultSelector relevant =
         new RelevantFaultSelector(account, nodes, from, 0, violation.time());
     relevant.describe(builder);

@@ -1,5 +1,7 @@
 package dev.faultline.family.programs;
 
+import dev.faultline.family.programs.traffic.TrafficSegment;
+import dev.faultline.program.wire.TrafficSecrets;
 import dev.faultline.program.wire.UdpPacket;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.reports.story.NodeEventDescriber;
@@ -15,6 +17,11 @@ final class ProgramEventDescriber {
   private ProgramEventDescriber() {}
 
   static String of(Step step) {
+    if (step.content() instanceof TrafficSegment segment) {
+      return segment.payload().isEmpty()
+          ? "receives " + segment.inWords() + " from " + step.peer() + ", with " + segment.brief()
+          : "receives \"" + segment.brief() + "\" from " + step.peer();
+    }
     if (step.content() instanceof ByteStreamSegment segment) {
       String kind =
           segment instanceof UdpPacket.Datagram && !segment.payload().isEmpty()
@@ -41,6 +48,9 @@ final class ProgramEventDescriber {
     if (!READABLE.matcher(start).matches()) {
       return NumberFormats.count(payload.length(), "byte");
     }
-    return '"' + start + (start.length() < payload.stripTrailing().length() ? "…" : "") + '"';
+    return '"'
+        + TrafficSecrets.maskBytes(start)
+        + (start.length() < payload.stripTrailing().length() ? "…" : "")
+        + '"';
   }
 }

@@ -22,23 +22,39 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Describes the operations of a program's clients. A byte stream shows no requests, replies or
- * quorums, so the sentences say only which servers received the text of a written value. They never
- * say that a server did not, because the value may be encoded or split between segments.
+ * Describes the operations of a program's clients, with the statements and requests that mention a
+ * written value. For other protocols, the sentences say only which servers received its text. They
+ * never say that a server did not, because the value may be encoded or split between segments.
  */
 final class ProgramOperationDescriber {
+  /** The operations of an explanation share this many sentences about their exchanges. */
+  private static final int MAX_EXCHANGES = 14;
+
   private final Account account;
   private final Recording recording;
   private final ExplanationSentenceSelector builder;
   private final long until;
   private final SortedSet<Long> events = new TreeSet<>();
+  private final ExchangeDescriber exchanges;
+  private final int exchangesPerOperation;
 
-  /** Creates the describer, which ignores what follows {@code until} (virtual nanoseconds). */
-  ProgramOperationDescriber(Account account, ExplanationSentenceSelector builder, long until) {
+  /**
+   * Creates the describer, which ignores what follows {@code until} (virtual nanoseconds).
+   *
+   * @param operations how many operations it will describe
+   */
+  ProgramOperationDescriber(
+      Account account, ExplanationSentenceSelector builder, long until, int operations) {
     this.account = account;
     this.recording = account.recording();
     this.builder = builder;
     this.until = until;
+    this.exchanges = new ExchangeDescriber(recording, builder, events, until);
+    this.exchangesPerOperation = Math.max(1, MAX_EXCHANGES / Math.max(1, operations));
+  }
+
+  ExchangeDescriber exchanges() {
+    return exchanges;
   }
 
   /** Returns the events to draw for the operations that were described. */
@@ -86,16 +102,22 @@ final class ProgramOperationDescriber {
       return;
     }
     Pattern value = Pattern.compile(Pattern.quote(values.first()) + "(?![0-9])");
+    Set<Step> described =
+        exchanges.describeMentions(
+            values.first(), value, operation.invoked(), exchangesPerOperation);
     Set<NodeId> unreached = new HashSet<>(account.system());
     for (Step step : stepsSince(operation.invoked()).toList()) {
       if (unreached.contains(step.node())
           && step.content() instanceof ByteStreamSegment segment
           && value.matcher(segment.payload()).find()) {
         unreached.remove(step.node());
+        boolean unsynced = crashesBeforeSync(step);
+        if (described.contains(step) && !unsynced) {
+          continue;
+        }
         events.add(step.cause());
         events.add(step.event());
         String words = "received data containing " + values.first() + " from " + step.peer();
-        boolean unsynced = crashesBeforeSync(step);
         builder.add(
             step.time(),
             step.event(),

@@ -14,6 +14,7 @@ import dev.faultline.reports.story.Story;
 import dev.faultline.reports.story.Story.Picture;
 import dev.faultline.trace.TraceEntry.Reported;
 import dev.faultline.values.NodeId;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -39,10 +40,30 @@ public final class ProgramRunExplainer implements RunExplainerPlugin {
         : Optional.empty();
   }
 
+  /** Adds to an outage the statements and requests that went wrong in it, or were repeated. */
+  @Override
+  public Story extend(Account account, Story story) {
+    if (story.opening() != Story.Opening.OUTAGE || !account.hasOpaqueTraffic()) {
+      return story;
+    }
+    List<Story.Gap> gaps = story.picture().gaps();
+    long from = gaps.stream().mapToLong(Story.Gap::from).min().orElse(0);
+    long until = gaps.stream().mapToLong(Story.Gap::to).max().orElse(account.result().end());
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
+    SortedSet<Long> events = new TreeSet<>();
+    ExchangeDescriber exchanges =
+        new ExchangeDescriber(account.recording(), builder, events, until);
+    exchanges.describeProblems(from);
+    exchanges.describeFrequent(from);
+    events.removeIf(event -> account.recording().step(event).isEmpty());
+    int room = Math.max(0, Story.MAX_TOTAL_STEPS - story.steps().size());
+    return story.with(builder.steps(room), Picture.of(account, events, List.of()));
+  }
+
   private static Story explainConflict(Account account, HistoryAnomalyExplainer conflict) {
     ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
     ProgramOperationDescriber sentences =
-        new ProgramOperationDescriber(account, builder, conflict.to());
+        new ProgramOperationDescriber(account, builder, conflict.to(), conflict.included().size());
     for (Operation operation : conflict.included()) {
       sentences.describe(
           operation, conflict.isCulprit(operation) ? Priority.CULPRIT : Priority.SUBJECT);

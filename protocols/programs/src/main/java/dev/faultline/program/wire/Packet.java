@@ -10,8 +10,9 @@ public sealed interface Packet extends ByteStreamSegment permits TcpSegment, Udp
 
   Packet refusal();
 
-  /** Returns the printable start of a payload, for traces. */
+  /** Returns the printable start of a payload without its secrets, for traces. */
   static String preview(String payload) {
-    return payload.substring(0, Math.min(60, payload.length())).replaceAll("[^ -~]", ".");
+    String start = payload.substring(0, Math.min(60, payload.length()));
+    return TrafficSecrets.maskBytes(start).replaceAll("[^ -~]", ".");
   }
 }

@@ -93,6 +93,18 @@ class TraceTest {
   }
 
   @Test
+  void aStoredPreviewOfBytesEqualsItsDecodedSegment() throws IOException {
+    Trace trace = new Trace();
+    trace.accept(handled(1, "Data[socket=7, bytes=9, text=Q...\"]"));
+    trace.accept(handled(2, "Data[socket=7, bytes=1, text=a]"));
+    TraceComparison comparison = new TraceComparison(written(trace));
+    comparison.accept(handled(1, "Data[connection 1: COMMIT]"));
+    comparison.accept(handled(2, "Data[socket=7, bytes=1, text=b]"));
+
+    assertThat(comparison.difference().orElseThrow().event()).isEqualTo(2);
+  }
+
+  @Test
   void theFirstDifferenceIsKept() throws IOException {
     Trace trace = new Trace();
     trace.accept(handled(1, "a"));

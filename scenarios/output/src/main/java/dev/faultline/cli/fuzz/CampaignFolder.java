@@ -3,8 +3,10 @@ package dev.faultline.cli.fuzz;
 import dev.faultline.campaign.fuzz.FailureFiles;
 import dev.faultline.campaign.swarm.CodeCoverage;
 import dev.faultline.cli.record.FolderLock;
+import dev.faultline.cli.record.NodeLogFileWriter;
 import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.record.RunFolder;
+import dev.faultline.recording.NodeLog;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -92,6 +94,13 @@ public final class CampaignFolder implements AutoCloseable {
                 fresh.resolve(file.getKey()), file.getValue().getBytes(StandardCharsets.UTF_8));
           }
         });
+  }
+
+  /** Adds the nodes' logs to the folder of a finding, if that was written. */
+  public void writeLogs(String finding, List<NodeLog> logs) throws IOException {
+    if (isFinding(of(finding))) {
+      NodeLogFileWriter.addTo(of(finding), logs, output);
+    }
   }
 
   public void write(CodeCoverage code) throws IOException {

@@ -24,8 +24,20 @@ public final class NodeLogFileWriter {
 
   /** Writes logs into the folder of a run; without logs, nothing is created. */
   public static void write(Path run, List<NodeLog> logs) throws IOException {
+    if (!logs.isEmpty()) {
+      fill(Files.createDirectories(run.resolve(FOLDER)), logs);
+    }
+  }
+
+  /** Like {@link #write}, for a folder of results that is already in its place. */
+  public static void addTo(Path results, List<NodeLog> logs, OutputFiles files) throws IOException {
+    if (!logs.isEmpty()) {
+      files.writeSubfolder(results.resolve(FOLDER), fresh -> fill(fresh, logs));
+    }
+  }
+
+  private static void fill(Path folder, List<NodeLog> logs) throws IOException {
     for (NodeLog log : logs) {
-      Path folder = Files.createDirectories(run.resolve(FOLDER));
       Path file = folder.resolve(log.node() + ".log");
       // Unlike Files.newBufferedWriter, this replaces half of a surrogate pair instead of failing.
       try (Writer out =

@@ -210,15 +210,32 @@ public final class OutputFiles {
         this::dissolve);
   }
 
+  /** Like {@link #writeFolder}, for a folder that becomes a part of the results around it. */
+  void writeSubfolder(Path folder, Contents contents) throws IOException {
+    FolderChecksums around = FolderChecksums.of(FilePaths.parent(folder));
+    writeFolder(folder, contents);
+    around.add(folder);
+    around.save();
+  }
+
   /** Deletes a folder of results if all of it may be deleted, and returns whether it did. */
   public boolean deleteIfUnedited(Path folder) throws IOException {
+    if (!isAllUnedited(folder)) {
+      return false;
+    }
+    AtomicDirectoryWriter.delete(folder);
+    return true;
+  }
+
+  private boolean isAllUnedited(Path folder) throws IOException {
     FolderChecksums checksums = FolderChecksums.of(folder);
     for (Path entry : FilePaths.entries(folder)) {
-      if (isInput(entry) || !checksums.isUnedited(entry)) {
+      boolean isSubfolder =
+          checksums.lists(entry) && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS);
+      if (isInput(entry) || !(isSubfolder ? isAllUnedited(entry) : checksums.isUnedited(entry))) {
         return false;
       }
     }
-    AtomicDirectoryWriter.delete(folder);
     return true;
   }
 

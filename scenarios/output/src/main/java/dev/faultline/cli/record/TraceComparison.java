@@ -16,6 +16,13 @@ public final class TraceComparison implements Consumer<TraceEntry> {
   /** Matches the message number in a trace line. Traces from early builds of Faultline lack it. */
   private static final Pattern NUMBER = Pattern.compile(",\"message\":[0-9]+");
 
+  /** Matches the content of a message, which earlier versions did not decode. */
+  private static final Pattern CONTENT =
+      Pattern.compile(",\"content\":\"(?:[^\"\\\\]++|\\\\.)*+\"");
+
+  /** Matches the preview of a segment's bytes. */
+  private static final Pattern PREVIEW = Pattern.compile(", bytes=[0-9]+, text=");
+
   private final List<String> recorded;
   private final long first;
   private int next;
@@ -51,9 +58,17 @@ public final class TraceComparison implements Consumer<TraceEntry> {
     String now = Trace.line(entry);
     String before = next < recorded.size() ? recorded.get(next) : "nothing: the run was over";
     next++;
-    if (!before.equals(now) && !before.equals(NUMBER.matcher(now).replaceFirst(""))) {
+    if (!before.equals(now)
+        && !before.equals(NUMBER.matcher(now).replaceFirst(""))
+        && !isDecodingOf(before, now)) {
       difference = new Difference(TraceStepFormatter.event(entry), entry.time(), before, now);
     }
+  }
+
+  private static boolean isDecodingOf(String before, String now) {
+    return PREVIEW.matcher(before).find()
+        && !PREVIEW.matcher(now).find()
+        && CONTENT.matcher(before).replaceFirst("").equals(CONTENT.matcher(now).replaceFirst(""));
   }
 
   /** The first difference within the recorded steps. */

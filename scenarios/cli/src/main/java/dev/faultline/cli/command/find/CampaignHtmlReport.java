@@ -3,6 +3,7 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.campaign.fuzz.FuzzFailure;
+import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.record.ReportPageDataAssembler;
 import dev.faultline.cli.terminal.FailureSummary;
 import dev.faultline.execution.CompletedRun;
@@ -31,6 +32,7 @@ final class CampaignHtmlReport {
   private final String version;
   private final CancellableTasks reruns;
   private final FuzzLikelihood likelihood;
+  private final CampaignFolder folder;
   private final int shown;
   private final List<PackedRun> runs = new ArrayList<>();
   private final List<String> diverged = new ArrayList<>();
@@ -44,7 +46,9 @@ final class CampaignHtmlReport {
       String version,
       int failures,
       CancellableTasks reruns,
-      FuzzLikelihood likelihood) {
+      FuzzLikelihood likelihood,
+      CampaignFolder folder) {
+    this.folder = folder;
     this.likelihood = likelihood;
     this.shown = Math.min(failures, MAX_FAILURES);
     this.version = version;
@@ -52,7 +56,7 @@ final class CampaignHtmlReport {
     this.reruns = reruns;
   }
 
-  /** Reruns a failure to record it, and adds it with the command that replays it. */
+  /** Reruns a failure to record it, writes its logs, and adds it with its replay command. */
   void add(String name, FuzzFailure failure, String replay) throws IOException {
     if (runs.size() < MAX_FAILURES) {
       Optional<RunRecording> rerun = record(failure.scenario());
@@ -67,6 +71,7 @@ final class CampaignHtmlReport {
       }
       if (OutOfMemoryReserve.isNeededAfter(failure.result())
           || isSame(failure.result(), run.result())) {
+        folder.writeLogs(name, recorded.recording().logs());
         PageRun page = ReportPageDataAssembler.of(recorded, version, replay);
         summaries.put(name, FailureSummary.of(page.account(), run.names()));
         String label = name + mark(failure);

@@ -290,7 +290,8 @@ final class FuzzReporter extends TerminalFuzzListener {
             reported.size(),
             new CancellableTasks(
                 this::skipsReruns, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE),
-            likelihood);
+            likelihood,
+            folder);
     try {
       for (Reported each : reported) {
         page.add(each.finding().name(), each.failure(), each.finding().replay());

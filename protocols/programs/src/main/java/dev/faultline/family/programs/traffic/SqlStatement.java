@@ -1,0 +1,97 @@
+package dev.faultline.family.programs.traffic;
+
+import dev.faultline.program.wire.TrafficSecrets;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The text of a statement on one line, without comments and of limited length.
+ *
+ * @param name its command and first table: {@code "UPDATE orders"}
+ * @param template has a zero character, which SQL cannot contain, around each placeholder
+ * @param isSecret whether it names a password. All its strings are then masked, because only a full
+ *     parser could tell which of them is the password
+ */
+record SqlStatement(String name, String template, boolean isSecret) {
+  static final String MASKED = "'" + TrafficSecrets.MASK + "'";
+
+  /** Each alternative also ends with the text, so that no unclosed quote is scanned twice. */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          String.join(
+              "|",
+              "(?:\\s++|--[^\\n]*+|/\\*(?:[^*]++|\\*(?!/))*+(?:\\*/)?)++",
+              "\"[^\"]*+\"?",
+              "(?<!\\w)[eE]'(?:[^'\\\\]++|\\\\.|'')*+'?",
+              "'(?:[^']++|'')*+'?",
+              "(?<!\\w)\\$\\d{1,5}+",
+              "(?<!\\w)(\\$\\w{0,63}+\\$).*?(?:\\1|\\z)"),
+          Pattern.DOTALL);
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\x00\\$(\\d{1,5})\\x00");
+  private static final Pattern COMMAND = Pattern.compile("[A-Za-z]{1,20}");
+
+  private static final Pattern TABLE =
+      Pattern.compile(
+          "(?i)(?:^update|\\b(?:into|from|table(?: if(?: not)? exists)?)) ([\\w.\"]{1,63})");
+
+  private static final Pattern TO_SAVEPOINT = Pattern.compile("(?i)\\brollback (?:\\w+ )?to\\b");
+
+  static final SqlStatement UNKNOWN = of("EXECUTE of an unknown statement");
+
+  static SqlStatement of(String sql) {
+    boolean isSecret = TrafficSecrets.areNamedIn(sql);
+    String whole =
+        TOKEN
+            .matcher(sql)
+            .replaceAll(token -> Matcher.quoteReplacement(shown(token, isSecret)))
+            .strip();
+    String template = ShownText.shortened(whole, ShownText.MAX_TEXT);
+    Matcher command = COMMAND.matcher(template);
+    Matcher table = TABLE.matcher(template);
+    String name =
+        (command.find() ? command.group().toUpperCase(Locale.ROOT) : "an empty statement")
+            + (table.find() ? " " + table.group(1) : "");
+    return new SqlStatement(name, template, isSecret);
+  }
+
+  private static String shown(MatchResult token, boolean isSecret) {
+    String text = token.group();
+    return switch (text.charAt(0)) {
+      case '"' -> text;
+      case '$' ->
+          token.group(1) == null
+              ? "\0" + text + "\0"
+              : isSecret ? MASKED : text.replaceAll("\\s++", " ");
+      case '\'', 'e', 'E' -> isSecret ? MASKED : text;
+      default -> " ";
+    };
+  }
+
+  /** Returns the text with these literals in place of {@code $1}, {@code $2} and so on. */
+  String with(List<String> literals) {
+    if (template.isEmpty()) {
+      return name;
+    }
+    return PLACEHOLDER
+        .matcher(template)
+        .replaceAll(found -> {
+          int number = Integer.parseInt(found.group(1));
+          boolean isBound = number >= 1 && number <= literals.size();
+          return Matcher.quoteReplacement(isBound ? literals.get(number - 1) : "$" + number);
+        })
+        .replace("\0", "");
+  }
+
+  /** Returns whether it only prepares other statements. */
+  boolean isRoutine() {
+    return template.isEmpty() || List.of("BEGIN", "START", "SET", "SHOW").contains(name);
+  }
+
+  boolean rollsBackToSavepoint() {
+    return TO_SAVEPOINT.matcher(template).find();
+  }
+}

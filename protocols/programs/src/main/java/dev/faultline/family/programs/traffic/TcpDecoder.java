@@ -1,0 +1,56 @@
+package dev.faultline.family.programs.traffic;
+
+import dev.faultline.execution.TrafficDecoderPlugin;
+import dev.faultline.program.wire.TcpSegment;
+import dev.faultline.trace.DecodedSegment;
+import dev.faultline.values.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Assigns the segments of a run to their connections, which it numbers from 1. */
+final class TcpDecoder implements TrafficDecoderPlugin.Decoder {
+  private final UnaryOperator<String> redaction;
+  private final Map<Key, Connection> connections = new HashMap<>();
+  private int opened;
+
+  /** The socket is that of the server. */
+  private record Key(NodeId client, NodeId server, int socket) {}
+
+  TcpDecoder(UnaryOperator<String> redaction) {
+    this.redaction = redaction;
+  }
+
+  @Override
+  public Optional<DecodedSegment> sent(long time, NodeId from, NodeId to, Object message) {
+    if (!(message instanceof TcpSegment segment)) {
+      return Optional.empty();
+    }
+    Key key = new Key(from.machine(), to.machine(), segment.socket());
+    if (segment instanceof TcpSegment.Syn) {
+      connections.put(key, new Connection(new Transcript(++opened, from, to, redaction)));
+      return Optional.empty();
+    }
+    boolean isFromClient = connections.containsKey(key);
+    if (!isFromClient) {
+      key = new Key(to.machine(), from.machine(), ~segment.socket());
+    }
+    Connection connection = connections.get(key);
+    if (connection == null) {
+      return Optional.empty();
+    }
+    Optional<DecodedSegment> decoded = connection.decode(time, isFromClient, segment);
+    if (connection.isFinished()) {
+      connections.remove(key);
+    }
+    return decoded;
+  }
+
+  @Override
+  public void arrived(long time, DecodedSegment segment) {
+    if (segment instanceof TrafficSegment traffic && traffic.isFromClient()) {
+      traffic.exchanges().forEach(exchange -> exchange.arrived(time));
+    }
+  }
+}

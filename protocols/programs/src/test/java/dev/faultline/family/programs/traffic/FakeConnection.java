@@ -1,0 +1,65 @@
+package dev.faultline.family.programs.traffic;
+
+import dev.faultline.program.wire.TcpSegment;
+import dev.faultline.trace.DecodedSegment;
+import dev.faultline.values.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Passes the segments of one connection to a decoder, and returns what a trace would show. */
+final class FakeConnection {
+  private static final NodeId CLIENT = NodeId.of("n1");
+  private static final NodeId SERVER = NodeId.of("n2");
+  private static final int SOCKET = 7;
+
+  private final TcpDecoder decoder = new TcpDecoder(text -> text.replace("stated", "hidden"));
+  private final List<Exchange> exchanges = new ArrayList<>();
+  private long now;
+  private long latency;
+
+  FakeConnection() {
+    decoder.sent(0, CLIENT, SERVER, new TcpSegment.Syn(SOCKET, 40_000, 1234, 65_536));
+  }
+
+  void passMillis(long millis) {
+    now += TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  void setLatencyMillis(long millis) {
+    latency = TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  String client(String... bytes) {
+    return send(CLIENT, SERVER, new TcpSegment.Data(SOCKET, String.join("", bytes)));
+  }
+
+  String server(String... bytes) {
+    return send(SERVER, CLIENT, new TcpSegment.Data(~SOCKET, String.join("", bytes)));
+  }
+
+  String reset() {
+    return send(SERVER, CLIENT, new TcpSegment.Rst(~SOCKET));
+  }
+
+  /** Returns the exchanges that are not routine, as an explanation words them. */
+  List<String> sentences() {
+    return exchanges.stream()
+        .distinct()
+        .filter(exchange -> !exchange.isRoutine())
+        .map(Exchange::inWords)
+        .toList();
+  }
+
+  private String send(NodeId from, NodeId to, TcpSegment segment) {
+    Optional<DecodedSegment> decoded = decoder.sent(now, from, to, segment);
+    now += latency;
+    if (decoded.isEmpty()) {
+      return segment.toString();
+    }
+    decoder.arrived(now, decoded.get());
+    exchanges.addAll(((TrafficSegment) decoded.get()).exchanges());
+    return decoded.get().toString().replaceFirst("(?s)^\\w+\\[connection 1: (.*)]$", "$1");
+  }
+}

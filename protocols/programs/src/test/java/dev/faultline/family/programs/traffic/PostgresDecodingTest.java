@@ -1,0 +1,250 @@
+package dev.faultline.family.programs.traffic;
+
+import static dev.faultline.family.programs.traffic.PostgresMessages.EXECUTE;
+import static dev.faultline.family.programs.traffic.PostgresMessages.IDLE;
+import static dev.faultline.family.programs.traffic.PostgresMessages.IN_TRANSACTION;
+import static dev.faultline.family.programs.traffic.PostgresMessages.SSL_REQUEST;
+import static dev.faultline.family.programs.traffic.PostgresMessages.START_UP;
+import static dev.faultline.family.programs.traffic.PostgresMessages.SYNC;
+import static dev.faultline.family.programs.traffic.PostgresMessages.bind;
+import static dev.faultline.family.programs.traffic.PostgresMessages.complete;
+import static dev.faultline.family.programs.traffic.PostgresMessages.error;
+import static dev.faultline.family.programs.traffic.PostgresMessages.hex;
+import static dev.faultline.family.programs.traffic.PostgresMessages.int32;
+import static dev.faultline.family.programs.traffic.PostgresMessages.message;
+import static dev.faultline.family.programs.traffic.PostgresMessages.parse;
+import static dev.faultline.family.programs.traffic.PostgresMessages.query;
+import static dev.faultline.family.programs.traffic.PostgresMessages.types;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PostgresDecodingTest {
+  private static final String UPDATE = "UPDATE jobs SET owner = $2 WHERE id = $1";
+
+  private final FakeConnection connection = loggedIn();
+
+  private static FakeConnection loggedIn() {
+    FakeConnection connection = new FakeConnection();
+    connection.client(START_UP);
+    connection.server(message("R", int32(0)), IDLE);
+    return connection;
+  }
+
+  @Test
+  void aLoginShowsNoPassword() {
+    FakeConnection login = new FakeConnection();
+
+    assertThat(login.client(SSL_REQUEST)).isEqualTo("request for encryption");
+    assertThat(login.server("N")).isEqualTo("no encryption");
+    assertThat(login.client(START_UP)).isEqualTo("login user=app database=shop");
+    assertThat(login.server(message("R", int32(3)))).isEqualTo("request for a password");
+    assertThat(login.client("p", int32(12))).isEqualTo("5 bytes");
+    assertThat(login.client("hunter2\0")).isEqualTo("password ***");
+    assertThat(login.server(message("R", int32(0)), IDLE)).isEqualTo("login -> ok");
+  }
+
+  @Test
+  void tlsStaysUndecoded() {
+    FakeConnection tls = new FakeConnection();
+    tls.client(SSL_REQUEST);
+
+    assertThat(tls.server("S")).endsWith("bytes=1, text=S]");
+    assertThat(tls.client(query("SELECT 1"))).startsWith("Data[socket=");
+  }
+
+  @Test
+  void aSimpleQueryHasAResultForEachStatement() {
+    assertThat(connection.client(query("delete from a; -- it's all\n  select 'a  $1' from b")))
+        .isEqualTo("delete from a; select 'a  $1' from b");
+    assertThat(connection.server(complete("DELETE 3"), complete("SELECT 1"), IDLE))
+        .isEqualTo("DELETE a -> 3 rows, 1 row");
+  }
+
+  @Test
+  void aNamedStatementIsKnownUntilItIsClosed() {
+    connection.client(parse("S_1", UPDATE, 23, 1043), bind("S_1", 0, "1", "a"), EXECUTE, SYNC);
+
+    assertThat(connection.client(bind("S_1", 0, "7", "o'" + hex("c3a9")), EXECUTE, SYNC))
+        .isEqualTo("UPDATE jobs SET owner = 'o''é' WHERE id = 7");
+    assertThat(connection.client(bind("S_1", 0, "8", "NULL"), EXECUTE, SYNC))
+        .isEqualTo("UPDATE jobs SET owner = NULL WHERE id = 8");
+    assertThat(connection.client(message("C", "SS_1\0"), bind("S_1", 0), EXECUTE))
+        .contains("unknown statement");
+  }
+
+  @Test
+  void theServerMayStateTheTypes() {
+    assertThat(connection.client(parse("s", UPDATE), message("D", "Ss\0"), SYNC))
+        .isEqualTo("prepare " + UPDATE);
+    connection.server(message("1"), message("t", types(23, 25)), message("n"), IDLE);
+
+    assertThat(connection.client(bind("s", 1, int32(7), "n1"), EXECUTE))
+        .isEqualTo("UPDATE jobs SET owner = 'n1' WHERE id = 7");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          16   | 01                               | true
+          21   | fffe                             | -2
+          20   | 0000000100000000                 | 4294967296
+          700  | 3fc00000                         | 1.5
+          701  | bff8000000000000                 | -1.5
+          1700 | 0002000040000002000c0d48         | -12.34
+          1082 | 00000001                         | '2000-01-02'
+          1114 | 000000000016e360                 | '2000-01-01 00:00:01.5'
+          1184 | 7fffffffffffffff                 | 'infinity'
+          2950 | 00000000000000010000000000000002 | '00000000-0000-0001-0000-000000000002'
+          3802 | 017b7d                           | '{}'
+          17   | cafe                             | '\\xcafe'
+          23   | 01                               | \\x01
+          1007 | 00000001000000010000001700000002000000010000000400000005ffffffff | '{5,NULL}'
+          """)
+  void binaryParametersBecomeLiterals(int type, String bytes, String literal) {
+    assertThat(connection.client(parse("", "SELECT $1", type), bind("", 1, hex(bytes)), EXECUTE))
+        .isEqualTo("SELECT " + literal);
+  }
+
+  @Test
+  void messagesMayBeSplitAnywhere() {
+    (parse("", UPDATE, 23) + bind("", 0, "7", "n1") + EXECUTE + SYNC)
+        .chars()
+        .forEach(each -> connection.client(Character.toString(each)));
+    (message("1") + message("2") + complete("UPDATE 1") + IDLE)
+        .chars()
+        .forEach(each -> connection.server(Character.toString(each)));
+
+    assertThat(connection.sentences())
+        .containsExactly("UPDATE jobs SET owner = 'n1' WHERE id = 7 -> 1 row");
+  }
+
+  @Test
+  void anErrorRollsBackItsBatchAndSkipsTheRest() {
+    String insert = bind("", 0, "a") + EXECUTE;
+    connection.client(parse("", "INSERT INTO t VALUES ($1)"), insert.repeat(3), SYNC, insert, SYNC);
+    connection.server(complete("INSERT 0 1"), error("23505", "duplicate key"), IDLE);
+    connection.server(complete("INSERT 0 1"), IDLE);
+
+    assertThat(connection.sentences())
+        .map(sentence -> sentence.replace("INSERT INTO t VALUES ('a') -> ", ""))
+        .containsExactly(
+            "1 row; its transaction is rolled back at 0.000 s",
+            "ERROR 23505: duplicate key",
+            "skipped",
+            "1 row");
+  }
+
+  @Test
+  void aStatementLearnsHowItsTransactionEnds() {
+    connection.client(query("BEGIN"), query("DELETE FROM t"), query("ROLLBACK TO SAVEPOINT s"));
+    for (String tag : new String[] {"BEGIN", "DELETE 2", "ROLLBACK"}) {
+      connection.server(complete(tag), IN_TRANSACTION);
+    }
+    assertThat(connection.sentences().getFirst())
+        .endsWith("no commit of its transaction is confirmed");
+
+    connection.passMillis(1500);
+    connection.client(query("COMMIT"));
+    assertThat(connection.server(complete("COMMIT"), IDLE)).isEqualTo("COMMIT -> committed");
+    assertThat(connection.sentences().getFirst()).endsWith("its transaction commits at 1.500 s");
+  }
+
+  @Test
+  void theCommitOfAFailedTransactionIsARollback() {
+    connection.client(query("COMMIT"));
+
+    assertThat(connection.server(complete("ROLLBACK"), IDLE)).isEqualTo("COMMIT -> rolled back");
+  }
+
+  @Test
+  void aWaitLeavesOutTheNetwork() {
+    connection.setLatencyMillis(500);
+    connection.client(query("DELETE FROM t"));
+    assertThat(connection.server(complete("DELETE 0"), IDLE)).isEqualTo("DELETE t -> 0 rows");
+
+    connection.client(query("DELETE FROM t"));
+    connection.passMillis(2000);
+    assertThat(connection.server(complete("DELETE 0"), IDLE)).endsWith("0 rows after 2 s");
+  }
+
+  @Test
+  void aResetNamesTheOpenStatement() {
+    connection.client(query("BEGIN"), query("DELETE FROM t"));
+    connection.passMillis(3000);
+
+    assertThat(connection.reset()).isEqualTo("no answer to DELETE t after 3 s");
+    assertThat(connection.sentences()).containsExactly("DELETE FROM t -> no answer");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE ROLE a PASSWORD 'hunter2'",
+        "alter role a password /* it's */ 'x''hunter2'",
+        "ALTER ROLE a PASSWORD E'x\\'hunter2'",
+        "ALTER ROLE a PASSWORD $p$'$$hunter2$p$",
+        "ALTER ROLE a PASSWORD 'hunter2",
+        "INSERT INTO users (name, password_hash) VALUES ('a', $1)",
+        "SELECT dblink_connect('postgres://app:hunter2@n2/shop')"
+      })
+  void aStatementThatNamesAPasswordShowsNoString(String sql) {
+    assertThat(connection.client(parse("", sql), bind("", 0, "hunter2"), EXECUTE, SYNC))
+        .contains("***")
+        .doesNotContain("hunter2");
+    assertThat(connection.server(error("42601", "syntax error near hunter2"), IDLE))
+        .endsWith("ERROR 42601: ***");
+  }
+
+  @Test
+  void secretsInParametersAndThoseOfTheScenarioAreHidden() {
+    String values = bind("", 0, "{\"password\": \"hunter2\"}", "stated");
+
+    assertThat(connection.client(parse("", "SELECT $1, $2"), values, EXECUTE))
+        .isEqualTo("SELECT '***', 'hidden'");
+  }
+
+  @Test
+  @Timeout(20)
+  void largeTrafficIsCut() {
+    String sql = "SELECT " + "'a', /**/ $x$$x$, ".repeat(30_000) + "1 FROM t WHERE id = $1";
+    assertThat(connection.client(parse("", sql), bind("", 0, "y".repeat(2_000_000)), EXECUTE))
+        .hasSizeLessThanOrEqualTo(ShownText.MAX_TEXT)
+        .contains("FROM t WHERE id = 'yyy");
+    assertThat(connection.client(parse("", "SELECT 1"), (bind("", 0) + EXECUTE).repeat(10_000)))
+        .endsWith("SELECT 1; and 9980 more");
+  }
+
+  @Test
+  void malformedBytesNeverThrow() {
+    String requests =
+        parse("", UPDATE, 1700, 1007)
+            + bind("", 1, hex("0002000040000002000c0d48"), int32(1).repeat(7))
+            + message("D", "S\0")
+            + EXECUTE
+            + SYNC;
+    String answers = message("t", types(1184)) + complete("UPDATE 1") + error("1", "x") + IDLE;
+    SplittableRandom random = new SplittableRandom(1);
+    for (int i = 0; i < 2_000; i++) {
+      FakeConnection damaged = loggedIn();
+      assertThat(damaged.client(damage(requests, random)) + damaged.server(damage(answers, random)))
+          .doesNotContainPattern("[\\p{Cc}&&[^\t]]");
+    }
+  }
+
+  private static String damage(String bytes, SplittableRandom random) {
+    StringBuilder damaged = new StringBuilder(bytes);
+    for (int i = random.nextInt(3); i >= 0; i--) {
+      damaged.setCharAt(random.nextInt(bytes.length()), (char) random.nextInt(256));
+    }
+    return damaged.toString();
+  }
+}
