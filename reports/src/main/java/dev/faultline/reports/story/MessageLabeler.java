@@ -3,6 +3,7 @@ package dev.faultline.reports.story;
 import dev.faultline.network.Envelope;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Recording;
+import dev.faultline.trace.DecodedSegment;
 import dev.faultline.values.RecordShape;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,6 +27,9 @@ final class MessageLabeler {
   }
 
   String of(String type, @Nullable Object content) {
+    if (content instanceof DecodedSegment decoded) {
+      return decoded.inWords();
+    }
     String words =
         flags(content).entrySet().stream()
             .filter(flag -> varies(type, flag.getKey(), flag.getValue()))
