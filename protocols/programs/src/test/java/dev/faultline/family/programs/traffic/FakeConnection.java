@@ -1,7 +1,10 @@
 package dev.faultline.family.programs.traffic;
 
 import dev.faultline.program.wire.TcpSegment;
+import dev.faultline.recording.Recording;
 import dev.faultline.trace.DecodedSegment;
+import dev.faultline.trace.EventKind;
+import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,21 +12,23 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Passes the segments of one connection to a decoder, and returns what a trace would show. */
-final class FakeConnection {
+public final class FakeConnection {
   private static final NodeId CLIENT = NodeId.of("n1");
   private static final NodeId SERVER = NodeId.of("n2");
   private static final int SOCKET = 7;
 
   private final TcpDecoder decoder = new TcpDecoder(text -> text.replace("stated", "hidden"));
   private final List<Exchange> exchanges = new ArrayList<>();
+  private final Recording recording = new Recording();
   private long now;
   private long latency;
 
-  FakeConnection() {
+  public FakeConnection() {
     decoder.sent(0, CLIENT, SERVER, new TcpSegment.Syn(SOCKET, 40_000, 1234, 65_536));
+    recording.handled(1, 0, EventKind.START, CLIENT, null, TypeName.of("start"), null, 0, 0);
   }
 
-  void passMillis(long millis) {
+  public void passMillis(long millis) {
     now += TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
@@ -31,12 +36,17 @@ final class FakeConnection {
     latency = TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
-  String client(String... bytes) {
+  public String client(String... bytes) {
     return send(CLIENT, SERVER, new TcpSegment.Data(SOCKET, String.join("", bytes)));
   }
 
-  String server(String... bytes) {
+  public String server(String... bytes) {
     return send(SERVER, CLIENT, new TcpSegment.Data(~SOCKET, String.join("", bytes)));
+  }
+
+  /** Returns the decoded segments, each with an event for its arrival. */
+  public Recording recording() {
+    return recording;
   }
 
   String reset() {
@@ -58,6 +68,18 @@ final class FakeConnection {
     if (decoded.isEmpty()) {
       return segment.toString();
     }
+    long event = recording.events();
+    recording.sent(event, now - latency, from, to, "Data", decoded.get(), event + 1);
+    recording.handled(
+        event + 1,
+        now,
+        EventKind.MESSAGE,
+        to,
+        from,
+        TypeName.of("Data"),
+        decoded.get(),
+        event,
+        event + 1);
     decoder.arrived(now, decoded.get());
     exchanges.addAll(((TrafficSegment) decoded.get()).exchanges());
     return decoded.get().toString().replaceFirst("(?s)^\\w+\\[connection 1: (.*)]$", "$1");

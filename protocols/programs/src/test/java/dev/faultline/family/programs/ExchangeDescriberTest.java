@@ -1,0 +1,64 @@
+package dev.faultline.family.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.family.programs.traffic.FakeConnection;
+import dev.faultline.reports.story.ExplanationSentenceSelector;
+import dev.faultline.reports.story.Story;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class ExchangeDescriberTest {
+  private final FakeConnection connection = new FakeConnection();
+
+  @Test
+  void aValueIsFoundInRequestsAndBodiesAndTheMiddleIsLeftOut() {
+    exchange("PUT /c1-1", 0, "200", "");
+    exchange("PUT /other", 0, "200", "");
+    exchange("POST /c1-1", 0, "200", "");
+    exchange("GET /all", 0, "200", "c1-1");
+
+    assertThat(sentences(all -> all.describeMentions("c1-1", Pattern.compile("c1-1"), 0, 2)))
+        .containsExactly("n1 to n2: PUT /c1-1 -> 200", "n1 to n2, about c1-1: GET /all -> 200");
+  }
+
+  @Test
+  void anOutageShowsProblemsAndRepetitions() {
+    exchange("GET /failing", 0, "503", "");
+    exchange("GET /slow", 2_000, "200", "");
+    exchange("GET /poll/1", 0, "200", "");
+    exchange("GET /once", 0, "200", "");
+    exchange("GET /last", 0, "200", "");
+    exchange("GET /poll/2", 0, "200", "");
+    connection.client("GET /lost HTTP/1.1\r\n\r\n");
+
+    assertThat(
+            sentences(all -> {
+              all.describeProblems(0);
+              all.describeFrequent(0);
+            }))
+        .containsExactly(
+            "n1 to n2: GET /failing -> 503",
+            "n1 to n2: GET /slow -> 200 after 2 s",
+            "n1 to n2: GET /poll/1 -> 200 (and 1 more like it until 2.000 s)",
+            "n1 to n2: GET /last -> 200",
+            "n1 to n2: GET /lost -> no answer");
+  }
+
+  private void exchange(String request, long millis, String status, String body) {
+    connection.client(request, " HTTP/1.1\r\n\r\n");
+    connection.passMillis(millis);
+    connection.server(
+        "HTTP/1.1 ", status, "\r\nContent-Length: " + body.length(), "\r\n\r\n", body);
+  }
+
+  private List<String> sentences(Consumer<ExchangeDescriber> selection) {
+    ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
+    selection.accept(
+        new ExchangeDescriber(connection.recording(), builder, new TreeSet<>(), Long.MAX_VALUE));
+    return builder.steps().stream().map(Story.Step::brief).toList();
+  }
+}
