@@ -9,6 +9,7 @@ import dev.faultline.standin.support.Refusal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Keeps the optional library out of {@link Redis}, whose Javadoc is built without it. */
 final class JedisMockServer {
@@ -26,9 +27,25 @@ final class JedisMockServer {
     Slice response = MockExecutor.proceed(state, name, arguments);
     byte[] content = response.data();
     boolean isError = content.length > 0 && content[0] == '-';
-    if (isError && response.toString().contains(UNSUPPORTED)) {
-      System.out.println("ERROR " + Refusal.describe(UNSUPPORTED, name.toUpperCase(Locale.ROOT)));
+    if (isError) {
+      String command = name.toUpperCase(Locale.ROOT);
+      String error = response.toString();
+      Optional<String> gap =
+          error.contains(UNSUPPORTED)
+              ? Optional.of(UNSUPPORTED)
+              : script(state, command, arguments).flatMap(script -> LuaGaps.find(script, error));
+      gap.ifPresent(what -> System.out.println("ERROR " + Refusal.describe(what, command)));
     }
     return response;
+  }
+
+  private static Optional<String> script(
+      OperationExecutorState state, String command, List<Slice> arguments) {
+    Optional<String> first = arguments.stream().findFirst().map(Slice::toString);
+    return switch (command) {
+      case "EVAL" -> first;
+      case "EVALSHA" -> first.map(state.base()::getCachedLuaScript);
+      default -> Optional.empty();
+    };
   }
 }

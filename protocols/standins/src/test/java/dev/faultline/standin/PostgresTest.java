@@ -5,6 +5,7 @@ import static dev.faultline.standin.StandInRuns.finalCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.faultline.check.Verdict;
 import dev.faultline.program.ClientAdapter;
 import dev.faultline.program.FinalCheck;
 import dev.faultline.program.HistoryEntry;
@@ -56,7 +57,10 @@ class PostgresTest {
             "system.config.files={/a.sql: 'select * from pg_locks'}",
             "system.config.restartAfter=1s");
 
-    assertThat(Scenarios.run(scenario).violations().getFirst().message())
+    RunResult result = Scenarios.run(scenario);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(result.diagnosis())
         .contains("/a.sql: 42P01: Table \"pg_locks\" not found")
         .contains("in: select * from pg_locks HINT: The real server may accept this");
   }
@@ -67,12 +71,15 @@ class PostgresTest {
 
     RunResult result = Scenarios.run(scenario);
 
-    assertThat(result.violations()).hasSize(1);
+    assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(result.diagnosis().lines())
         .satisfiesExactly(
             heading -> assertThat(heading).startsWith("the stand-in on n1 refused a request at "),
             statement -> assertThat(statement).isEqualTo("  select pg_advisory_lock(1)"),
-            error -> assertThat(error).startsWith("  42883: Function"));
+            error -> assertThat(error).startsWith("  42883: Function"),
+            remedy -> assertThat(remedy).contains("the real server", "postgres: { database:"),
+            heading -> assertThat(heading).startsWith("the failure ("),
+            failure -> assertThat(failure).isNotBlank());
   }
 
   @Test

@@ -31,6 +31,18 @@ class RedisTest {
   }
 
   @Test
+  void aScriptIsRefusedOnlyForWhatTheStandInLacks() {
+    RunResult result =
+        Scenarios.runPassing(StandInRuns.of(Redis.class, finalCheck(WithScripts.class)));
+
+    assertThat(result.diagnosis().lines().filter(line -> line.startsWith("  ")))
+        .containsExactly(
+            "  EVAL", "  nonexistent global variable 'struct'",
+            "  EVALSHA", "  redis.setresp is missing");
+    assertThat(result.diagnosis()).doesNotContain("postgres");
+  }
+
+  @Test
   @Tag("nightly")
   void servesLettuce() {
     RunResult result =
@@ -82,6 +94,28 @@ class RedisTest {
       Thread.sleep(100);
       leaving.getConnection().disconnect();
       abandoned.exceptionally(e -> null).join();
+    }
+  }
+
+  public record WithScripts(List<String> servers) implements FinalCheck<Object, Object> {
+    @Override
+    public void check(List<HistoryEntry<Object, Object>> history) {
+      try (Jedis redis = new Jedis("n1", 6379)) {
+        fails(() -> redis.eval("return typo"));
+        fails(() -> redis.eval("local missing = nil return missing.field"));
+        fails(() -> redis.eval("return struct.pack('I', 1)"));
+        fails(() -> redis.evalsha("0".repeat(40)));
+        fails(() -> redis.evalsha(redis.scriptLoad("return redis.setresp(2)")));
+      }
+    }
+
+    private static void fails(Runnable request) {
+      try {
+        request.run();
+      } catch (JedisDataException expected) {
+        return;
+      }
+      throw new AssertionError("the script ran");
     }
   }
 

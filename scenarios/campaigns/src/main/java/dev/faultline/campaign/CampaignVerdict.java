@@ -91,6 +91,11 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
 
   private static Optional<String> tooManyUndecided(
       SeedCounts counts, List<UndecidedSeed> undecided, Share maxUndecided) {
+    Optional<UndecidedSeed> failed =
+        undecided.stream().filter(UndecidedSeed::mayHideBug).findFirst();
+    if (failed.isPresent()) {
+      return failed.map(UndecidedSeed::describe);
+    }
     return UndecidedShare.exceeds(counts, maxUndecided)
         ? Optional.of(
             counts.undecided()

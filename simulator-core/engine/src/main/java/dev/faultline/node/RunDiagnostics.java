@@ -16,7 +16,7 @@ public interface RunDiagnostics {
   /** Returns a sentence for the nodes that have never started, for each reason. */
   List<String> neverStarted();
 
-  /** Explains a failed start by the last output of its step, or by a dependency that was down. */
+  /** Explains a failed start by the last output of its step. */
   String failedStart();
 
   /** Shows requests that stand-ins have refused, although the real servers may accept them. */

@@ -224,6 +224,11 @@ public final class World {
     scoped.put(ExternalResourceOwner.class, resource);
   }
 
+  /** Sets the {@link RunScopedState} of a type. */
+  public <T> void share(Class<T> type, T state) {
+    scoped.put(type, state);
+  }
+
   Map<Class<?>, Object> scoped() {
     return scoped;
   }

@@ -5,6 +5,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.LazyMeasurements;
@@ -36,6 +37,7 @@ final class RunPhaseDriver {
 
   RunResult toEnd() {
     simulation.runFaultPhase();
+    FailureAfterRefusal.limitRetries(simulation);
     countMessagesAndSyncs();
     Workload workload = simulation.workload();
     if (!simulation.isStopped()
@@ -110,11 +112,23 @@ final class RunPhaseDriver {
     }
     long planned = settings.duration().toNanos();
     LazyMeasurements figures = ending.readings().figures().orElseThrow();
+    List<Violation> violations = invariantRunner.violations();
+    Verdict verdict = verdict();
+    Optional<FailureAfterRefusal> refused =
+        FailureAfterRefusal.of(simulation, verdict == Verdict.VIOLATION);
+    if (refused.isPresent()) {
+      figures.attach(refused.get());
+      diagnosis += FailureAfterRefusal.cite(violations);
+      violations = List.of();
+      verdict = Verdict.UNDECIDED;
+      checks.replaceAll(FailureAfterRefusal::withoutViolation);
+      undecided.addFirst(FailureAfterRefusal.REASON);
+    }
     figures.attach(new StallDiagnosis(diagnosis));
     simulation.schedule().ifPresent(runner -> figures.attach(runner.progress()));
     simulation.network().idleDelays().filter(any -> now >= planned).ifPresent(figures::attach);
-    return RunResult.builder(settings.seed(), verdict(), ending)
-        .findings(invariantRunner.violations(), checks, undecided)
+    return RunResult.builder(settings.seed(), verdict, ending)
+        .findings(violations, checks, undecided)
         .duration(planned)
         .events(simulation.recorder().events(), simulation.recorder().fingerprint())
         .recording(recording, operationsToReplay(workload))

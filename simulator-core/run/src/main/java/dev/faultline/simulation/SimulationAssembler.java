@@ -14,6 +14,7 @@ import dev.faultline.engine.Engine;
 import dev.faultline.fault.ByzantineFaultInjector;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.ContainerGroupReachability;
+import dev.faultline.fault.FaultHistory;
 import dev.faultline.fault.FaultInjector;
 import dev.faultline.fault.GatedRollingRestart;
 import dev.faultline.fault.RecurringFaultGenerator;
@@ -171,6 +172,7 @@ final class SimulationAssembler {
     this.faults =
         new FaultInjector(
             cluster, engine, network, recorder, choices, settings.duration().toNanos());
+    world.share(FaultHistory.class, faults::spans);
     this.schedule =
         settings
             .extensions()

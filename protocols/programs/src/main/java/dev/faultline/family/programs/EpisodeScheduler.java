@@ -19,6 +19,8 @@ import java.util.Optional;
  */
 record EpisodeScheduler(
     FaultPeriod whole, boolean isLimited, List<DurationRange> occupied, Duration timeout) {
+  /** A shorter period has no room for a start and a restart. */
+  private static final Duration MIN_FIRST_USE = Duration.ofMillis(100);
 
   /**
    * The times of an episode that ends with a crash.
@@ -49,6 +51,22 @@ record EpisodeScheduler(
     // Stalls take no slot, but have to come first too.
     int count = Math.max(2, slots);
     return isLimited ? slot(count - 1, count) : whole.part(0.75, 0.25);
+  }
+
+  /**
+   * Returns the period for a fault at a first use, which includes the first start. Under a limit,
+   * it ends early enough for the server to catch up before any other fault.
+   */
+  Optional<FaultPeriod> firstUse() {
+    if (!isLimited) {
+      return Optional.of(new FaultPeriod(Duration.ZERO, whole.at(1)));
+    }
+    Duration next =
+        occupied.isEmpty()
+            ? whole.from()
+            : Collections.min(List.of(whole.from(), occupied.getFirst().min()));
+    return Optional.of(new FaultPeriod(Duration.ZERO, next.dividedBy(2)))
+        .filter(early -> early.length().compareTo(MIN_FIRST_USE) >= 0);
   }
 
   /** Returns whether the stated faults leave time in which episodes can take nodes out. */

@@ -4,6 +4,7 @@ import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
+import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.FaultKind;
@@ -55,6 +56,16 @@ record FaultPlan(
   /** Returns the servers that are part of the system, unlike those of protected roles. */
   List<NodeId> replicas() {
     return downtime().limits().tolerated().servers();
+  }
+
+  /** Returns the servers of the roles that a server depends on. */
+  List<NodeId> dependenciesOf(NodeId server) {
+    ProgramConfig config = general.settings();
+    List<String> roles =
+        config.roleOf(server).map(config::startupOf).orElse(config.startup()).dependsOn();
+    return scene().servers().stream()
+        .filter(other -> config.roleOf(other).filter(roles::contains).isPresent())
+        .toList();
   }
 
   String id(String kind) {

@@ -100,6 +100,13 @@ final class ProgramEpisodeGenerator {
     if (hasFinalRestart) {
       restarts.finalRestart(plan.times().last(slots), random.at("finalRestart"));
     }
+    new FirstUseEpisodeGenerator(plan).perhapsAdd(random.at("firstUse"));
+    return plan.faults();
+  }
+
+  /** Returns the faults of a seed that has only graceful shutdowns. */
+  List<Fault> drawShutdowns(SeededRandom random) {
+    new ShutdownEpisodeGenerator(plan).shutdowns(random);
     return plan.faults();
   }
 

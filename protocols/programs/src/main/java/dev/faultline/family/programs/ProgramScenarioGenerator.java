@@ -12,6 +12,7 @@ import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.campaign.swarm.WorkloadGenerator;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.family.programs.ReachedCode.Site;
+import dev.faultline.program.config.DowntimeLimits;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
@@ -52,6 +53,10 @@ record ProgramScenarioGenerator(
   private static final Possible<Duration> DURATION =
       new Possible.Between<>(Duration.ofSeconds(12), Duration.ofSeconds(30));
 
+  /** Leaves a single graceful shutdown about 20 s, and each of two about 10 s. */
+  private static final Possible<Duration> SHUTDOWN_DURATION =
+      new Possible.Between<>(Duration.ofSeconds(28), Duration.ofSeconds(30));
+
   /** A long run outlasts timeouts of tens of seconds. It has no more operations than another. */
   private static final int LONG_RUN_FACTOR = 3;
 
@@ -79,8 +84,21 @@ record ProgramScenarioGenerator(
   private static final Distribution FAST = new Distribution.Exponential(Duration.ofNanos(10_000));
 
   Scenario scenario(long seed) {
+    if (hasOnlyShutdowns(seed)) {
+      return fresh(seed);
+    }
     boolean follows = !pinned.includes(Kept.FAULTS) && random.at("follows").chance(FOLLOW_UP_SHARE);
     return (follows ? followUp(seed) : Optional.<Scenario>empty()).orElseGet(() -> fresh(seed));
+  }
+
+  private boolean hasOnlyShutdowns(long seed) {
+    return ShutdownEpisodeGenerator.isDueIn(seed)
+        && !beyondBudget
+        && !pinned.includes(Kept.FAULTS)
+        && pinned.fuzz().faults().map(kinds -> kinds.contains(FaultKind.STOP.word())).orElse(true)
+        && !new DowntimeLimits(settings, pinned.base().system().servers())
+            .stoppableServers()
+            .isEmpty();
   }
 
   /** Adds faults to a scenario that has reached rare code, and aims them at that code. */
@@ -92,6 +110,7 @@ record ProgramScenarioGenerator(
     return site.flatMap(Site::hits)
         .or(() -> reached.rareFeature(own.at("feature")))
         .filter(hits -> hits.scenario().faults().size() <= MAX_FAULTS)
+        .filter(hits -> !hasOnlyShutdowns(hits.scenario().seed()))
         .map(hits ->
             hits.scenario()
                 .edited(draft -> {
@@ -114,8 +133,9 @@ record ProgramScenarioGenerator(
   private void fill(ScenarioDraft draft) {
     FuzzSection fuzz = pinned.fuzz();
     UnpinnedSectionGenerator sections = new UnpinnedSectionGenerator(pinned, random, draft);
+    Possible<Duration> usual = hasOnlyShutdowns(draft.seed) ? SHUTDOWN_DURATION : DURATION;
     sections.duration(() ->
-        ValueRangeSampler.draw(fuzz.duration().orElse(DURATION), random.at("duration"))
+        ValueRangeSampler.draw(fuzz.duration().orElse(usual), random.at("duration"))
             .multipliedBy(isLong() ? LONG_RUN_FACTOR : 1)
             .plus(fuzz.duration().isPresent() ? Duration.ZERO : settings.startsWithin()));
     sections.system(protocols, () -> draft.system.withConfig(vary(fuzz)));
@@ -248,6 +268,9 @@ record ProgramScenarioGenerator(
     Scene scene = ScenarioGenerator.scene(draft, protocols.deploy(draft.system));
     SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, FAULTS);
     ProgramEpisodeGenerator episodes = episodes(draft, new SiteEnumerator(reached, draft.seed));
+    if (hasOnlyShutdowns(draft.seed)) {
+      return episodes.drawShutdowns(random.at("shutdowns"));
+    }
     List<Fault> faults = new ArrayList<>(episodes.draw(random.at("faults")));
     if (fuzz.faults().isEmpty()) {
       FaultPeriod whole = EpisodeScheduler.wholeOf(draft.duration, settings.startsWithin());

@@ -26,14 +26,17 @@ import java.util.stream.Stream;
  *
  * @param sites the call sites, by their description
  * @param laterSites the same, but without the calls during a recovery
+ * @param calls the sites other than switch points, with those of the first start
  * @param features the basic blocks, facts and coverage goals, by their ids or names
  */
 record ReachedCode(
     int runs,
     SortedMap<String, Site> sites,
     SortedMap<String, Site> laterSites,
+    SortedMap<String, Site> calls,
     Map<Object, Hits> features) {
-  static final ReachedCode NONE = new ReachedCode(0, new TreeMap<>(), new TreeMap<>(), Map.of());
+  static final ReachedCode NONE =
+      new ReachedCode(0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), Map.of());
 
   /** A call within this time after the start of its process counts as recovery. */
   private static final long RECOVERY_NANOS = 300_000_000;
@@ -112,16 +115,20 @@ record ReachedCode(
   /**
    * Returns a copy that includes a run.
    *
-   * @param from the time before which campaigns inject no fault
+   * @param from the end of the first start
    */
   ReachedCode after(SeedRun run, Duration from) {
     SortedMap<String, Site> moreSites = new TreeMap<>(sites);
     SortedMap<String, Site> moreLater = new TreeMap<>(laterSites);
+    SortedMap<String, Site> moreCalls = new TreeMap<>(calls);
     run.census().code().visits().stream()
         .collect(Collectors.groupingBy(Visit::site, LinkedHashMap::new, Collectors.toList()))
         .forEach((call, visits) -> {
           site(run, visits, from)
               .ifPresent(site -> moreSites.merge(call.inWords(), site, Site::mergedWith));
+          site(run, visits, Duration.ZERO)
+              .filter(site -> !site.isSwitchPoint())
+              .ifPresent(site -> moreCalls.merge(call.inWords(), site, Site::mergedWith));
           List<Visit> later =
               visits.stream()
                   .filter(
@@ -140,7 +147,7 @@ record ReachedCode(
             run.census().signs().stream().filter(Census.Sign::happened).map(Census.Sign::name))
         .distinct()
         .forEach(name -> moreFeatures.merge(name, hits(run, 0), Hits::mergedWith));
-    return new ReachedCode(runs + 1, moreSites, moreLater, moreFeatures);
+    return new ReachedCode(runs + 1, moreSites, moreLater, moreCalls, moreFeatures);
   }
 
   /**
@@ -153,6 +160,11 @@ record ReachedCode(
             .filter(site -> site.getValue().isRecovery())
             .flatMap(site -> Stream.ofNullable(laterSites.get(site.getKey())));
     return Stream.concat(sites.values().stream(), shared).toList();
+  }
+
+  /** Returns the calls that a run is likely to make whatever its faults are. */
+  List<Site> usualCalls() {
+    return calls.values().stream().filter(site -> !isRare(site.hits().orElseThrow())).toList();
   }
 
   private static Hits hits(SeedRun run, long nanos) {

@@ -27,15 +27,22 @@ final class SiteEnumerator {
           Site.any(Call.DELETE, false));
 
   private final List<Site> sites;
+  private final List<Site> firstUses;
   private long position;
 
   SiteEnumerator(ReachedCode reached, long seed) {
     this.sites = reached.runs() == 0 ? UNPROFILED : reached.allSites();
+    this.firstUses = reached.runs() == 0 ? UNPROFILED : reached.usualCalls();
     this.position = seed * SEED_STEP;
   }
 
   Optional<Site> next(Predicate<Site> isSuitable) {
     return next(sites.stream().filter(isSuitable).toList());
+  }
+
+  /** Like {@link #next(Predicate)}, but includes the calls that only a first start makes. */
+  Optional<Site> nextFirstUse(Predicate<Site> isSuitable) {
+    return next(firstUses.stream().filter(isSuitable).toList());
   }
 
   Optional<Site> next(List<Site> suitable) {

@@ -51,7 +51,7 @@ public record ProgramConfig(
     @About("The time after which the kernel writes back data that was not synced.")
         Duration writeback,
     @About(
-            "The time after which a process that has exited by itself starts again; if omitted, such an exit is a violation.")
+            "The time after which a process that has exited by itself starts again; if omitted, such an exit is a violation, unless a disk error or an outage of a dependency explains it.")
         Optional<Duration> restartAfter,
     @About("The time within which clients must succeed again after the faults.")
         @Alias("recoverWithin")
@@ -60,7 +60,7 @@ public record ProgramConfig(
             "Prefixes of the methods that are not simulated and throw, so that the program can fall back.")
         List<String> unavailable,
     @About(
-            "The time that the servers need for their first start; campaigns inject no fault before it.")
+            "The time that the servers need for their first start; campaigns inject most faults after it.")
         Duration startsWithin,
     @About(
             "The packages whose coverage campaigns measure and whose threads they stall; by default the domains of the main classes, such as com.example.")

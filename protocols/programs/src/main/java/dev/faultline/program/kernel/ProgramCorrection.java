@@ -37,7 +37,13 @@ public enum ProgramCorrection implements Correction {
       Semantics.V6,
       "A program's own bootstrap methods for `invokedynamic`, and the classes that they initialize, see the simulated machine instead of the real one."),
   STACK_TRACES_HIDE_THE_SIMULATOR(
-      Semantics.V6, "Stack traces and stack walks omit the simulator's frames.");
+      Semantics.V6, "Stack traces and stack walks omit the simulator's frames."),
+  FAILURE_AFTER_REFUSAL_IS_UNDECIDED(
+      Semantics.V8,
+      "A run that fails after a stand-in has refused a request is undecided, and it ends early if the refusals go on after the faults."),
+  EXIT_WITHOUT_DEPENDENCY_IS_RESTARTED(
+      Semantics.V8,
+      "Even without `restartAfter`, a server that exits during an outage of a role in its `dependsOn` is restarted.");
 
   private final Semantics since;
   private final String description;

@@ -29,12 +29,17 @@ final class ProgramDiagnostics implements RunDiagnostics {
 
   private final Map<NodeId, Subject> nodes = new TreeMap<>();
   private final LoggedExceptions exceptions = new LoggedExceptions();
-  private final StandInRefusals refusals = new StandInRefusals();
+  private final StandInRefusals refusals;
   private String failedStart = "";
 
+  private ProgramDiagnostics(StandInRefusals refusals) {
+    this.refusals = refusals;
+  }
+
   static ProgramDiagnostics of(Context<?> context) {
+    StandInRefusals refusals = StandInRefusals.of(context);
     return (ProgramDiagnostics)
-        RunScopedState.of(context, RunDiagnostics.class, ProgramDiagnostics::new);
+        RunScopedState.of(context, RunDiagnostics.class, () -> new ProgramDiagnostics(refusals));
   }
 
   void up(NodeId node, StartSequence sequence, Supplier<List<ThreadStack>> busyThreads) {
@@ -46,9 +51,7 @@ final class ProgramDiagnostics implements RunDiagnostics {
   }
 
   void logged(Context<?> context, String line) {
-    long time = RunScopedState.virtualNanos(context);
-    exceptions.add(context.self(), time, line);
-    refusals.add(context.self(), time, line);
+    exceptions.add(context.self(), RunScopedState.virtualNanos(context), line);
   }
 
   /** Notes that a node has failed, with the last lines of the init step that it ran, if any. */
@@ -59,20 +62,6 @@ final class ProgramDiagnostics implements RunDiagnostics {
               .collect(
                   Collectors.joining(
                       "\n  ", "the last output of the step on " + node + "\n  ", "\n"));
-    }
-  }
-
-  /** Notes that a node is about to fail, possibly because this dependency was not ready. */
-  void startedWithout(NodeId node, StartSequence.Dependency dependency) {
-    if (failedStart.isEmpty()) {
-      failedStart =
-          node
-              + " ran while "
-              + dependency.server()
-              + " ("
-              + dependency.role()
-              + ") was not ready\n"
-              + "  if that ended it, and a supervisor restarts it in production, set restartAfter\n";
     }
   }
 

@@ -54,6 +54,9 @@ final class ProgramNode
   /** How often a node that waits for others checks whether it can start. */
   private static final Duration DEPENDENCY_POLL = Duration.ofMillis(50);
 
+  /** The delay before the restart of a server that has exited for lack of a dependency. */
+  private static final Duration SUPERVISOR_DELAY = Duration.ofSeconds(2);
+
   record View(String main, boolean running) {}
 
   /** Triggers know it as {@link ProgramConfig#STARTED}. */
@@ -75,9 +78,11 @@ final class ProgramNode
   private final StartSequence sequence;
   private final RunningTimeClock runningTime;
   private final DiskErrorTracker diskErrors;
+  private final DependencyOutageTracker outages;
   private final CallSiteReporter calls;
   private final NodeNetwork network;
   private final ProgramDiagnostics diagnostics;
+  private final StandInRefusals refusals;
   private final WakeUpTimer wake;
   private final Timer restart;
 
@@ -106,6 +111,8 @@ final class ProgramNode
             context, config.facts(), !spec.isClient(), FailureKind.UNSUPPORTED.checkName());
     this.runningTime = new RunningTimeClock(context::nanoTime);
     this.diskErrors = new DiskErrorTracker(runningTime);
+    this.outages = new DependencyOutageTracker(context, sequence, config.startsWithin());
+    this.refusals = StandInRefusals.of(context);
     this.calls = new CallSiteReporter(context, runningTime, this::handle);
     this.wake = new WakeUpTimer(context, "timeout", () -> handle(new ProcessInputEvent.Wake()));
     this.restart = context.timer("restart", this::start);
@@ -136,6 +143,7 @@ final class ProgramNode
   private void launch(ProcessSpec launched) {
     context.report(new LogMark("started " + launched.entryPoint()));
     diskErrors.processStarted();
+    outages.processStarted();
     process = new GuestProcessProxy(context);
     if (!launched.isClient() && sequence.runningStep().isEmpty()) {
       context.report(new ProcessStarted());
@@ -230,6 +238,7 @@ final class ProgramNode
         log.report(line.line());
         sequence.logged(line.line());
         diagnostics.logged(context, line.line());
+        refusals.logged(context, spec.entryPoint(), line.line());
       }
       case ProcessOutputAction.Notice notice ->
           context.report(new NoticeCollector.Noticed(notice.kind(), notice.subject()));
@@ -240,7 +249,7 @@ final class ProgramNode
       case ProcessOutputAction.Complete completion -> operations.complete(completion);
       case ProcessOutputAction.MainThrew thrown ->
           requireSupervised(FailureKind.EXCEPTION, thrown.reason(), thrown.stack());
-      case ProcessOutputAction.Exiting exiting -> diskErrors.exiting();
+      case ProcessOutputAction.Exiting exiting -> exiting();
       case ProcessOutputAction.Exit exit -> exited(exit);
       case ProcessOutputAction.Fail failure ->
           throw failure(failure.kind(), failure.reason(), failure.stack());
@@ -273,25 +282,34 @@ final class ProgramNode
     } else {
       requireSupervised(FailureKind.EXIT, exit.reason(), exit.stack());
       sequence.exited(exit.reason());
-      restart.restart(config.restartAfter().orElse(DISK_POLL));
+      outages
+          .cause()
+          .ifPresent(server ->
+              context.report(new LogMark("will restart, because " + server + " was unavailable")));
+      restart.restart(
+          config.restartAfter().orElse(outages.cause().isPresent() ? SUPERVISOR_DELAY : DISK_POLL));
     }
   }
 
-  /** Reports a failure, unless the scenario expects failures or a disk error explains it. */
-  private void requireSupervised(FailureKind kind, String reason, String stack) {
+  private void exiting() {
     diskErrors.exiting();
-    if (config.restartAfter().isEmpty() && shutdown == null && !diskErrors.isExitExpected()) {
-      if (!spec.isClient() && sequence.runningStep().isEmpty()) {
-        sequence
-            .missingDuringStart()
-            .ifPresent(missing -> diagnostics.startedWithout(context.self(), missing));
-      }
+    if (!spec.isClient() && config.restartAfter().isEmpty()) {
+      outages.exiting();
+    }
+  }
+
+  /** Reports a failure, unless the scenario expects failures or a fault explains it. */
+  private void requireSupervised(FailureKind kind, String reason, String stack) {
+    exiting();
+    boolean isExplained = diskErrors.isExitExpected() || outages.cause().isPresent();
+    if (config.restartAfter().isEmpty() && shutdown == null && !isExplained) {
       throw failure(kind, reason, stack);
     }
   }
 
   private NodeFailureException failure(FailureKind kind, String reason, String stack) {
     release();
+    refusals.failed(context, spec.entryPoint(), reason);
     diagnostics.failed(context.self(), sequence.stepOutput());
     return new NodeFailureException(kind.checkName(), sequence.inStep(reason), stack);
   }

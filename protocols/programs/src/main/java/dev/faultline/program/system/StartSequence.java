@@ -35,7 +35,7 @@ final class StartSequence {
   record RunMain() implements Next {}
 
   /** A server that the node depends on, and that is not ready. */
-  record Dependency(String role, NodeId server, String whyNotReady) {}
+  private record Dependency(String role, NodeId server, String whyNotReady) {}
 
   private final NodeId self;
   private final ProcessSpecBuilder specs;
@@ -47,7 +47,6 @@ final class StartSequence {
   private final SortedSet<Integer> ports = new TreeSet<>();
   private final Deque<String> stepOutput = new ArrayDeque<>();
   private Optional<Next> current = Optional.empty();
-  private Optional<Dependency> missingAtStart = Optional.empty();
   private boolean needsDependencies;
   private boolean hasLoggedReady;
 
@@ -87,7 +86,6 @@ final class StartSequence {
         files.provision();
       }
       coordinator.markStarted(self);
-      missingAtStart = missingDependency();
       ports.clear();
       hasLoggedReady = false;
     }
@@ -121,12 +119,23 @@ final class StartSequence {
     return Optional.empty();
   }
 
-  /**
-   * Returns a dependency that is not ready now, or was not when the main class started. A process
-   * that listens on a port has completed its start, so it gets none.
-   */
-  Optional<Dependency> missingDuringStart() {
-    return missingDependency().or(() -> missingAtStart).filter(any -> ports.isEmpty());
+  /** Returns the servers of the roles that the node depends on. */
+  List<NodeId> dependencies() {
+    return startup.dependsOn().stream().flatMap(role -> specs.serversOf(role).stream()).toList();
+  }
+
+  Optional<NodeId> unreadyDependency() {
+    return missingDependency().map(Dependency::server);
+  }
+
+  /** Without {@code ready}, a main class has completed its start once it listens on any port. */
+  boolean hasCompletedStart() {
+    return whyNotReady().isEmpty() && (startup.ready().isPresent() || !ports.isEmpty());
+  }
+
+  /** Returns false if the process may have completed its start without a sign. */
+  boolean showsEndOfStart() {
+    return startup.ready().isPresent() || runningStep().isPresent();
   }
 
   private Optional<Next> nextStep() {

@@ -40,7 +40,7 @@ class ReachedCodeTest {
     }
     sites.put("rename", site(Call.RENAME, 1));
     sites.put("write", site(Call.WRITE, 16));
-    ReachedCode reached = new ReachedCode(16, sites, new TreeMap<>(), Map.of());
+    ReachedCode reached = new ReachedCode(16, sites, new TreeMap<>(), new TreeMap<>(), Map.of());
 
     List<Call> calls =
         LongStream.range(0, 100)
@@ -64,6 +64,7 @@ class ReachedCodeTest {
             16,
             new TreeMap<>(Map.of("lock", inRecovery, "send", other)),
             new TreeMap<>(Map.of("lock", inTask, "send", other)),
+            new TreeMap<>(),
             Map.of());
 
     assertThat(reached.allSites()).containsExactly(inRecovery, other, inTask);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Violation;
 import dev.faultline.program.ProgramRun;
-import dev.faultline.simulation.RunResult;
 import java.io.File;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -153,31 +152,5 @@ class StartSequenceTest {
                 ".roles.db={nodes: [n2]}",
                 "faults=[{at: 1s, for: 9s, kill: {target: db}}, {at: 2s, for: 1s, kill: {target: n1}}]"))
         .containsExactly("n2 n2", "n1 n1", "n1 n1", "n2 n2");
-  }
-
-  @Test
-  void anExitWhileADependencyIsDownSuggestsASupervisor() {
-    String downAtTheRestart =
-        "faults=[{at: 1s, for: 2s, kill: {target: db}}, {at: 1s, for: 1s, kill: {target: n1}}]";
-
-    assertThat(diagnosisOfExit("say starting", downAtTheRestart))
-        .contains("n1 ran while n2 (db) was not ready", "restartAfter");
-    assertThat(diagnosisOfExit("listen 80", downAtTheRestart)).isEmpty();
-    assertThat(diagnosisOfExit("say starting", "faults=[{at: 1s, for: 9s, kill: {target: db}}]"))
-        .contains("restartAfter");
-    assertThat(diagnosisOfExit("say starting", "faults=[]")).isEmpty();
-  }
-
-  private static String diagnosisOfExit(String command, String faults) {
-    RunResult result =
-        run(
-                "system.nodes=2",
-                ".args=[" + command + ", sleep 5000, exit 1]",
-                ".dependsOn=[db]",
-                ".roles.db={nodes: [n2], main: @, args: [stay]}",
-                faults)
-            .result();
-    assertThat(result.violations()).extracting(Violation::check).containsExactly("program/exit");
-    return result.diagnosis();
   }
 }

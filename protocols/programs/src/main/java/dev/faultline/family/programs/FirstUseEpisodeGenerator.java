@@ -1,0 +1,109 @@
+package dev.faultline.family.programs;
+
+import dev.faultline.family.programs.CallSiteFaultGenerator.Location;
+import dev.faultline.family.programs.ReachedCode.Site;
+import dev.faultline.fault.Cut;
+import dev.faultline.fault.Effect;
+import dev.faultline.fault.Target;
+import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.trace.CallSite.Call;
+import dev.faultline.trace.CallSite.Point;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Draws a fault at the first call from a site, in the first start or later. Code that creates files
+ * or fills a cache runs only once, mostly before the other episodes begin.
+ */
+record FirstUseEpisodeGenerator(FaultPlan plan) {
+  private static final double RESTART_SHARE = 0.12;
+
+  /** The further share of the seeds, if a server depends on another. */
+  private static final double DEPENDENCY_SHARE = 0.2;
+
+  /** Adds the episode to some seeds. */
+  void perhapsAdd(SeededRandom random) {
+    Optional<FaultPeriod> period = plan.times().firstUse();
+    double share = random.at("kind").uniform();
+    if (period.isPresent() && share < RESTART_SHARE) {
+      restart(period.get(), random);
+    } else if (period.isPresent() && share < RESTART_SHARE + DEPENDENCY_SHARE) {
+      dependencyOutage(period.get(), random);
+    }
+  }
+
+  /** Interrupts a server, which must then cope with what it has half created. */
+  private void restart(FaultPeriod period, SeededRandom random) {
+    Optional<Effect> effect = plan.restartEffect(new Target.Reporter(), random);
+    Optional<Site> site = plan.sites().nextFirstUse(plan::isCrashPoint);
+    if (effect.isPresent() && site.isPresent()) {
+      NodeId server = random.at("server").pick(plan.stoppable(site.get()));
+      Point when = random.at("after").chance(0.5) ? Point.AFTER : Point.BEFORE;
+      Duration down = length(5, 1_000, period, random);
+      add(new Location(site.get(), Optional.of(server)), when, effect.get(), down, period, random);
+    }
+  }
+
+  /** Takes a dependency away just before a request, mostly for longer than the usual timeouts. */
+  private void dependencyOutage(FaultPeriod period, SeededRandom random) {
+    Optional<Site> site =
+        plan.sites()
+            .nextFirstUse(each -> each.call().call() == Call.SEND && !callers(each).isEmpty());
+    if (site.isEmpty()) {
+      return;
+    }
+    NodeId caller = random.at("server").pick(callers(site.get()));
+    List<Effect> outages =
+        outages(random.at("dependency").pick(plan.dependenciesOf(caller)), random);
+    if (!outages.isEmpty()) {
+      add(
+          new Location(site.get(), Optional.of(caller)),
+          Point.BEFORE,
+          random.at("effect").pick(outages),
+          length(2_000, 10_000, period, random),
+          period,
+          random);
+    }
+  }
+
+  private List<NodeId> callers(Site site) {
+    return (site.servers().isEmpty() ? plan.scene().servers() : site.servers())
+        .stream().filter(server -> !plan.dependenciesOf(server).isEmpty()).toList();
+  }
+
+  /** A restart comes twice, because it also ends the connections that a partition only delays. */
+  private List<Effect> outages(NodeId server, SeededRandom random) {
+    Target target = new Target.Named(List.of(server));
+    List<Effect> effects = new ArrayList<>();
+    plan.restartEffect(target, random)
+        .filter(any -> plan.downtime().limits().mayStop(server))
+        .ifPresent(restart -> effects.addAll(List.of(restart, restart)));
+    if (plan.allows(FaultKind.PARTITION)) {
+      effects.add(new Effect.Partition(new Cut.Isolate(target)));
+    }
+    return effects;
+  }
+
+  private static Duration length(
+      double minMillis, double maxMillis, FaultPeriod period, SeededRandom random) {
+    Duration wanted = Duration.ofMillis((long) random.at("for").logUniform(minMillis, maxMillis));
+    return period.share(period.shareOf(wanted, 0.5));
+  }
+
+  private void add(
+      Location location,
+      Point when,
+      Effect effect,
+      Duration lasts,
+      FaultPeriod period,
+      SeededRandom random) {
+    FaultPeriod begins = new FaultPeriod(period.from(), period.length().minus(lasts));
+    plan.add(
+        plan.atSites().atFirstCall(plan.id(effect.kind()), location, when, effect, begins, lasts),
+        random);
+  }
+}

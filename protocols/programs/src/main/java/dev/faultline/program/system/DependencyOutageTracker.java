@@ -1,0 +1,84 @@
+package dev.faultline.program.system;
+
+import static dev.faultline.program.kernel.ProgramCorrection.EXIT_WITHOUT_DEPENDENCY_IS_RESTARTED;
+
+import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultHistory;
+import dev.faultline.fault.FaultSpan;
+import dev.faultline.node.Context;
+import dev.faultline.node.RunScopedState;
+import dev.faultline.values.NodeId;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether a server exits because of an outage of a server that it depends on. Such an exit
+ * is no violation: many services fail fast, and rely on a supervisor.
+ */
+final class DependencyOutageTracker {
+  /** How long after an outage a process that has completed its start may begin to exit. */
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
+
+  private final Context<?> context;
+  private final StartSequence sequence;
+  private final Duration startsWithin;
+  private long startedAt;
+  private Optional<NodeId> missingAtStart = Optional.empty();
+  private Optional<NodeId> cause = Optional.empty();
+
+  DependencyOutageTracker(Context<?> context, StartSequence sequence, Duration startsWithin) {
+    this.context = context;
+    this.sequence = sequence;
+    this.startsWithin = startsWithin;
+  }
+
+  void processStarted() {
+    startedAt = RunScopedState.virtualNanos(context);
+    missingAtStart = sequence.unreadyDependency();
+    cause = Optional.empty();
+  }
+
+  /** Notes a step towards the exit. The first one counts, because shutdown hooks may take long. */
+  void exiting() {
+    if (EXIT_WITHOUT_DEPENDENCY_IS_RESTARTED.appliesIn(context)) {
+      cause = cause.or(sequence::unreadyDependency).or(this::recentlyOut).or(this::outDuringStart);
+    }
+  }
+
+  /** Returns the server whose outage explains the exit of the latest process, if any. */
+  Optional<NodeId> cause() {
+    return cause;
+  }
+
+  private Optional<NodeId> recentlyOut() {
+    long from = Math.max(startedAt, RunScopedState.virtualNanos(context) - GRACE_PERIOD.toNanos());
+    return hitBy(fault -> isOutage(fault.effectKind()) && fault.spent() >= from);
+  }
+
+  private static boolean isOutage(EffectKind kind) {
+    return kind.haltsNodes() || kind == EffectKind.PARTITION || kind == EffectKind.CLOG;
+  }
+
+  /** A start rarely retries, so a single reset or error can end it, even after a long timeout. */
+  private Optional<NodeId> outDuringStart() {
+    if (sequence.hasCompletedStart()) {
+      return Optional.empty();
+    }
+    long until = sequence.showsEndOfStart() ? Long.MAX_VALUE : startedAt + startsWithin.toNanos();
+    return missingAtStart.or(() ->
+        hitBy(fault ->
+            fault.effectKind() != EffectKind.CLOCK
+                && fault.from() <= until
+                && fault.spent() >= startedAt));
+  }
+
+  private Optional<NodeId> hitBy(Predicate<FaultSpan> counts) {
+    return FaultHistory.of(context).spans().stream()
+        .filter(fault -> fault.skipped().isEmpty() && counts.test(fault))
+        .flatMap(fault ->
+            sequence.dependencies().stream()
+                .filter(server -> fault.affected().explains(context.self(), server)))
+        .findFirst();
+  }
+}
