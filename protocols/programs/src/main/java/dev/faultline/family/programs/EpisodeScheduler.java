@@ -53,13 +53,17 @@ record EpisodeScheduler(
     return isLimited ? slot(count - 1, count) : whole.part(0.75, 0.25);
   }
 
+  FaultPeriod withFirstStart() {
+    return new FaultPeriod(Duration.ZERO, whole.at(1));
+  }
+
   /**
    * Returns the period for a fault at a first use, which includes the first start. Under a limit,
    * it ends early enough for the server to catch up before any other fault.
    */
   Optional<FaultPeriod> firstUse() {
     if (!isLimited) {
-      return Optional.of(new FaultPeriod(Duration.ZERO, whole.at(1)));
+      return Optional.of(withFirstStart());
     }
     Duration next =
         occupied.isEmpty()

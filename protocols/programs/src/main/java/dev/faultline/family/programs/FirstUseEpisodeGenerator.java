@@ -16,58 +16,60 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Draws a fault at the first call from a site, in the first start or later. Code that creates files
+ * Draws faults at the first call from a site, in the first start or later. Code that creates files
  * or fills a cache runs only once, mostly before the other episodes begin.
  */
 record FirstUseEpisodeGenerator(FaultPlan plan) {
-  private static final double RESTART_SHARE = 0.12;
+  /** A run has only one first use of each site, so it tries several. */
+  private static final int OUTAGES_PER_SEED = 5;
 
-  /** The further share of the seeds, if a server depends on another. */
-  private static final double DEPENDENCY_SHARE = 0.2;
-
-  /** Adds the episode to some seeds. */
-  void perhapsAdd(SeededRandom random) {
+  /** Interrupts a server, which must then cope with what it has half created. */
+  void restart(SeededRandom random) {
     Optional<FaultPeriod> period = plan.times().firstUse();
-    double share = random.at("kind").uniform();
-    if (period.isPresent() && share < RESTART_SHARE) {
-      restart(period.get(), random);
-    } else if (period.isPresent() && share < RESTART_SHARE + DEPENDENCY_SHARE) {
-      dependencyOutage(period.get(), random);
+    Optional<Effect> effect = plan.restartEffect(new Target.Reporter(), random);
+    Optional<Site> site = plan.sites().next(plan.sites().firstUses(plan::isCrashPoint));
+    if (period.isPresent() && effect.isPresent() && site.isPresent()) {
+      NodeId server = random.at("server").pick(plan.stoppable(site.get()));
+      Point when = random.at("after").chance(0.5) ? Point.AFTER : Point.BEFORE;
+      Duration down = length(5, 1_000, period.get(), random);
+      add(
+          new Location(site.get(), Optional.of(server)),
+          when,
+          effect.get(),
+          down,
+          period.get(),
+          random);
     }
   }
 
-  /** Interrupts a server, which must then cope with what it has half created. */
-  private void restart(FaultPeriod period, SeededRandom random) {
-    Optional<Effect> effect = plan.restartEffect(new Target.Reporter(), random);
-    Optional<Site> site = plan.sites().nextFirstUse(plan::isCrashPoint);
-    if (effect.isPresent() && site.isPresent()) {
-      NodeId server = random.at("server").pick(plan.stoppable(site.get()));
-      Point when = random.at("after").chance(0.5) ? Point.AFTER : Point.BEFORE;
-      Duration down = length(5, 1_000, period, random);
-      add(new Location(site.get(), Optional.of(server)), when, effect.get(), down, period, random);
+  /** Draws all faults of a seed. They can overlap, so a limit on downtime allows only one. */
+  void dependencyOutages(SeededRandom random) {
+    List<Site> left = new ArrayList<>(plan.sites().firstUses(this::mayCallDependency));
+    for (int i = 0; i < (plan.isLimited() ? 1 : OUTAGES_PER_SEED) && !left.isEmpty(); i++) {
+      Site site = plan.sites().next(left).orElseThrow();
+      left.remove(site);
+      dependencyOutage(site, plan.times().withFirstStart(), random.at("outage", i));
     }
   }
 
   /** Takes a dependency away just before a request, mostly for longer than the usual timeouts. */
-  private void dependencyOutage(FaultPeriod period, SeededRandom random) {
-    Optional<Site> site =
-        plan.sites()
-            .nextFirstUse(each -> each.call().call() == Call.SEND && !callers(each).isEmpty());
-    if (site.isEmpty()) {
-      return;
-    }
-    NodeId caller = random.at("server").pick(callers(site.get()));
+  private void dependencyOutage(Site site, FaultPeriod period, SeededRandom random) {
+    NodeId caller = random.at("server").pick(callers(site));
     List<Effect> outages =
         outages(random.at("dependency").pick(plan.dependenciesOf(caller)), random);
     if (!outages.isEmpty()) {
       add(
-          new Location(site.get(), Optional.of(caller)),
+          new Location(site, Optional.of(caller)),
           Point.BEFORE,
           random.at("effect").pick(outages),
-          length(2_000, 10_000, period, random),
+          length(3_000, 8_000, period, random),
           period,
           random);
     }
+  }
+
+  private boolean mayCallDependency(Site site) {
+    return site.call().call() == Call.SEND && !callers(site).isEmpty();
   }
 
   private List<NodeId> callers(Site site) {

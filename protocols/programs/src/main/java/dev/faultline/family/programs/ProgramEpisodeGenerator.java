@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 final class ProgramEpisodeGenerator {
   private static final int ATTEMPTS = 20;
 
+  /** The share of the seeds that have a restart at a first use besides their other episodes. */
+  private static final double FIRST_USE_SHARE = 0.15;
+
   private enum Kind {
     /** Any fault, at a time, a sync or a fact. */
     GENERAL(0.55),
@@ -100,13 +103,21 @@ final class ProgramEpisodeGenerator {
     if (hasFinalRestart) {
       restarts.finalRestart(plan.times().last(slots), random.at("finalRestart"));
     }
-    new FirstUseEpisodeGenerator(plan).perhapsAdd(random.at("firstUse"));
+    if (random.at("hasFirstUse").chance(FIRST_USE_SHARE)) {
+      new FirstUseEpisodeGenerator(plan).restart(random.at("firstUse"));
+    }
     return plan.faults();
   }
 
-  /** Returns the faults of a seed that has only graceful shutdowns. */
-  List<Fault> drawShutdowns(SeededRandom random) {
-    new ShutdownEpisodeGenerator(plan).shutdowns(random);
+  /** Returns the faults of a seed with a single purpose; empty if it has none or allows none. */
+  List<Fault> drawOnly(SeedPurpose purpose, SeededRandom random) {
+    switch (purpose) {
+      case SHUTDOWNS -> new ShutdownEpisodeGenerator(plan).shutdowns(random);
+      case FIRST_USE_OUTAGES -> new FirstUseEpisodeGenerator(plan).dependencyOutages(random);
+      case MIXED -> {
+        return List.of();
+      }
+    }
     return plan.faults();
   }
 

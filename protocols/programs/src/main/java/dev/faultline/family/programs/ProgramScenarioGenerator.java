@@ -12,7 +12,6 @@ import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.campaign.swarm.WorkloadGenerator;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.family.programs.ReachedCode.Site;
-import dev.faultline.program.config.DowntimeLimits;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
@@ -53,8 +52,8 @@ record ProgramScenarioGenerator(
   private static final Possible<Duration> DURATION =
       new Possible.Between<>(Duration.ofSeconds(12), Duration.ofSeconds(30));
 
-  /** Leaves a single graceful shutdown about 20 s, and each of two about 10 s. */
-  private static final Possible<Duration> SHUTDOWN_DURATION =
+  /** Has room for several outages, one graceful shutdown of 20 s, or two of 10 s. */
+  private static final Possible<Duration> DEDICATED_DURATION =
       new Possible.Between<>(Duration.ofSeconds(28), Duration.ofSeconds(30));
 
   /** A long run outlasts timeouts of tens of seconds. It has no more operations than another. */
@@ -84,21 +83,15 @@ record ProgramScenarioGenerator(
   private static final Distribution FAST = new Distribution.Exponential(Duration.ofNanos(10_000));
 
   Scenario scenario(long seed) {
-    if (hasOnlyShutdowns(seed)) {
+    if (purpose(seed) != SeedPurpose.MIXED) {
       return fresh(seed);
     }
     boolean follows = !pinned.includes(Kept.FAULTS) && random.at("follows").chance(FOLLOW_UP_SHARE);
     return (follows ? followUp(seed) : Optional.<Scenario>empty()).orElseGet(() -> fresh(seed));
   }
 
-  private boolean hasOnlyShutdowns(long seed) {
-    return ShutdownEpisodeGenerator.isDueIn(seed)
-        && !beyondBudget
-        && !pinned.includes(Kept.FAULTS)
-        && pinned.fuzz().faults().map(kinds -> kinds.contains(FaultKind.STOP.word())).orElse(true)
-        && !new DowntimeLimits(settings, pinned.base().system().servers())
-            .stoppableServers()
-            .isEmpty();
+  private SeedPurpose purpose(long seed) {
+    return beyondBudget ? SeedPurpose.MIXED : SeedPurpose.of(seed, pinned, settings);
   }
 
   /** Adds faults to a scenario that has reached rare code, and aims them at that code. */
@@ -110,7 +103,7 @@ record ProgramScenarioGenerator(
     return site.flatMap(Site::hits)
         .or(() -> reached.rareFeature(own.at("feature")))
         .filter(hits -> hits.scenario().faults().size() <= MAX_FAULTS)
-        .filter(hits -> !hasOnlyShutdowns(hits.scenario().seed()))
+        .filter(hits -> purpose(hits.scenario().seed()) != SeedPurpose.SHUTDOWNS)
         .map(hits ->
             hits.scenario()
                 .edited(draft -> {
@@ -133,7 +126,8 @@ record ProgramScenarioGenerator(
   private void fill(ScenarioDraft draft) {
     FuzzSection fuzz = pinned.fuzz();
     UnpinnedSectionGenerator sections = new UnpinnedSectionGenerator(pinned, random, draft);
-    Possible<Duration> usual = hasOnlyShutdowns(draft.seed) ? SHUTDOWN_DURATION : DURATION;
+    Possible<Duration> usual =
+        purpose(draft.seed) == SeedPurpose.MIXED ? DURATION : DEDICATED_DURATION;
     sections.duration(() ->
         ValueRangeSampler.draw(fuzz.duration().orElse(usual), random.at("duration"))
             .multipliedBy(isLong() ? LONG_RUN_FACTOR : 1)
@@ -183,7 +177,11 @@ record ProgramScenarioGenerator(
       WorkloadSettings written, FuzzSection fuzz, ScenarioDraft draft) {
     WorkloadSettings light =
         new ProgramWorkloadGenerator(
-                written, isLong() ? LONG_RUN_FACTOR : 1, seeksRaces(draft.system.config()), random)
+                written,
+                isLong() ? LONG_RUN_FACTOR : 1,
+                seeksRaces(draft.system.config()),
+                purpose(draft.seed) == SeedPurpose.FIRST_USE_OUTAGES,
+                random)
             .draw();
     WorkloadSettings drawn =
         new WorkloadGenerator(fuzz, FAULTS)
@@ -268,8 +266,9 @@ record ProgramScenarioGenerator(
     Scene scene = ScenarioGenerator.scene(draft, protocols.deploy(draft.system));
     SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, FAULTS);
     ProgramEpisodeGenerator episodes = episodes(draft, new SiteEnumerator(reached, draft.seed));
-    if (hasOnlyShutdowns(draft.seed)) {
-      return episodes.drawShutdowns(random.at("shutdowns"));
+    List<Fault> dedicated = episodes.drawOnly(purpose(draft.seed), random.at("dedicated"));
+    if (!dedicated.isEmpty()) {
+      return dedicated;
     }
     List<Fault> faults = new ArrayList<>(episodes.draw(random.at("faults")));
     if (fuzz.faults().isEmpty()) {

@@ -20,9 +20,15 @@ import java.util.TreeMap;
  *
  * @param durationFactor how many times as long as usual the run lasts
  * @param seeksRaces whether messages and syncs are fast enough to overtake a preempted thread
+ * @param needsOneKey whether a fault may break only the key that is used first. The probes after
+ *     the faults use only one key, and would miss that
  */
 record ProgramWorkloadGenerator(
-    WorkloadSettings written, int durationFactor, boolean seeksRaces, SeededRandom random) {
+    WorkloadSettings written,
+    int durationFactor,
+    boolean seeksRaces,
+    boolean needsOneKey,
+    SeededRandom random) {
 
   /** A heavy load fills logs and buffers, and so reaches their rolls and snapshots. */
   private static final int HEAVY_LOAD_FACTOR = 5;
@@ -52,7 +58,7 @@ record ProgramWorkloadGenerator(
         written.service(),
         Math.min(written.clients(), MAX_CLIENTS),
         Optional.of(new Rate(ValueRangeSampler.rounded(rate()))),
-        new WorkloadSettings.Keys(keys, written.keys().distribution()),
+        new WorkloadSettings.Keys(needsOneKey ? 1 : keys, written.keys().distribution()),
         mix(),
         written.timeout(),
         new Capacity(Math.min(written.open().most(), MAX_OPEN)),

@@ -3,23 +3,18 @@ package dev.faultline.family.programs;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
-/**
- * Draws graceful shutdowns with time to finish, as in a deployment. Their seeds have no other
- * faults, which would cut a shutdown short or excuse what it loses.
- */
+/** Draws graceful shutdowns with time to finish, as in a deployment. */
 record ShutdownEpisodeGenerator(FaultPlan plan) {
-  /** These seeds are evenly spaced instead of random, so that a short campaign has some too. */
-  private static final int ONE_IN = 10;
-
-  static boolean isDueIn(long seed) {
-    return Math.floorMod(seed, ONE_IN) == 4;
-  }
 
   /** Stops one server, or two in turn, so that the second hands its work back to the first. */
   void shutdowns(SeededRandom random) {
+    if (!plan.allows(FaultKind.STOP)) {
+      return;
+    }
     List<NodeId> servers = FaultPlan.shuffled(candidates(random), random);
     int count = Math.min(servers.size(), random.at("count").between(1, 2));
     for (int i = 0; i < count; i++) {

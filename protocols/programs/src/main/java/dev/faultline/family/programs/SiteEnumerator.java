@@ -40,9 +40,9 @@ final class SiteEnumerator {
     return next(sites.stream().filter(isSuitable).toList());
   }
 
-  /** Like {@link #next(Predicate)}, but includes the calls that only a first start makes. */
-  Optional<Site> nextFirstUse(Predicate<Site> isSuitable) {
-    return next(firstUses.stream().filter(isSuitable).toList());
+  /** Returns sites whose first call is likely to come, including those of a first start. */
+  List<Site> firstUses(Predicate<Site> isSuitable) {
+    return firstUses.stream().filter(isSuitable).toList();
   }
 
   Optional<Site> next(List<Site> suitable) {

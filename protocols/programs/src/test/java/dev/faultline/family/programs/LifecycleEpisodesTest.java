@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
+import dev.faultline.program.ClientAdapter;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -30,9 +30,18 @@ class LifecycleEpisodesTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
   private static final NodeId DATABASE = NodeId.of("n3");
 
-  public static void main(String[] args) throws IOException, InterruptedException {
-    Files.createFile(Path.of("/data"));
-    Thread.sleep(Long.MAX_VALUE);
+  static final class Server {
+    public static void main(String[] args) throws IOException, InterruptedException {
+      Files.createFile(Path.of("/data"));
+      Thread.sleep(Long.MAX_VALUE);
+    }
+  }
+
+  public record Adapter(List<String> servers) implements ClientAdapter<Object, Object> {
+    @Override
+    public Object invoke(Object operation) {
+      return "done";
+    }
   }
 
   private static Scenario base(String... overrides) {
@@ -44,7 +53,7 @@ class LifecycleEpisodesTest {
           nodes: 3
           config: { main: %s, dependsOn: [db], roles: { db: { nodes: [n3] } } }
         """
-            .formatted(LifecycleEpisodesTest.class.getName());
+            .formatted(Server.class.getName());
     return new ScenarioLoader(PROTOCOLS).parse(text, "any.yaml", List.of(overrides));
   }
 
@@ -107,8 +116,28 @@ class LifecycleEpisodesTest {
         .hasSizeBetween(5, 20);
     assertThat(rules)
         .filteredOn(rule -> rule.effect().named().contains(DATABASE))
-        .hasSizeBetween(10, 30)
-        .allMatch(rule -> rule.lasts().orElseThrow().min().toSeconds() >= 2);
+        .isNotEmpty()
+        .allMatch(rule -> rule.lasts().orElseThrow().min().toSeconds() >= 3);
+  }
+
+  @Test
+  void neitherARestartNorAnotherKeyHidesWhatAnOutageAtAFirstUseHasBroken() {
+    List<Scenario> seeds =
+        drawn(
+            "system.config.client.main=" + Adapter.class.getName(),
+            "workload={service: custom, keys: {count: 9}, mix: {work: 100%}}");
+
+    assertThat(seeds)
+        .filteredOn(seed ->
+            seed.faults().stream()
+                .anyMatch(fault ->
+                    fault instanceof Fault.Repeated(FaultRule rule)
+                        && rule.schedule().from().isZero()
+                        && rule.effect().named().contains(DATABASE)))
+        .hasSize(10)
+        .allMatch(seed -> seed.workload().orElseThrow().keys().count() == 1)
+        .flatMap(Scenario::faults)
+        .allMatch(fault -> fault.effect().named().equals(List.of(DATABASE)));
   }
 
   @Test
@@ -123,6 +152,7 @@ class LifecycleEpisodesTest {
   @Test
   void underALimitAFaultInTheFirstStartEndsBeforeTheOthersBegin() {
     assertThat(atFirstUse("system.config.maxDown=1"))
+        .filteredOn(rule -> !rule.effect().named().contains(DATABASE))
         .isNotEmpty()
         .map(rule -> rule.schedule().until().orElseThrow().plus(rule.lasts().orElseThrow().max()))
         .allMatch(end -> end.toMillis() <= 2_500);
@@ -136,7 +166,7 @@ class LifecycleEpisodesTest {
     SiteEnumerator sites = new SiteEnumerator(reached, 1);
 
     assertThat(sites.next(site -> true)).isEmpty();
-    assertThat(sites.nextFirstUse(site -> true).map(Site::call).orElseThrow().inWords())
-        .contains("create in LifecycleEpisodesTest.main");
+    assertThat(sites.firstUses(site -> true).getFirst().call().inWords())
+        .contains("create in LifecycleEpisodesTest$Server.main");
   }
 }
