@@ -24,16 +24,18 @@ final class JedisMockServer {
   }
 
   private static Slice execute(OperationExecutorState state, String name, List<Slice> arguments) {
+    String command = name.toUpperCase(Locale.ROOT);
+    // First, because executing EVALSHA changes its arguments.
+    Optional<String> script = script(state, command, arguments);
     Slice response = MockExecutor.proceed(state, name, arguments);
     byte[] content = response.data();
     boolean isError = content.length > 0 && content[0] == '-';
     if (isError) {
-      String command = name.toUpperCase(Locale.ROOT);
       String error = response.toString();
       Optional<String> gap =
           error.contains(UNSUPPORTED)
               ? Optional.of(UNSUPPORTED)
-              : script(state, command, arguments).flatMap(script -> LuaGaps.find(script, error));
+              : script.flatMap(text -> LuaGaps.find(text, error));
       gap.ifPresent(what -> System.out.println("ERROR " + Refusal.describe(what, command)));
     }
     return response;
@@ -41,10 +43,10 @@ final class JedisMockServer {
 
   private static Optional<String> script(
       OperationExecutorState state, String command, List<Slice> arguments) {
-    Optional<String> first = arguments.stream().findFirst().map(Slice::toString);
+    Optional<Slice> first = arguments.stream().findFirst();
     return switch (command) {
-      case "EVAL" -> first;
-      case "EVALSHA" -> first.map(state.base()::getCachedLuaScript);
+      case "EVAL" -> first.map(Slice::toString);
+      case "EVALSHA" -> first.map(Slice::toString).map(state.base()::getCachedLuaScript);
       default -> Optional.empty();
     };
   }
