@@ -29,13 +29,25 @@ use_conda_forge() {
   local program=$1 tools=$PWD/target/tools/$1
   shift
   PATH=$PATH:$tools/bin
-  if have "$program"; then return; fi
+  have "$program" || install_conda_forge "$tools" "$@"
+}
+
+# Installs packages of conda-forge in a folder: install_conda_forge FOLDER PACKAGE…
+install_conda_forge() {
+  local tools=$1
+  shift
   if ! have micromamba; then
     echo "ci: the checks need $1: install it first, or micromamba" >&2
     exit 1
   fi
   echo "ci: installing $*"
   micromamba create --quiet --yes --prefix "$tools" --channel conda-forge "$@"
+}
+
+# Installs Debian's PostgreSQL, and the compiler for the library that is preloaded into it.
+use_postgres() {
+  compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || have initdb || install postgresql
+  have cc || install gcc libc6-dev
 }
 
 # Runs Maven itself on JDK 21 or newer, because Spotless formats inside Maven's own JVM.

@@ -2,22 +2,15 @@ package dev.faultline.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** No process of a Maelstrom node outlives the command, however that ends. */
 @Tag("system")
-class NodeProcessLifetimeTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+class NodeProcessLifetimeTest extends RunningCommandFixture {
   private static final String LOOP = "while :; do i=$((i + 1)); done";
   private static final String SLEEP = "86400";
 
@@ -32,25 +25,13 @@ class NodeProcessLifetimeTest {
       """
           .formatted(SLEEP, LOOP);
 
-  @TempDir private Path folder;
-  private Process command;
-  private List<ProcessHandle> descendants = List.of();
-
-  @AfterEach
-  void killWhatIsLeft() {
-    descendants.forEach(ProcessHandle::destroyForcibly);
-    if (command != null) {
-      command.destroyForcibly();
-    }
-  }
-
   @Test
   void afterAHang() throws Exception {
     startUntilTheNodeLoops("1s");
 
     assertThat(exitCode()).as(output()).isEqualTo(1);
     assertThat(output()).contains("VIOLATION", "maelstrom/hang", "seed 1");
-    assertThat(descendants).noneMatch(NodeProcessLifetimeTest::isRunning);
+    assertThat(descendants).noneMatch(RunningCommandFixture::isRunning);
   }
 
   @Test
@@ -94,32 +75,5 @@ class NodeProcessLifetimeTest {
     return descendants.stream()
         .flatMap(process -> process.info().arguments().stream())
         .anyMatch(arguments -> List.of(arguments).contains(argument));
-  }
-
-  private int exitCode() throws InterruptedException {
-    assertThat(command.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).as("ended").isTrue();
-    return command.exitValue();
-  }
-
-  private String output() throws IOException {
-    return Files.readString(folder.resolve("output"));
-  }
-
-  private void awaitTheEndOfAllDescendants() throws InterruptedException {
-    await(() -> descendants.stream().noneMatch(NodeProcessLifetimeTest::isRunning));
-    assertThat(descendants).noneMatch(NodeProcessLifetimeTest::isRunning);
-  }
-
-  /** A container may never reap an orphan. Such a zombie counts as alive, but has no program. */
-  private static boolean isRunning(ProcessHandle process) {
-    return process.isAlive() && process.info().command().isPresent();
-  }
-
-  /** Polls, because nothing announces the start or the end of another process's child. */
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    long start = System.nanoTime();
-    while (!condition.getAsBoolean() && System.nanoTime() - start < TIMEOUT.toNanos()) {
-      Thread.sleep(50);
-    }
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("system")
 class PostgresTest {
-  private static final String URL = "jdbc:postgresql://n1/test?user=test";
+  static final String URL = "jdbc:postgresql://n1/test?user=test";
 
   @Test
   void answersAsPostgresqlDoesExceptWhereTheTranscriptSaysSo() {
@@ -99,22 +99,28 @@ class PostgresTest {
   private static Scenario underFaults(int seed) {
     return StandInRuns.of(
         Postgres.class,
-        "seed=" + seed,
-        "duration=12s",
-        "system.config.args=[dev/faultline/standin/schema.sql]",
-        client(Adapter.class),
-        finalCheck(Consistent.class),
-        "workload={service: kv, clients: 3, rate: 30/s, timeout: 2s, keys: {count: 3},"
-            + " mix: {get: 50%, append: 50%}}",
-        "disk={sync: 20ms, damage: 100%}",
-        """
-        faults=[
-          {each: {disk: before-sync, chance: 20%}, from: 1s, until: 5s, for: 200ms, crash: {target: n1}},
-          {at: 6s, for: 300ms, disk: {target: n1, fail: true}},
-          {at: 8s, for: 200ms, crash: {target: n1}},
-          {every: 500ms, from: 9s, reset: {to: n1}},
-          {at: 11s, for: 200ms, kill: {target: n1}}]\
-        """);
+        Scenarios.prepend(
+            "system.config.args=[dev/faultline/standin/schema.sql]", loadAndFaults(seed)));
+  }
+
+  static String[] loadAndFaults(int seed) {
+    return new String[] {
+      "seed=" + seed,
+      "duration=12s",
+      client(Adapter.class),
+      finalCheck(Consistent.class),
+      "workload={service: kv, clients: 3, rate: 30/s, timeout: 2s, keys: {count: 3},"
+          + " mix: {get: 50%, append: 50%}}",
+      "disk={sync: 20ms, damage: 100%}",
+      """
+      faults=[
+        {each: {disk: before-sync, chance: 20%}, from: 1s, until: 5s, for: 200ms, crash: {target: n1}},
+        {at: 6s, for: 300ms, disk: {target: n1, fail: true}},
+        {at: 8s, for: 200ms, crash: {target: n1}},
+        {every: 500ms, from: 9s, reset: {to: n1}},
+        {at: 11s, for: 200ms, kill: {target: n1}}]\
+      """
+    };
   }
 
   public record Transcript(List<String> servers) implements FinalCheck<Object, Object> {
@@ -189,7 +195,7 @@ class PostgresTest {
     }
   }
 
-  private static Optional<String> query(Connection connection, String sql, String... parameters)
+  static Optional<String> query(Connection connection, String sql, String... parameters)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {

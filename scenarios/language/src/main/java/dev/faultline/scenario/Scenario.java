@@ -311,7 +311,8 @@ public record Scenario(
       draft.faults = result.actions().stream().<Fault>map(Fault.Once::new).toList();
       draft.fuzz = Optional.empty();
       draft.extensions = draft.extensions.without(ExploreSection.class);
-      draft.recorded = Optional.of(new Recording(version, result.fingerprint(), generated));
+      draft.recorded =
+          Optional.of(new Recording(system.withServers(version), result.fingerprint(), generated));
     });
   }
 

@@ -124,6 +124,16 @@ public record SystemSection(
     return config instanceof ExternalProcessConfig;
   }
 
+  /** Adds the versions of the real servers, on which a run depends too, to that of Faultline. */
+  @API(status = API.Status.INTERNAL)
+  public String withServers(String version) {
+    List<String> servers =
+        config instanceof ExternalProcessConfig processes
+            ? processes.installedServers()
+            : List.of();
+    return servers.isEmpty() ? version : version + " with " + String.join(" and ", servers);
+  }
+
   /** Returns whether the nodes run in {@linkplain ExternalProcessConfig#usesWorkerJvms JVMs}. */
   @API(status = API.Status.INTERNAL)
   public boolean usesWorkerJvms() {

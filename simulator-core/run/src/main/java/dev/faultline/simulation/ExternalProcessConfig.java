@@ -18,6 +18,11 @@ public interface ExternalProcessConfig {
   /** Returns the names of the violations that nodes report themselves, whatever the checks. */
   List<String> failureNames();
 
+  /** Returns the real servers that this machine would run, each with its version. */
+  default List<String> installedServers() {
+    return List.of();
+  }
+
   /** Returns whether each run needs a JVM of its own, whose memory limits the parallel runs. */
   default boolean usesWorkerJvms() {
     return true;

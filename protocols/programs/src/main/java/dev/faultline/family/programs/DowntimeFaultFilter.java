@@ -69,7 +69,10 @@ record DowntimeFaultFilter(DowntimeLimits limits, Scene scene) {
       return withUnprotectedReporter(fault, random.at("reporter"));
     }
     List<NodeId> candidates = limits.candidates(target, scene.clients());
-    List<NodeId> allowed = candidates.stream().filter(this::isUnprotected).toList();
+    List<NodeId> allowed =
+        candidates.stream()
+            .filter(node -> isUnprotected(node) && limits.canApply(fault.effect(), node))
+            .toList();
     if (allowed.isEmpty()) {
       return Optional.empty();
     }

@@ -1,6 +1,7 @@
 package dev.faultline.program.config;
 
 import dev.faultline.fault.LeaderTargetFinder;
+import dev.faultline.fault.Target;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
@@ -38,6 +39,7 @@ public final class ConfigWarnings {
     readOnce(JvmOptions.parse(config.jvmOptions()).properties())
         .forEach(key -> warnings.add(ignoredByJdk("jvmOptions: -D" + key)));
     warnings.addAll(ofProtectedNodes(new DowntimeLimits(config, specs.servers()), run));
+    warnings.addAll(ofRealServers(new DowntimeLimits(config, specs.servers()), run));
     run.upgrade()
         .flatMap(after -> after.capability(ProgramConfig.class))
         .ifPresent(upgraded -> warnings.addAll(UpgradeWarnings.of(config, upgraded)));
@@ -82,6 +84,24 @@ public final class ConfigWarnings {
         setting,
         "the program sees this property, but the JDK may not, because it reads most of its own properties once for all nodes",
         false);
+  }
+
+  private static List<Misfit> ofRealServers(DowntimeLimits limits, RunSettings run) {
+    return limits.servers().stream()
+        .filter(server ->
+            PlannedFaults.of(run)
+                .targetsOf(fault -> !limits.canApply(fault.effect(), server))
+                .anyMatch(target ->
+                    !(target instanceof Target.Reporter)
+                        && limits.candidates(target, run.clients()).contains(server)))
+        .map(server ->
+            new Misfit(
+                "roles." + limits.config().roleOf(server).orElseThrow() + ".postgres",
+                "the disk of a real server cannot be full or corrupt; aim that fault at other nodes than "
+                    + server
+                    + ", or use 'fail'",
+                true))
+        .toList();
   }
 
   private static List<Misfit> ofProtectedNodes(DowntimeLimits limits, RunSettings run) {

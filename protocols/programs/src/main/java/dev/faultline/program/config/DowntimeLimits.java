@@ -31,6 +31,12 @@ public record DowntimeLimits(ProgramConfig config, List<NodeId> servers)
         || effect instanceof Effect.CorruptDisk;
   }
 
+  /** A real server's files are not on the simulated disk, which only times and fails its syncs. */
+  public boolean canApply(Effect effect, NodeId node) {
+    return config.postgresOf(node).isEmpty()
+        || !(effect instanceof Effect.FullDisk || effect instanceof Effect.CorruptDisk);
+  }
+
   /** Returns whether campaigns may stop a server or client, or damage its disk. */
   public boolean mayStop(NodeId node) {
     return servers.contains(node)

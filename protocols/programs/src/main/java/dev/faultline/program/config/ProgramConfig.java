@@ -234,14 +234,24 @@ public record ProgramConfig(
   }
 
   @Override
+  public List<String> installedServers() {
+    return realServers()
+        .map(server -> PostgresSpec.NAME + " " + server.installation().version())
+        .distinct()
+        .toList();
+  }
+
+  private Stream<PostgresConfig> realServers() {
+    return roles.values().stream().flatMap(role -> role.postgres().stream());
+  }
+
+  @Override
   public List<String> inputs() {
     return Stream.concat(
             sections().values().stream()
                 .flatMap(section ->
                     Stream.concat(section.classpath().stream(), section.copy().values().stream())),
-            roles.values().stream()
-                .flatMap(role -> role.postgres().stream())
-                .flatMap(server -> server.scripts().stream()))
+            realServers().flatMap(server -> server.scripts().stream()))
         .map(Path::toString)
         .toList();
   }

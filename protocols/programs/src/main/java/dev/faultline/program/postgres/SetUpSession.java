@@ -2,6 +2,7 @@ package dev.faultline.program.postgres;
 
 import dev.faultline.program.kernel.FileDescriptorTarget;
 import dev.faultline.program.net.TcpListener;
+import dev.faultline.program.runtime.EnvironmentInterceptors;
 import dev.faultline.program.wire.PostgresSpec;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A client that runs one text of SQL in a new cluster, as a single simple query, and leaves. */
 final class SetUpSession implements TcpListener.Stream {
@@ -46,8 +49,15 @@ final class SetUpSession implements TcpListener.Stream {
     String superuser = ClusterFolders.SUPERUSER;
     String user = quoted(spec.user());
     String database = quoted(spec.database());
+    // A driver that is given no user sends the name of the program's.
+    String roles =
+        Stream.of(spec.user(), EnvironmentInterceptors.USER)
+            .distinct()
+            .filter(name -> !name.equals(superuser))
+            .map(name -> "create role " + quoted(name) + " superuser login;")
+            .collect(Collectors.joining());
     String sql =
-        (spec.user().equals(superuser) ? "" : "create role " + user + " superuser login;")
+        roles
             + (spec.database().equals("postgres")
                 ? ""
                 : "alter database "

@@ -68,11 +68,10 @@ final class SimulatedLog {
     kernel.emit(new ProcessOutputAction.Sync(lastNumber, inode));
   }
 
-  /** After a failed sync, the write stays as uncertain as its number. */
+  /** A write whose sync has failed is lost. */
   LogWrite end(long number, boolean isDurable) throws IOException {
-    LogWrite write = Objects.requireNonNull(unsynced.get(number));
+    LogWrite write = Objects.requireNonNull(unsynced.remove(number));
     if (isDurable) {
-      unsynced.remove(number);
       folder.apply(write);
     }
     return write;

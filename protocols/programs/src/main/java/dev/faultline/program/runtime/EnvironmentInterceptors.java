@@ -24,7 +24,7 @@ public final class EnvironmentInterceptors {
 
   public static final String WORKING_DIRECTORY = "/";
 
-  static final String USER = "faultline";
+  public static final String USER = "faultline";
 
   /** The properties that describe the JDK. */
   private static final Pattern INHERITED =

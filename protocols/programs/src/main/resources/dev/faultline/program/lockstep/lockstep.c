@@ -69,6 +69,11 @@ static void report(enum report kind, int64_t value) {
   send_all((int64_t[]){kind, value}, 2 * sizeof(int64_t));
 }
 
+/* A child's sockets close before its SIGCHLD is pending. */
+static void await_exit(pid_t child) {
+  waitid(P_PID, pids->real[child], &(siginfo_t){0}, WEXITED | WNOWAIT);
+}
+
 /* Signals wait for the next turn. */
 static sigset_t end_turn(void) {
   sigset_t all, mask;
@@ -83,7 +88,7 @@ static int await_turn(const sigset_t *mask) {
     while (wait(NULL) > 0) continue;
     _exit(1);
   }
-  if (grant.exited) waitid(P_PID, pids->real[grant.exited], &(siginfo_t){0}, WEXITED | WNOWAIT);
+  if (grant.exited) await_exit(grant.exited);
   if (grant.signal) raise(grant.signal);
   if (grant.monotonic >= alarm_at) {
     alarm_at = NEVER;
@@ -200,7 +205,10 @@ int kill(pid_t pid, int signal) {
   pid = abs(pid);
   if (pid >= MAX_PID || !pids->real[pid]) return errno = ESRCH, -1;
   if (pid != self && signal) report(SIGNALLED, pid);
-  return real(pids->real[pid], signal);
+  int result = real(pids->real[pid], signal);
+  /* This signal does not wait for a turn, so the parent waits for its effect. */
+  if (signal == SIGKILL) await_exit(pid);
+  return result;
 }
 
 /* Linux then removes the segment with its last process, however that ends. */

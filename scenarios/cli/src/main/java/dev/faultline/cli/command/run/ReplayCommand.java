@@ -97,7 +97,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     Recording recording = scenario.recorded().orElseThrow(this::notRecorded);
     RecordedRun recorded = beside(file);
-    boolean sameVersion = compareVersions(recording);
+    boolean sameVersion = compareVersions(recording, scenario);
     Execution execution = classPath.execution(scenario, protocols, recorded.keptGoing());
     FirstRun first = replay(execution);
     boolean same = first.run().result().fingerprint() == recording.fingerprint();
@@ -216,8 +216,8 @@ public final class ReplayCommand implements Callable<Integer> {
             + "' runs it");
   }
 
-  private boolean compareVersions(Recording recording) {
-    String running = environment.version();
+  private boolean compareVersions(Recording recording, Scenario scenario) {
+    String running = scenario.system().withServers(environment.version());
     boolean same = recording.version().equals(running);
     if (!same) {
       environment.complain(

@@ -1,0 +1,245 @@
+package dev.faultline.standin;
+
+import static dev.faultline.standin.PostgresTest.URL;
+import static dev.faultline.standin.PostgresTest.query;
+import static dev.faultline.standin.StandInRuns.finalCheck;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.faultline.check.Verdict;
+import dev.faultline.program.FinalCheck;
+import dev.faultline.program.HistoryEntry;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
+import dev.faultline.testkit.scenario.Scenarios;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.PGConnection;
+
+/** The real server as a role, with the transcript and the clients that also test the stand-in. */
+@Tag("system")
+class RealPostgresTest {
+  private static final String POSTGRES = "system.config.roles.database.postgres.";
+  private static final Path SCHEMA =
+      Scenarios.ROOT.resolve(
+          "protocols/standins/src/test/resources/dev/faultline/standin/schema.sql");
+
+  @TempDir private Path folder;
+
+  @Test
+  void answersAsAPlainServerDoes() {
+    Scenarios.runPassing(scenario(finalCheck(Transcript.class)));
+  }
+
+  @Test
+  void commitsAreAtomicAndDurableAndASeedRepeats() {
+    assertRepeats(scenario(PostgresTest.loadAndFaults(1)));
+  }
+
+  @Test
+  @Tag("nightly")
+  void otherSeedsRepeatToo() {
+    for (int seed = 2; seed <= 30; seed++) {
+      assertRepeats(scenario(PostgresTest.loadAndFaults(seed)));
+    }
+  }
+
+  @Test
+  void timeAndRandomnessAreSimulated() {
+    RunResult first = assertRepeats(scenario(finalCheck(UsesTheEnvironment.class)));
+
+    assertThat(first.end()).isGreaterThan(Duration.ofSeconds(20).toNanos());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          each: { disk: after-sync }, from: 1s, until: 2s, crash: { target: n1 }  | true
+          at: 1100ms, kill: { target: n1 }                                        | true
+          at: 1100ms, stop: { target: n1 }                                        | true
+          at: 900ms, disk: { target: n1, fail: true }                             | false
+          at: 2s, wipe: { target: n1 }                                            | false
+          """)
+  void theSimulatedDiskDecidesWhetherACommitSurvives(String fault, boolean survives) {
+    assertThat(survives(fault, 1)).isEqualTo(survives);
+  }
+
+  @Test
+  void aCrashBeforeItsSyncCanKeepOrLoseACommit() {
+    String crash = "each: { disk: before-sync }, from: 1s, until: 2s, crash: { target: n1 }";
+
+    assertThat(IntStream.rangeClosed(1, 6).mapToObj(seed -> survives(crash, seed)))
+        .contains(true, false);
+  }
+
+  /** The insert is the first write from 1 s on, and its sync takes 200 ms. */
+  private static boolean survives(String fault, int seed) {
+    RunResult result =
+        Scenarios.run(
+            scenario(
+                "seed=" + seed,
+                "duration=5s",
+                "disk.sync=200ms",
+                "system.nodes=2",
+                "system.config.main=" + InsertsOnce.class.getName(),
+                "faults=[{ for: 1s, " + fault + " }]",
+                finalCheck(HasTheRow.class)));
+    assertThat(result.verdict()).isNotEqualTo(Verdict.UNDECIDED);
+    assertThat(result.violations()).allMatch(violation -> violation.message().equals("no row"));
+    return result.violations().isEmpty();
+  }
+
+  @Test
+  void anErrorInAScriptHasItsLine() throws IOException {
+    Path script =
+        Files.writeString(
+            folder.resolve("a.sql"), "\\restrict key\nselect 1;\nselect * from missing;\n");
+
+    assertThat(
+            Scenarios.run(scenario(POSTGRES + "scripts=[" + script + "]"))
+                .violations()
+                .getFirst()
+                .message())
+        .contains("a.sql:3: relation \"missing\" does not exist");
+  }
+
+  @Test
+  void aSettingThatTheServerRejectsEndsTheRunAlthoughProcessesRestart() {
+    Scenario scenario =
+        scenario(POSTGRES + "settings={max_conections: '5'}", "system.config.restartAfter=100ms");
+
+    assertThat(Scenarios.run(scenario).violations().getFirst().message())
+        .contains("unrecognized configuration parameter \"max_conections\"");
+  }
+
+  @Test
+  void aFaultThatCannotApplyIsRefused() {
+    assertThatThrownBy(() ->
+            scenario("faults=[{ at: 100ms, for: 100ms, disk: { target: database, full: true } }]"))
+        .hasMessageContaining("cannot be full or corrupt");
+  }
+
+  @Test
+  void aRecordingNamesTheServersVersion() {
+    Scenario scenario = scenario();
+
+    assertThat(
+            scenario.recording(Scenarios.run(scenario), "1.0").recorded().orElseThrow().version())
+        .matches("1.0 with PostgreSQL \\d+\\.\\d+.*");
+  }
+
+  /** The fingerprint then has every byte that the server has sent. */
+  private static RunResult assertRepeats(Scenario scenario) {
+    RunResult first = Scenarios.run(scenario, options -> options.withContents(true));
+    RunResult second = Scenarios.run(scenario, options -> options.withContents(true));
+
+    assertThat(first.violations()).isEmpty();
+    assertThat(first.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(second.fingerprint()).isEqualTo(first.fingerprint());
+    return first;
+  }
+
+  private static Scenario scenario(String... overrides) {
+    return Scenarios.parse(
+        """
+        duration: 1s
+        system:
+          protocol: program
+          nodes: 1
+          config:
+            maxDown: 1
+            roles:
+              database: { nodes: [n1], postgres: { database: test, user: test, scripts: ["%s"] } }
+        """
+            .formatted(SCHEMA),
+        overrides);
+  }
+
+  public record Transcript(List<String> servers) implements FinalCheck<Object, Object> {
+    @Override
+    public void check(List<HistoryEntry<Object, Object>> history) throws Exception {
+      List<String> differences = SqlTranscript.compare(URL, true);
+      assert differences.isEmpty() : differences;
+    }
+  }
+
+  public record UsesTheEnvironment(List<String> servers) implements FinalCheck<Object, Object> {
+    @Override
+    public void check(List<HistoryEntry<Object, Object>> history) throws Exception {
+      try (Connection connection = DriverManager.getConnection("jdbc:postgresql://n1/test");
+          Statement statement = connection.createStatement()) {
+        query(
+            connection,
+            "select (random(), gen_random_uuid(), pg_backend_pid(), txid_current(), pg_current_wal_lsn())::text");
+        long before = System.currentTimeMillis();
+        query(connection, "select pg_sleep(20)");
+        String clock =
+            query(connection, "select (1000 * extract(epoch from now()))::bigint").orElseThrow();
+        assert Math.abs(Long.parseLong(clock) - before - 20_000) < 20 : clock + " after " + before;
+        statement.execute("set statement_timeout = '300ms'");
+        assert millisUntilCancelled(statement) / 20 == 15;
+        statement.execute("reset statement_timeout");
+        statement.setQueryTimeout(1);
+        assert millisUntilCancelled(statement) / 100 == 10;
+        statement.setQueryTimeout(0);
+        String large = "x".repeat(1_500_000);
+        assert query(connection, "select ? || 'y'", large).orElseThrow().equals(large + "y");
+        statement.execute("listen jobs; notify jobs, 'one'");
+        assert connection.unwrap(PGConnection.class).getNotifications().length == 1;
+        statement.execute(
+            "create table numbers as select generate_series(1, 40000) n; analyze numbers; checkpoint");
+        query(
+            connection, "select histogram_bounds::text from pg_stats where tablename = 'numbers'");
+      }
+    }
+
+    private static long millisUntilCancelled(Statement statement) {
+      long before = System.currentTimeMillis();
+      try {
+        statement.execute("select pg_sleep(10)");
+        return -1;
+      } catch (SQLException e) {
+        assert e.getSQLState().equals("57014") : e;
+        return System.currentTimeMillis() - before;
+      }
+    }
+  }
+
+  public static final class InsertsOnce {
+    private InsertsOnce() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+      Thread.sleep(1000);
+      try (Connection connection = DriverManager.getConnection(URL + "&socketTimeout=1")) {
+        query(connection, "insert into entries values ('k', 'v') returning key");
+      } catch (SQLException unknownOutcome) {
+        System.out.println(unknownOutcome);
+      }
+      Thread.sleep(Long.MAX_VALUE);
+    }
+  }
+
+  public record HasTheRow(List<String> servers) implements FinalCheck<Object, Object> {
+    @Override
+    public void check(List<HistoryEntry<Object, Object>> history) throws SQLException {
+      try (Connection connection = DriverManager.getConnection(URL)) {
+        assert query(connection, "select key from entries").isPresent() : "no row";
+      }
+    }
+  }
+}
