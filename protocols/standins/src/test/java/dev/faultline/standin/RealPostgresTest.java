@@ -105,6 +105,20 @@ class RealPostgresTest {
   }
 
   @Test
+  void aServerWhoseSyncHasFailedWaitsForItsDisk() {
+    RunResult result =
+        Scenarios.runPassing(
+            scenario(
+                "duration=5s",
+                "disk.sync=1us",
+                "system.nodes=2",
+                "system.config.main=" + InsertsOnce.class.getName(),
+                "faults=[{ at: 900ms, for: 2s, disk: { target: n1, fail: true } }]"));
+
+    assertThat(result.events()).isLessThan(200);
+  }
+
+  @Test
   void anErrorInAScriptHasItsLine() throws IOException {
     Path script =
         Files.writeString(

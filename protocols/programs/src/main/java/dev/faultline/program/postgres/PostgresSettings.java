@@ -22,7 +22,8 @@ public final class PostgresSettings {
           "fsync", "off",
           "wal_init_zero", "off",
           "dynamic_shared_memory_type", "mmap",
-          "huge_pages", "off",
+          // Recovery takes no time, so it would fail without end while the disk does.
+"restart_after_crash", "off", "huge_pages", "off",
           "logging_collector", "off",
           "log_destination", "stderr");
 

@@ -211,12 +211,18 @@ int kill(pid_t pid, int signal) {
   return result;
 }
 
-/* Linux then removes the segment with its last process, however that ends. */
+/* A segment is removed at once, so that Linux frees it with its last process, however that ends. */
+int shmctl(int id, int command, struct shmid_ds *info) {
+  REPLACES(shmctl, id, command, info);
+  return command == IPC_RMID ? 0 : real(id, command, info);
+}
+
 void *shmat(int id, const void *address, int flags) {
   REPLACES(shmat, id, address, flags);
   void *segment = real(id, address, flags);
   struct shmid_ds info;
-  if (!shmctl(id, IPC_STAT, &info) && info.shm_cpid == real_self()) shmctl(id, IPC_RMID, NULL);
+  if (!shmctl(id, IPC_STAT, &info) && info.shm_cpid == real_self())
+    ((__typeof__(shmctl) *)dlsym(RTLD_NEXT, "shmctl"))(id, IPC_RMID, NULL);
   return segment;
 }
 
