@@ -101,6 +101,7 @@
     <antithesis.version>1.4.4</antithesis.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <byte-buddy.version>1.18.3</byte-buddy.version>
     <jackson2.version>2.22.3</jackson2.version>
     <jmh.version>1.37</jmh.version>
     <microraft.version>0.9</microraft.version>

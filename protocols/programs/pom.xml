@@ -37,5 +37,11 @@
       <artifactId>scenarios-campaigns</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy</artifactId>
+      <version>${byte-buddy.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

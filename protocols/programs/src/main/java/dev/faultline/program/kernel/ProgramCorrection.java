@@ -43,7 +43,12 @@ public enum ProgramCorrection implements Correction {
       "A run that fails after a stand-in has refused a request is undecided, and it ends early if the refusals go on after the faults."),
   EXIT_WITHOUT_DEPENDENCY_IS_RESTARTED(
       Semantics.V8,
-      "Even without `restartAfter`, a server that exits during an outage of a role in its `dependsOn` is restarted.");
+      "Even without `restartAfter`, a server that exits during an outage of a role in its `dependsOn` is restarted."),
+  BYTE_BUDDY_NAMES_REPEAT(
+      Semantics.V8,
+      "Byte Buddy draws the same names in every process, so Hibernate's classes are reused."),
+  BYTE_BUDDY_KEEPS_PREEMPTION(
+      Semantics.V8, "Loading Byte Buddy does not stop the preemption of monitors' owners.");
 
   private final Semantics since;
   private final String description;

@@ -1,5 +1,7 @@
 package dev.faultline.program.loader;
 
+import static dev.faultline.program.kernel.ProgramCorrection.BYTE_BUDDY_KEEPS_PREEMPTION;
+
 import dev.faultline.program.bridge.InstrumentationHooks;
 import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
@@ -19,6 +21,10 @@ import org.objectweb.asm.ClassReader;
 public final class ClassLoaderInterceptors {
 
   private static final String LOADER = "java.lang.ClassLoader.";
+
+  /** Without its first package, because libraries also shade it. */
+  private static final String BYTE_BUDDY_DISPATCHERS =
+      ".bytebuddy.utility.dispatcher.JavaDispatcher$DynamicClassLoader";
 
   // The flags of defineClass0.
   private static final int HIDDEN_CLASS = 2;
@@ -121,7 +127,9 @@ public final class ClassLoaderInterceptors {
       ProtectionDomain domain,
       Function<byte[], Class<?>> definition) {
     if (loader != application) {
-      kernel.scheduler().expectPinning();
+      if (mayPin(loader)) {
+        kernel.scheduler().expectPinning();
+      }
       return definition.apply(rewrite(original, Origin.TRANSIENT));
     }
     String name = new ClassReader(original).getClassName().replace('/', '.');
@@ -141,6 +149,15 @@ public final class ClassLoaderInterceptors {
       return type;
     });
     return type;
+  }
+
+  /**
+   * Expecting pinning costs a stack walk at each preemption. Byte Buddy always creates one loader
+   * that does not need it: its classes have no static initializers, and it loads and locks nothing.
+   */
+  private boolean mayPin(ClassLoader loader) {
+    return !BYTE_BUDDY_KEEPS_PREEMPTION.appliesIn(kernel.semantics())
+        || !loader.getClass().getName().endsWith(BYTE_BUDDY_DISPATCHERS);
   }
 
   private byte[] rewrite(byte[] original, Origin origin) {

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
+import net.bytebuddy.description.type.TypeDescription;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -109,6 +110,24 @@ class RacesTest {
   void aPreemptedThreadIsDelayed() {
     long begin = System.nanoTime();
     assertThat(System.nanoTime() - begin).isBetween(1L, 1_000_000L);
+  }
+
+  @GuestTest({"system.config.preemption=100%", "system.config.preemptionDelay=1ms"})
+  void aMonitorsOwnerIsPreemptedAfterByteBuddyIsLoaded() {
+    assertThat(delayOfAMonitorsOwnerWithByteBuddy()).isPositive();
+  }
+
+  @GuestTest({"system.config.preemption=100%", "system.config.preemptionDelay=1ms", "semantics=7"})
+  void beforeSemantics8ByteBuddyKeepsAMonitorsOwnerRunning() {
+    assertThat(delayOfAMonitorsOwnerWithByteBuddy()).isZero();
+  }
+
+  private static long delayOfAMonitorsOwnerWithByteBuddy() {
+    assertThat(TypeDescription.ForLoadedType.of(String.class).isRecord()).isFalse();
+    synchronized (RacesTest.class) {
+      long begin = System.nanoTime();
+      return System.nanoTime() - begin;
+    }
   }
 
   @GuestTest

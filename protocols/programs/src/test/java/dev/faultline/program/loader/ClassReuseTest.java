@@ -31,6 +31,7 @@ import java.lang.invoke.ConstantCallSite;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.DatagramPacket;
@@ -42,9 +43,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Consumer;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import net.bytebuddy.ByteBuddy;
+import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
+import net.bytebuddy.implementation.InvocationHandlerAdapter;
+import net.bytebuddy.matcher.ElementMatchers;
+import net.bytebuddy.utility.RandomString;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.ClassWriter;
@@ -262,6 +269,51 @@ class ClassReuseTest {
           .isEqualTo("hidden");
       assertThat(CREATED).hasSize(1);
     });
+  }
+
+  /** Like Hibernate's proxies, it has a fixed name, and fields with random names. */
+  @GuestTest(KILL)
+  void byteBuddysClassesAreReused() throws Exception {
+    beforeAndAfterARestart(() -> {
+      Class<?> proxy =
+          new ByteBuddy()
+              .subclass(Wall.class)
+              .name(Wall.class.getName() + "$Proxy")
+              .defineField("handler", InvocationHandler.class)
+              .method(ElementMatchers.named("color"))
+              .intercept(InvocationHandlerAdapter.toField("handler"))
+              .make()
+              .load(
+                  Wall.class.getClassLoader(),
+                  ClassLoadingStrategy.UsingLookup.of(MethodHandles.lookup()))
+              .getLoaded();
+      assertThat(proxy.getDeclaredFields())
+          .anyMatch(field -> field.getName().startsWith("cachedValue$"));
+    });
+  }
+
+  /** Logs two of Byte Buddy's names, and a number of its own. */
+  public static final class DrawsNames {
+    public static void main(String[] arguments) {
+      System.out.println(RandomString.make());
+      System.out.println(RandomString.make());
+      System.out.println(new Random().nextLong());
+    }
+  }
+
+  @Test
+  void onlyByteBuddysNamesAreTheSameUnderAllSeeds() {
+    List<String> first = ProgramRun.once(DrawsNames.class, "seed=1").log();
+    List<String> second = ProgramRun.once(DrawsNames.class, "seed=2").log();
+
+    assertThat(first).doesNotHaveDuplicates().startsWith(second.get(0), second.get(1));
+    assertThat(first.get(2)).isNotEqualTo(second.get(2));
+  }
+
+  @Test
+  void byteBuddysNamesDependOnTheSeedBeforeSemantics8() {
+    assertThat(ProgramRun.once(DrawsNames.class, "seed=1", "semantics=7").log().getFirst())
+        .isNotEqualTo(ProgramRun.once(DrawsNames.class, "seed=2", "semantics=7").log().getFirst());
   }
 
   /** The second run has a new loader, so it shows that the first one's replay is invisible. */
