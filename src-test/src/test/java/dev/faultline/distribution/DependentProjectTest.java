@@ -185,6 +185,20 @@ class DependentProjectTest {
     Path project = folder.resolve("my-shop");
     assertThat(InProcess.run("new", "program", project.toString(), "--spring").exit()).isZero();
 
+    assertPassesItsFourTests(project);
+  }
+
+  @Test
+  @Tag("nightly")
+  void theJpaTemplatePassesAndItsThreeBugsFail() throws Exception {
+    Path project = folder.resolve("my-jpa-shop");
+    assertThat(InProcess.run("new", "program", project.toString(), "--spring", "--jpa").exit())
+        .isZero();
+
+    assertPassesItsFourTests(project);
+  }
+
+  private static void assertPassesItsFourTests(Path project) throws Exception {
     machine.maven(project, "test");
 
     assertThat(project.resolve("target/surefire-reports/TEST-com.example.orders.OrdersTest.xml"))

@@ -102,6 +102,45 @@ class NewCommandTest {
   }
 
   @Test
+  void theSpringTemplateUsesJdbcAndAStandIn() {
+    Path made = folder.resolve("my-shop");
+    Answer answer = shell.run("new", "program", made.toString(), "--spring");
+
+    assertThat(answer.out()).doesNotContain("PostgreSQL");
+    assertThat(Shell.read(made.resolve("pom.xml")))
+        .contains("starter-jdbc", "faultline-standins,h2")
+        .doesNotContain("jpa", "flyway");
+    assertThat(Shell.read(made.resolve("scenarios/orders.yaml")))
+        .contains("standin.Postgres")
+        .doesNotContain("postgres:");
+  }
+
+  @Test
+  void theJpaTemplateUsesFlywayAndTheRealServer() {
+    Path made = folder.resolve("my-shop");
+    Answer answer = shell.run("new", "program", made.toString(), "--spring", "--jpa");
+
+    assertThat(answer.out()).contains("PostgreSQL");
+    assertThat(Shell.read(made.resolve("pom.xml")))
+        .contains("starter-data-jpa", "starter-flyway")
+        .doesNotContain("h2", "{{");
+    assertThat(Shell.read(made.resolve("scenarios/orders.yaml")))
+        .contains("postgres: {")
+        .doesNotContain("standin.Postgres");
+    assertThat(Shell.read(made.resolve("src/main/resources/db/migration/V1__schema.sql")))
+        .contains("create table orders");
+  }
+
+  @Test
+  void jpaIsRefusedWithoutSpring() {
+    Answer answer = shell.run("new", "program", folder.resolve("shop").toString(), "--jpa");
+
+    assertThat(answer.code()).isEqualTo(64);
+    assertThat(answer.err()).isEqualTo("--jpa: only 'new program --spring' has this option\n");
+    assertThat(folder.resolve("shop")).doesNotExist();
+  }
+
+  @Test
   void springIsRefusedForOtherKinds() {
     Answer answer = shell.run("new", "protocol", folder.resolve("shop").toString(), "--spring");
 

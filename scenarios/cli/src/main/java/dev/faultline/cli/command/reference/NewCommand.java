@@ -1,5 +1,6 @@
 package dev.faultline.cli.command.reference;
 
+import com.samskivert.mustache.Mustache;
 import dev.faultline.cli.record.AtomicFileWriter;
 import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.support.CliEnvironment;
@@ -100,6 +101,11 @@ public final class NewCommand implements Callable<Integer> {
               + " and its payment provider")
   private boolean spring;
 
+  @Option(
+      names = "--jpa",
+      description = "with --spring: use JPA, Flyway and the installed PostgreSQL server")
+  private boolean jpa;
+
   enum Kind {
     SCENARIO,
     PROTOCOL,
@@ -142,6 +148,9 @@ public final class NewCommand implements Callable<Integer> {
     }
     if (kind != Kind.PROGRAM && spring) {
       throw new ScenarioException("--spring: only 'new program' has this option");
+    }
+    if (jpa && !spring) {
+      throw new ScenarioException("--jpa: only 'new program --spring' has this option");
     }
     switch (kind) {
       case SCENARIO -> scenario(path.resolveSibling(name + ".yaml"), name);
@@ -238,14 +247,17 @@ public final class NewCommand implements Callable<Integer> {
   private void program(Path folder, String name) throws IOException {
     OutputFiles.requireNew(folder);
     Map<String, String> values = Map.of("name", name, "version", artifactVersion());
-    ProgramTemplate chosen = spring ? ProgramTemplate.SPRING : ProgramTemplate.STORE;
+    ProgramTemplate chosen = programTemplate();
     for (String each : chosen.files()) {
       Path file = folder.resolve(each);
-      write(file, resource(chosen.resources() + "/" + file.getFileName() + ".txt"), values);
+      String text = resource(chosen.resourceOf(file));
+      write(file, spring ? selectPersistence(text) : text, values);
     }
     report("wrote", folder.toString());
     if (spring) {
-      report("it needs", "Linux, JDK 25, and " + INSTALL);
+      report(
+          "it needs",
+          "Linux, JDK 25, " + (jpa ? "PostgreSQL, a C compiler, " : "") + "and " + INSTALL);
       report("test it", mavenCommand(folder, "test"));
       reportRuns(folder, chosen);
     } else {
@@ -259,6 +271,18 @@ public final class NewCommand implements Callable<Integer> {
       report("JUnit needs", INSTALL);
       report("test it", mavenCommand(folder, "test"));
     }
+  }
+
+  private ProgramTemplate programTemplate() {
+    if (jpa) {
+      return ProgramTemplate.SPRING_JPA;
+    }
+    return spring ? ProgramTemplate.SPRING : ProgramTemplate.STORE;
+  }
+
+  /** The two Spring services share their files, and differ in Mustache sections named "jpa". */
+  private String selectPersistence(String text) {
+    return Mustache.compiler().compile(text).execute(Map.of("jpa", jpa));
   }
 
   private void reportRuns(Path folder, ProgramTemplate program) {
