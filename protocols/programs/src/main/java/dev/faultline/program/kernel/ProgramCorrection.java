@@ -44,9 +44,7 @@ public enum ProgramCorrection implements Correction {
   EXIT_WITHOUT_DEPENDENCY_IS_RESTARTED(
       Semantics.V8,
       "Even without `restartAfter`, a server that exits during an outage of a role in its `dependsOn` is restarted."),
-  BYTE_BUDDY_NAMES_REPEAT(
-      Semantics.V8,
-      "Byte Buddy draws the same names in every process, so Hibernate's classes are reused."),
+  BYTE_BUDDY_NAMES_REPEAT(Semantics.V8, "Byte Buddy draws the same names in every process."),
   BYTE_BUDDY_KEEPS_PREEMPTION(
       Semantics.V8, "Loading Byte Buddy does not stop the preemption of monitors' owners.");
 
