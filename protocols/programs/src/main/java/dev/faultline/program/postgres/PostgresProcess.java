@@ -151,6 +151,7 @@ public final class PostgresProcess {
     isSetUpRunning = false;
     setUp.remove();
     if (setUp.isEmpty()) {
+      wal.setUpHasEnded();
       // These lines have the real time of initdb.
       log.takeLines();
       kernel.emit(

@@ -35,7 +35,7 @@ final class SetUpSession implements TcpListener.Stream {
   private SetUpSession(String name, String user, String database, String sql) {
     this.name = name;
     this.sql = sql;
-    byte[] login = utf8("user\0" + user + "\0database\0" + database + "\0\0");
+    byte[] login = utf8("user\0" + user + "\0database\0" + database + "\0synchronous_commit\0on\0\0");
     byte[] query = utf8(sql + "\0");
     this.request =
         ByteBuffer.allocate(2 * Integer.BYTES + login.length + 2 * HEADER_BYTES + query.length);

@@ -27,6 +27,8 @@ final class SimulatedLog {
   private final NavigableMap<Long, LogWrite> unsynced = new TreeMap<>();
   private long lastNumber;
   private int inode;
+  private boolean isSetUp;
+  private boolean hasWritten;
 
   SimulatedLog(ClusterFolder folder) {
     this.folder = folder;
@@ -36,7 +38,7 @@ final class SimulatedLog {
     return folder;
   }
 
-  /** Brings the cluster to the state of the disk, and returns whether that is empty. */
+  /** Brings the cluster to the state of the disk, and returns whether it is new. */
   boolean recover(List<FileChange> files) throws IOException {
     Inode file =
         Objects.requireNonNull(new FileTree(files).root().child(PostgresSpec.LOG_POSITION_FILE));
@@ -44,15 +46,28 @@ final class SimulatedLog {
     file.content().read(0, content);
     inode = file.number();
     long survived = content.getLong(0);
-    if (survived == 0) {
+    boolean isWiped = survived == 0 && hasWritten;
+    if (isWiped || !isSetUp) {
       folder.reset();
+      isSetUp = false;
+      hasWritten = false;
     } else {
       for (LogWrite write : unsynced.headMap(survived, true).values()) {
-        folder.apply(write);
+        apply(write);
       }
     }
     unsynced.clear();
-    return survived == 0;
+    return !isSetUp;
+  }
+
+  /** Notes that the cluster has its database, which from now on only a wipe removes. */
+  void setUpHasEnded() {
+    isSetUp = true;
+  }
+
+  private void apply(LogWrite write) throws IOException {
+    folder.apply(write);
+    hasWritten = true;
   }
 
   /** Begins a write, which {@link #end} must follow once the disk has answered. */
@@ -72,7 +87,7 @@ final class SimulatedLog {
   LogWrite end(long number, boolean isDurable) throws IOException {
     LogWrite write = Objects.requireNonNull(unsynced.remove(number));
     if (isDurable) {
-      folder.apply(write);
+      apply(write);
     }
     return write;
   }
