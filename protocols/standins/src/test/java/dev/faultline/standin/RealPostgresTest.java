@@ -13,6 +13,8 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -118,27 +120,47 @@ class RealPostgresTest {
     assertThat(result.events()).isLessThan(200);
   }
 
-  @Test
-  void anErrorInAScriptHasItsLine() throws IOException {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          \\restrict key~select 1;~select * from missing; | a.sql:3: relation "missing" does not exist
+          copy t from stdin;~1~\\.                        | as pg_dump --inserts does
+          begin; create table t ()                        | a.sql: a BEGIN has no COMMIT
+          select 'é'                                      | invalid byte sequence
+          """)
+  void aScriptThatFailsEndsTheRun(String lines, String message) throws IOException {
     Path script =
         Files.writeString(
-            folder.resolve("a.sql"), "\\restrict key\nselect 1;\nselect * from missing;\n");
+            folder.resolve("a.sql"), lines.replace('~', '\n'), StandardCharsets.ISO_8859_1);
+    Scenario scenario =
+        scenario(POSTGRES + "scripts=[" + script + "]", "system.config.restartAfter=100ms");
 
-    assertThat(
-            Scenarios.run(scenario(POSTGRES + "scripts=[" + script + "]"))
-                .violations()
-                .getFirst()
-                .message())
-        .contains("a.sql:3: relation \"missing\" does not exist");
+    assertThat(Scenarios.run(scenario).violations().getFirst().message()).contains(message);
   }
 
   @Test
-  void aSettingThatTheServerRejectsEndsTheRunAlthoughProcessesRestart() {
-    Scenario scenario =
-        scenario(POSTGRES + "settings={max_conections: '5'}", "system.config.restartAfter=100ms");
+  void aStopInterruptsTheScriptsWhateverTheSettings() throws IOException {
+    Path script =
+        Files.writeString(folder.resolve("a.sql"), "create table t (); select pg_sleep(0.3)");
 
-    assertThat(Scenarios.run(scenario).violations().getFirst().message())
-        .contains("unrecognized configuration parameter \"max_conections\"");
+    Scenarios.runPassing(
+        scenario(
+            POSTGRES + "scripts=[" + script + "]",
+            POSTGRES + "settings={default_transaction_read_only: 'on'}",
+            "faults=[{ at: 100ms, for: 100ms, stop: { target: n1 } }]"));
+  }
+
+  @Test
+  void aSettingThatTheServerRejectsIsRefused() {
+    assertThatThrownBy(() -> scenario(POSTGRES + "settings={max_conections: '5'}"))
+        .hasMessageContaining("settings.max_conections: unrecognized configuration parameter");
+  }
+
+  @Test
+  void aClientThatPipelinesGetsEveryAnswer() {
+    Scenarios.runPassing(scenario(finalCheck(Pipelines.class)));
   }
 
   @Test
@@ -163,7 +185,7 @@ class RealPostgresTest {
     RunResult second = Scenarios.run(scenario, options -> options.withContents(true));
 
     assertThat(first.violations()).isEmpty();
-    assertThat(first.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(first.verdict()).as("%s", first.checks()).isEqualTo(Verdict.PASS);
     assertThat(second.fingerprint()).isEqualTo(first.fingerprint());
     return first;
   }
@@ -200,6 +222,8 @@ class RealPostgresTest {
         query(
             connection,
             "select (random(), gen_random_uuid(), pg_backend_pid(), txid_current(), pg_current_wal_lsn())::text");
+        statement.execute(
+            "create extension \"uuid-ossp\"; select uuid_generate_v4(), uuid_generate_v1()");
         long before = System.currentTimeMillis();
         query(connection, "select pg_sleep(20)");
         String clock =
@@ -230,6 +254,21 @@ class RealPostgresTest {
       } catch (SQLException e) {
         assert e.getSQLState().equals("57014") : e;
         return System.currentTimeMillis() - before;
+      }
+    }
+  }
+
+  /** Each answer is a write of its own, and a few hundred of them fill a Unix socket. */
+  public record Pipelines(List<String> servers) implements FinalCheck<Object, Object> {
+    @Override
+    public void check(List<HistoryEntry<Object, Object>> history) throws IOException {
+      String login = "\0\0\0\23\0\3\0\0user\0test\0\0";
+      String requests = login + "Q\0\0\0\15select 7\0".repeat(1000) + "X\0\0\0\4";
+      try (Socket socket = new Socket("n1", 5432)) {
+        socket.getOutputStream().write(requests.getBytes(StandardCharsets.US_ASCII));
+        String answers =
+            new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        assert answers.split("SELECT 1", -1).length == 1001;
       }
     }
   }

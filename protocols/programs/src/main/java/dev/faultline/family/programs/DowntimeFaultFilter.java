@@ -66,7 +66,7 @@ record DowntimeFaultFilter(DowntimeLimits limits, Scene scene) {
     }
     Target target = fault.effect().aim().orElseThrow();
     if (target instanceof Target.Reporter) {
-      return withUnprotectedReporter(fault, random.at("reporter"));
+      return withUnprotectedReporter(fault, random.at("reporter")).filter(this::canApplyToReporter);
     }
     List<NodeId> candidates = limits.candidates(target, scene.clients());
     List<NodeId> allowed =
@@ -77,6 +77,12 @@ record DowntimeFaultFilter(DowntimeLimits limits, Scene scene) {
       return Optional.empty();
     }
     return Optional.of(allowed.equals(candidates) ? fault : aimedAt(fault, among(allowed, target)));
+  }
+
+  private boolean canApplyToReporter(Fault fault) {
+    return !(fault instanceof Fault.Repeated(FaultRule rule)
+            && rule.schedule() instanceof FaultRule.Each each)
+        || each.trigger().node().map(node -> limits.canApply(fault.effect(), node)).orElse(true);
   }
 
   private boolean isUnprotected(NodeId node) {

@@ -97,10 +97,11 @@ record FaultPlan(
         : Optional.empty();
   }
 
-  /** Returns the servers that may reach a site and be stopped there. */
+  /** Returns the servers that may reach a site and be stopped there. A real server has none. */
   List<NodeId> stoppable(Site site) {
     return downtime().limits().stoppableServers().stream()
         .filter(server -> site.servers().isEmpty() || site.servers().contains(server))
+        .filter(server -> general.settings().postgresOf(server).isEmpty())
         .toList();
   }
 

@@ -127,6 +127,13 @@ public final class LaunchValidator {
       throw new IllegalArgumentException(
           setting + (server.binaries().isPresent() ? ".binaries: " : ": ") + e.getMessage(), e);
     }
+    server
+        .settings()
+        .forEach((name, value) ->
+            server
+                .installation()
+                .rejection(name, value)
+                .ifPresent(why -> require(false, setting + ".settings." + name, why)));
   }
 
   private static boolean isJar(Path file) {

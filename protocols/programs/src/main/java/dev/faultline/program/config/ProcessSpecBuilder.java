@@ -48,7 +48,7 @@ public record ProcessSpecBuilder(
         templates.expand(properties),
         templates.expand(launch.env()),
         postgres.isPresent()
-            ? new TreeMap<>(Map.of(PostgresSpec.LOG_POSITION_FILE, ""))
+            ? new TreeMap<>(Map.of(PostgresSpec.WAL_POSITION_FILE, ""))
             : files(launch, templates),
         config.unavailable(),
         options.memory(),

@@ -46,11 +46,11 @@ final class ControlChannel implements Closeable {
         : Optional.empty();
   }
 
-  /** Reads what follows the report {@code WRITES_LOG}. */
-  LogWrite readLogWrite(int process, int length, TurnWatchdog watchdog) throws IOException {
+  /** Reads what follows the report {@code WRITES_WAL}. */
+  WalWrite readWalWrite(int process, int length, TurnWatchdog watchdog) throws IOException {
     long offset = ByteBuffer.wrap(bytes(Long.BYTES, watchdog)).order(input.order()).getLong();
     String segment = new String(bytes(SEGMENT_NAME_LENGTH, watchdog), StandardCharsets.US_ASCII);
-    return new LogWrite(process, segment, offset, bytes(length, watchdog));
+    return new WalWrite(process, segment, offset, bytes(length, watchdog));
   }
 
   private byte[] bytes(int length, TurnWatchdog watchdog) throws IOException {

@@ -39,7 +39,7 @@ public final class LockstepServer implements Closeable {
   private final NavigableMap<Integer, Member> members = new TreeMap<>();
 
   private final List<Member> ready = new ArrayList<>();
-  private final List<LogWrite> writes = new ArrayList<>();
+  private final List<WalWrite> writes = new ArrayList<>();
   private final Member parent;
 
   /** A process, which waits unless it has its turn. */
@@ -50,6 +50,7 @@ public final class LockstepServer implements Closeable {
     private Report.Kind state = Report.Kind.WAITS;
     private long deadline = WorkerResponse.NEVER;
     private long turns;
+    private boolean isOutputFull;
     private int signal;
     private int error;
 
@@ -61,6 +62,13 @@ public final class LockstepServer implements Closeable {
 
     public long turns() {
       return turns;
+    }
+
+    /** Notes that its socket is empty again, and returns whether it may be waiting for that. */
+    public boolean outputDrained() {
+      boolean wasFull = isOutputFull;
+      isOutputFull = false;
+      return wasFull;
     }
   }
 
@@ -100,8 +108,7 @@ public final class LockstepServer implements Closeable {
       listener.register(selector, SelectionKey.OP_ACCEPT);
       while (selector.select(HangTimer.POLL_INTERVAL.toMillis()) == 0) {
         if (!root.isAlive()) {
-          throw new IOException(
-              "it exited with status " + root.exitValue() + " before its first turn");
+          throw new IOException("it exited before its first turn");
         }
         watchdog.poll();
       }
@@ -116,7 +123,7 @@ public final class LockstepServer implements Closeable {
 
   /** Lets a process go on, because something has happened that it may wait for. */
   public void wake(Member member) {
-    if (member.state != Report.Kind.WRITES_LOG
+    if (member.state != Report.Kind.WRITES_WAL
         && members.containsKey(member.pid)
         && !ready.contains(member)) {
       ready.add(member);
@@ -183,6 +190,7 @@ public final class LockstepServer implements Closeable {
       switch (report.kind()) {
         case STARTED -> throw new IllegalStateException("a process has started twice");
         case FORKED -> forks++;
+        case FULL -> member.isOutputFull = true;
         case SIGNALLED ->
             Optional.ofNullable(members.get((int) report.value())).ifPresent(this::wake);
         case POSTED ->
@@ -195,10 +203,10 @@ public final class LockstepServer implements Closeable {
           member.deadline = report.value();
           return forks;
         }
-        case WRITES_LOG -> {
+        case WRITES_WAL -> {
           member.state = report.kind();
           member.deadline = WorkerResponse.NEVER;
-          writes.add(member.channel.readLogWrite(member.pid, (int) report.value(), watchdog));
+          writes.add(member.channel.readWalWrite(member.pid, (int) report.value(), watchdog));
           return forks;
         }
       }
@@ -206,14 +214,14 @@ public final class LockstepServer implements Closeable {
   }
 
   /** Returns the writes that have begun since the last call. Each needs a {@link #complete}. */
-  public List<LogWrite> takeWrites() {
-    List<LogWrite> taken = List.copyOf(writes);
+  public List<WalWrite> takeWrites() {
+    List<WalWrite> taken = List.copyOf(writes);
     writes.clear();
     return taken;
   }
 
   /** Ends the wait for a write, with an {@code errno} or 0. */
-  public void complete(LogWrite write, int error) {
+  public void complete(WalWrite write, int error) {
     Member writer = Objects.requireNonNull(members.get(write.process()));
     writer.state = Report.Kind.WAITS;
     writer.error = error;

@@ -8,8 +8,10 @@ record Report(Kind kind, long value) {
     FORKED,
     SIGNALLED,
     POSTED,
+    /** A socket had no room for its output. */
+    FULL,
     WAITS,
     WAITS_FOR_SEMAPHORE,
-    WRITES_LOG
+    WRITES_WAL
   }
 }

@@ -15,9 +15,6 @@ import java.util.List;
 final class ClientRelay {
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** After this much output at once, the backend may be waiting for room in its socket. */
-  private static final int MAY_HAVE_BLOCKED = 1 << 14;
-
   private final TcpListener.Stream client;
   private final LockstepServer server;
   private final SocketChannel socket;
@@ -44,7 +41,7 @@ final class ClientRelay {
     try {
       wakes = pumpOutput();
       wakes |= isOpen() && pumpInput();
-    } catch (IOException clientHasReset) {
+    } catch (IOException eitherSideHasReset) {
       close();
       wakes = true;
     }
@@ -76,7 +73,6 @@ final class ClientRelay {
 
   private boolean pumpOutput() throws IOException {
     long turns = backends.stream().mapToLong(Member::turns).sum();
-    int moved = 0;
     while (toClient.hasRemaining() ? client.write(toClient) > 0 : turns != turnsWhenDrained) {
       if (!toClient.hasRemaining()) {
         int count = receive();
@@ -84,11 +80,10 @@ final class ClientRelay {
           close();
           return false;
         }
-        moved += count;
         turnsWhenDrained = count == 0 ? turns : -1;
       }
     }
-    return moved >= MAY_HAVE_BLOCKED;
+    return turns == turnsWhenDrained && backends.stream().anyMatch(Member::outputDrained);
   }
 
   private int receive() {

@@ -15,8 +15,8 @@ public final class PostgresClusters {
   public static final String CACHE_VARIABLE = "FAULTLINE_SERVER_CACHE";
 
   private final Runnable heartbeat;
-  private final Map<Node, SimulatedLog> logs = new HashMap<>();
-  private @Nullable ClusterFolders folders;
+  private final Map<Node, SimulatedWal> wals = new HashMap<>();
+  private @Nullable DataDirectoryPool folders;
 
   private record Node(long run, String host) {}
 
@@ -32,23 +32,23 @@ public final class PostgresClusters {
   public PostgresProcess start(WorkerRequest request, ProcessInputEvent.Start start)
       throws IOException {
     if (folders == null) {
-      folders = new ClusterFolders(Path.of(System.getenv(CACHE_VARIABLE)), heartbeat);
+      folders = new DataDirectoryPool(Path.of(System.getenv(CACHE_VARIABLE)), heartbeat);
     }
     PostgresInstallation installation =
         PostgresInstallation.find(start.spec().postgres().orElseThrow().binaries());
     Node node = new Node(WorkerRequest.runOf(request.process()), start.spec().host());
-    SimulatedLog log = logs.get(node);
-    if (log == null) {
-      log = new SimulatedLog(folders.acquire(installation));
-      logs.put(node, log);
+    SimulatedWal wal = wals.get(node);
+    if (wal == null) {
+      wal = new SimulatedWal(folders.acquire(installation));
+      wals.put(node, wal);
     }
-    return new PostgresProcess(request, start, installation, log, folders.library(), heartbeat);
+    return new PostgresProcess(request, start, installation, wal, folders.library(), heartbeat);
   }
 
   /** Releases the clusters of a run whose processes have ended. */
   public void endRun(long run) {
-    for (Node node : logs.keySet().stream().filter(each -> each.run() == run).toList()) {
-      Objects.requireNonNull(folders).release(Objects.requireNonNull(logs.remove(node)).folder());
+    for (Node node : wals.keySet().stream().filter(each -> each.run() == run).toList()) {
+      Objects.requireNonNull(folders).release(Objects.requireNonNull(wals.remove(node)).folder());
     }
   }
 }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 public record PostgresInstallation(Path binaries, int major, String version) {
   private static final int OLDEST = 15;
   private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) ((\\d+).*)");
+  private static final Pattern FATAL = Pattern.compile("FATAL: +(.*)");
+  private static final Map<List<String>, Optional<String>> REJECTIONS = new ConcurrentHashMap<>();
   private static final Map<Optional<String>, PostgresInstallation> FOUND =
       new ConcurrentHashMap<>();
 
@@ -78,11 +81,7 @@ public record PostgresInstallation(Path binaries, int major, String version) {
       if (!Files.isExecutable(server.resolveSibling("initdb"))) {
         return Optional.empty();
       }
-      Process process =
-          new ProcessBuilder(server.toString(), "--version").redirectErrorStream(true).start();
-      Matcher match =
-          VERSION.matcher(
-              new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+      Matcher match = VERSION.matcher(output(server.toString(), "--version"));
       return match.find()
           ? Optional.of(
               new PostgresInstallation(
@@ -91,6 +90,36 @@ public record PostgresInstallation(Path binaries, int major, String version) {
     } catch (IOException missing) {
       return Optional.empty();
     }
+  }
+
+  private static String output(String... command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().clear();
+    return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  /** Returns why the server would reject a parameter, if so. With -C it only reads them. */
+  public Optional<String> rejection(String name, String value) {
+    return REJECTIONS.computeIfAbsent(
+        List.of(
+            program("postgres"),
+            "-C",
+            "port",
+            "--config_file=/dev/null",
+            "--data_directory=/",
+            "-c",
+            name + "=" + value),
+        command -> {
+          try {
+            return FATAL
+                .matcher(output(command.toArray(String[]::new)))
+                .results()
+                .map(match -> match.group(1))
+                .findFirst();
+          } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+          }
+        });
   }
 
   private Optional<String> problem() {

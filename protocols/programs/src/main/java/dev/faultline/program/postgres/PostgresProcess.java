@@ -2,8 +2,8 @@ package dev.faultline.program.postgres;
 
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.lockstep.LockstepServer;
-import dev.faultline.program.lockstep.LogWrite;
 import dev.faultline.program.lockstep.ServerUser;
+import dev.faultline.program.lockstep.WalWrite;
 import dev.faultline.program.net.HostTable;
 import dev.faultline.program.net.TcpListener;
 import dev.faultline.program.net.TcpStack;
@@ -14,6 +14,7 @@ import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.WorkerRequest;
 import dev.faultline.program.wire.WorkerResponse;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,8 +36,8 @@ public final class PostgresProcess {
   private final TcpStack network;
   private final PostgresInstallation installation;
   private final PostgresSettings settings;
-  private final SimulatedLog wal;
-  private final ClusterFolder folder;
+  private final SimulatedWal wal;
+  private final DataDirectory folder;
   private final LockstepServer server;
   private final ServerLog log;
   private final List<ClientRelay> relays = new ArrayList<>();
@@ -47,13 +48,14 @@ public final class PostgresProcess {
   private final Deque<SetUpSession> setUp = new ArrayDeque<>();
 
   private boolean isSetUpRunning;
+  private boolean isStopping;
   private @Nullable TcpListener listener;
 
   PostgresProcess(
       WorkerRequest request,
       ProcessInputEvent.Start start,
       PostgresInstallation installation,
-      SimulatedLog wal,
+      SimulatedWal wal,
       Path library,
       Runnable heartbeat)
       throws IOException {
@@ -75,9 +77,14 @@ public final class PostgresProcess {
             .directory(folder.data().toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.log().toFile()));
-    this.server =
-        new LockstepServer(
-            command, folder.controlSocket(), kernel.timers(), kernel.random("turns"), heartbeat);
+    try {
+      this.server =
+          new LockstepServer(
+              command, folder.controlSocket(), kernel.timers(), kernel.random("turns"), heartbeat);
+    } catch (IOException e) {
+      String output = Files.exists(folder.log()) ? Files.readString(folder.log()).strip() : "";
+      throw new IOException(output.isEmpty() ? e.getMessage() : output, e);
+    }
     this.log = new ServerLog(folder);
   }
 
@@ -107,6 +114,7 @@ public final class PostgresProcess {
     } else if (input instanceof ProcessInputEvent.Disconnect disconnect) {
       network.disconnect(disconnect.peer());
     } else if (input instanceof ProcessInputEvent.Stop) {
+      isStopping = true;
       server.signal(SIGINT);
     } else if (input instanceof ProcessInputEvent.Synced synced) {
       server.complete(wal.end(synced.id(), synced.isDurable()), synced.isDurable() ? 0 : EIO);
@@ -119,7 +127,7 @@ public final class PostgresProcess {
   /** Serves what the waiting processes need, and returns whether any of them can go on. */
   private boolean step() throws IOException {
     boolean canGoOn = false;
-    for (LogWrite write : server.takeWrites()) {
+    for (WalWrite write : server.takeWrites()) {
       if (setUp.isEmpty()) {
         wal.begin(write, kernel);
       } else {
@@ -132,7 +140,7 @@ public final class PostgresProcess {
       canGoOn |= relay.pump();
     }
     relays.removeIf(relay -> !relay.isOpen());
-    return (setUp.isEmpty() ? acceptClient() : advanceSetUp()) || canGoOn;
+    return (setUp.isEmpty() ? acceptClient() : !isStopping && advanceSetUp()) || canGoOn;
   }
 
   private boolean advanceSetUp() throws IOException {

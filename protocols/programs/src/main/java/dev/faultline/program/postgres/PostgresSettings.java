@@ -1,6 +1,7 @@
 package dev.faultline.program.postgres;
 
 import dev.faultline.program.net.TcpListener.Keepalive;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -16,35 +17,36 @@ import java.util.stream.Collectors;
 public final class PostgresSettings {
   /** The simulation depends on these. The simulated disk syncs, so the real one need not. */
   private static final Map<String, String> FIXED =
-      Map.of(
-          "listen_addresses", "",
-          "unix_socket_directories", ".",
-          "fsync", "off",
-          "wal_init_zero", "off",
-          "dynamic_shared_memory_type", "mmap",
+      Map.ofEntries(
+          Map.entry("listen_addresses", ""),
+          Map.entry("unix_socket_directories", "."),
+          Map.entry("fsync", "off"),
+          Map.entry("wal_init_zero", "off"),
+          Map.entry("dynamic_shared_memory_type", "mmap"),
           // Recovery takes no time, so it would fail without end while the disk does.
-"restart_after_crash", "off", "huge_pages", "off",
-          "logging_collector", "off",
-          "log_destination", "stderr");
+          Map.entry("restart_after_crash", "off"),
+          Map.entry("huge_pages", "off"),
+          Map.entry("logging_collector", "off"),
+          Map.entry("log_destination", "stderr"));
 
-  /** So does their default: these would name the real machine, or act on it. */
+  /** These must keep their defaults, or would name the real machine, or act on it. */
   private static final Pattern RESERVED =
       Pattern.compile(
           "port|ssl|shared_memory_type|io_method|data_directory|include.*|unix_socket_.*|(hba|ident|config|external_pid)_file|archive_.*");
 
   private static final Map<String, String> DEFAULTS =
-      Map.of(
-          "shared_buffers", "32MB",
-          "jit", "off",
-          "timezone", "UTC",
-          "log_timezone", "UTC",
-          "log_line_prefix", "[%p] ",
-          "log_lock_waits", "on",
-          "default_text_search_config", "pg_catalog.english",
+      Map.ofEntries(
+          Map.entry("shared_buffers", "32MB"),
+          Map.entry("jit", "off"),
+          Map.entry("timezone", "UTC"),
+          Map.entry("log_timezone", "UTC"),
+          Map.entry("log_line_prefix", "[%p] "),
+          Map.entry("log_lock_waits", "on"),
+          Map.entry("default_text_search_config", "pg_catalog.english"),
           // By Linux's defaults, a client that has lost power would keep its locks for two hours.
-          "tcp_keepalives_idle", "5",
-          "tcp_keepalives_interval", "5",
-          "tcp_keepalives_count", "3");
+          Map.entry("tcp_keepalives_idle", "5"),
+          Map.entry("tcp_keepalives_interval", "5"),
+          Map.entry("tcp_keepalives_count", "3"));
 
   private static final Keepalive OF_LINUX = new Keepalive(7200, 75, 9);
   private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_.]*");
@@ -70,8 +72,8 @@ public final class PostgresSettings {
     if (FIXED.containsKey(name) || RESERVED.matcher(name).matches()) {
       return Optional.of("cannot be changed, because the simulation depends on it");
     }
-    if (name.equals("tcp_user_timeout")) {
-      return Optional.of("is not simulated; tcp_keepalives_idle is");
+    if (List.of("tcp_user_timeout", "commit_delay").contains(name)) {
+      return Optional.of("is not simulated");
     }
     return name.startsWith("tcp_keepalives_") && !SECONDS.matcher(value).matches()
         ? Optional.of("expected a whole number, of seconds for a time, got '" + value + "'")

@@ -12,7 +12,7 @@ final class ServerLog implements Closeable {
   private final InputStream input;
   private final String folder;
 
-  ServerLog(ClusterFolder cluster) throws IOException {
+  ServerLog(DataDirectory cluster) throws IOException {
     this.input = new FileInputStream(cluster.log().toFile());
     this.folder = cluster.data().toString();
   }

@@ -21,10 +21,16 @@ final class SetUpSession implements TcpListener.Stream {
   private static final int PROTOCOL_VERSION = 3 << 16;
   private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
-  /** pg_dump writes these commands of psql, which mean nothing to the server. */
-  private static final Pattern PSQL_GUARD = Pattern.compile("(?m)^\\\\(un)?restrict .*$");
+  /** A byte order mark, and the commands of psql that pg_dump writes around its output. */
+  private static final Pattern IGNORED =
+      Pattern.compile("(?md)\\A\\xEF\\xBB\\xBF|^\\\\(un)?restrict .*$");
 
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
+  private static final Pattern INLINE_DATA =
+      Pattern.compile("(?im)^\\s*copy\\s[^;]*\\sfrom\\s+stdin");
+
+  /** The scenario's settings must neither prevent the set-up nor let a crash undo it. */
+  private static final String PARAMETERS =
+      "synchronous_commit\0on\0default_transaction_read_only\0off\0";
 
   private final String name;
   private final String sql;
@@ -32,21 +38,20 @@ final class SetUpSession implements TcpListener.Stream {
   private final ByteArrayOutputStream response = new ByteArrayOutputStream();
   private boolean isClosed;
 
-  private SetUpSession(String name, String user, String database, String sql) {
+  private SetUpSession(String name, String user, String database, byte[] query) {
     this.name = name;
-    this.sql = sql;
-    byte[] login = utf8("user\0" + user + "\0database\0" + database + "\0synchronous_commit\0on\0\0");
-    byte[] query = utf8(sql + "\0");
+    this.sql = new String(query, StandardCharsets.UTF_8);
+    byte[] login = utf8("user\0" + user + "\0database\0" + database + "\0" + PARAMETERS + "\0");
     this.request =
-        ByteBuffer.allocate(2 * Integer.BYTES + login.length + 2 * HEADER_BYTES + query.length);
+        ByteBuffer.allocate(2 * Integer.BYTES + login.length + 2 * HEADER_BYTES + query.length + 1);
     request.putInt(2 * Integer.BYTES + login.length).putInt(PROTOCOL_VERSION).put(login);
-    request.put((byte) 'Q').putInt(Integer.BYTES + query.length).put(query);
+    request.put((byte) 'Q').putInt(Integer.BYTES + query.length + 1).put(query).put((byte) 0);
     request.put((byte) 'X').putInt(Integer.BYTES).flip();
   }
 
   /** Returns the sessions that create the user and the database, and then run each script. */
   static List<SetUpSession> of(PostgresSpec spec) {
-    String superuser = ClusterFolders.SUPERUSER;
+    String superuser = DataDirectoryPool.SUPERUSER;
     String user = quoted(spec.user());
     String database = quoted(spec.database());
     // A driver that is given no user sends the name of the program's.
@@ -61,7 +66,7 @@ final class SetUpSession implements TcpListener.Stream {
             + (spec.database().equals("postgres")
                 ? ""
                 : "alter database "
-                    + ClusterFolders.SPARE_DATABASE
+                    + DataDirectoryPool.SPARE_DATABASE
                     + " rename to "
                     + database
                     + ";")
@@ -71,15 +76,16 @@ final class SetUpSession implements TcpListener.Stream {
             + user;
     List<SetUpSession> sessions = new ArrayList<>();
     sessions.add(
-        new SetUpSession("the creation of the user and the database", superuser, "postgres", sql));
+        new SetUpSession(
+            "the creation of the user and the database", superuser, "postgres", utf8(sql)));
     for (PostgresSpec.Script script : spec.scripts()) {
-      String text =
-          new String(script.bytes().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-      String plain =
-          PSQL_GUARD
-              .matcher(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text)
-              .replaceAll("");
-      sessions.add(new SetUpSession(script.name(), spec.user(), spec.database(), plain));
+      String plain = IGNORED.matcher(script.bytes()).replaceAll("");
+      sessions.add(
+          new SetUpSession(
+              script.name(),
+              spec.user(),
+              spec.database(),
+              plain.getBytes(StandardCharsets.ISO_8859_1)));
     }
     return sessions;
   }
@@ -120,19 +126,21 @@ final class SetUpSession implements TcpListener.Stream {
   /** Returns the server's first error with its place, such as {@code a.sql:3: syntax error}. */
   Optional<String> error() {
     ByteBuffer messages = ByteBuffer.wrap(response.toByteArray());
+    boolean isInTransaction = false;
     while (messages.remaining() >= HEADER_BYTES) {
       byte type = messages.get();
       byte[] body = new byte[messages.getInt() - Integer.BYTES];
       messages.get(body);
-      if (type == 'G') {
-        return Optional.of(
-            name + ": COPY FROM stdin needs psql; use INSERT, as pg_dump --inserts does");
-      }
       if (type == 'E') {
-        return Optional.of(describe(new String(body, StandardCharsets.UTF_8)));
+        return Optional.of(
+            describe(new String(body, StandardCharsets.UTF_8))
+                + (INLINE_DATA.matcher(sql).find()
+                    ? "; COPY FROM stdin needs psql, so use INSERT, as pg_dump --inserts does"
+                    : ""));
       }
+      isInTransaction = type == 'Z' && body[0] != 'I';
     }
-    return Optional.empty();
+    return isInTransaction ? Optional.of(name + ": a BEGIN has no COMMIT") : Optional.empty();
   }
 
   private String describe(String errorResponse) {

@@ -19,7 +19,7 @@ public record PostgresSpec(
   public static final int PORT = 5432;
 
   /** The only file of the server on its node's disk, which starts empty. */
-  public static final String LOG_POSITION_FILE = "wal-position";
+  public static final String WAL_POSITION_FILE = "wal-position";
 
   /** A file of SQL, with one character for each byte. */
   public record Script(String name, String bytes) {}

@@ -1,6 +1,6 @@
 /*
  * Preloaded into an unmodified server, this library makes its processes take turns in virtual time.
- * A process runs only after a grant from the driver, until it would block. LockstepProcess.java is
+ * A process runs only after a grant from the driver, until it would block. ControlChannel.java is
  * the other side.
  */
 #define _GNU_SOURCE
@@ -37,7 +37,7 @@
 #define MAX_PID (1 << 22)
 #define WAL_NAME_LENGTH 24
 
-enum report { STARTED, FORKED, SIGNALLED, POSTED, WAITS, WAITS_FOR_SEMAPHORE, WRITES_LOG };
+enum report { STARTED, FORKED, SIGNALLED, POSTED, FULL, WAITS, WAITS_FOR_SEMAPHORE, WRITES_WAL };
 
 static struct {
   int64_t monotonic, wall; /* in nanoseconds */
@@ -138,6 +138,7 @@ __attribute__((constructor)) static void start(void) {
   if (user && (fchown(0, id, id) || setgroups(0, NULL) || setgid(id) || setuid(id)))
     fail("cannot give up the privileges of root");
   if (!path) return;
+  if (!dlsym(RTLD_NEXT, "RAND_bytes")) errno = ENOTSUP, fail("a server without OpenSSL would not repeat");
   strncpy(driver.sun_path, path, sizeof driver.sun_path - 1);
   random_state = strtoull(getenv("LOCKSTEP_SEED"), NULL, 10);
   pids = mmap(NULL, sizeof *pids, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -163,6 +164,20 @@ ssize_t getrandom(void *bytes, size_t size, unsigned flags) {
 
 int RAND_bytes(unsigned char *bytes, int size) {
   return getrandom(bytes, size, 0) == size;
+}
+
+/* libuuid, which the extension uuid-ossp calls, would add the thread's id and the MAC address. */
+void uuid_generate_random(unsigned char uuid[16]) {
+  RAND_bytes(uuid, 16);
+  uuid[6] = (uuid[6] & 0x0f) | 0x40;
+  uuid[8] = (uuid[8] & 0x3f) | 0x80;
+}
+
+void uuid_generate_time(unsigned char uuid[16]) {
+  uint64_t ticks_since_1582 = grant.wall / 100 + 0x01b21dd213814000;
+  uuid_generate_random(uuid);
+  for (int i = 0; i < 8; i++) uuid[i] = ticks_since_1582 >> (int[]){24, 16, 8, 0, 40, 32, 56, 48}[i];
+  uuid[6] = (uuid[6] & 0x0f) | 0x10;
 }
 
 /* Processes */
@@ -251,6 +266,13 @@ int select(int count, fd_set *read, fd_set *write, fd_set *except, struct timeva
   }
 }
 
+ssize_t send(int socket, const void *bytes, size_t size, int flags) {
+  REPLACES(send, socket, bytes, size, flags);
+  ssize_t sent = real(socket, bytes, size, flags);
+  if (sent < 0 && errno == EAGAIN) report(FULL, 0), errno = EAGAIN;
+  return sent;
+}
+
 int nanosleep(const struct timespec *time, struct timespec *left) {
   REPLACES(nanosleep, time, left);
   int64_t deadline = grant.monotonic + time->tv_sec * SECOND + time->tv_nsec;
@@ -283,7 +305,7 @@ ssize_t pwrite(int file, const void *bytes, size_t size, off_t offset) {
   if (length < WAL_NAME_LENGTH + 8 || memcmp(name - 8, "/pg_wal/", 8))
     return real(file, bytes, size, offset);
   sigset_t mask = end_turn();
-  report(WRITES_LOG, size);
+  report(WRITES_WAL, size);
   send_all(&(int64_t){offset}, sizeof(int64_t));
   send_all(name, WAL_NAME_LENGTH);
   send_all(bytes, size);

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  * The private folder of one worker, with a data directory for each server that it has run at once.
  * They are copies of a cluster that {@code initdb} creates once for each installation.
  */
-final class ClusterFolders {
+final class DataDirectoryPool {
   /** The template's further database, which is renamed to the scenario's. */
   static final String SPARE_DATABASE = "faultline_spare";
 
@@ -36,13 +36,13 @@ final class ClusterFolders {
   private final Runnable heartbeat;
   private final Path root;
   private final Path library;
-  private final List<ClusterFolder> idle = new ArrayList<>();
+  private final List<DataDirectory> idle = new ArrayList<>();
   private int created;
 
   @SuppressWarnings("UnusedVariable") // Its input must stay open.
   private final Process cleaner;
 
-  ClusterFolders(Path cache, Runnable heartbeat) throws IOException {
+  DataDirectoryPool(Path cache, Runnable heartbeat) throws IOException {
     this.cache = Files.createDirectories(cache);
     this.heartbeat = heartbeat;
     this.root = Files.createTempDirectory(TEMPORARY, "faultline-postgres-");
@@ -57,14 +57,14 @@ final class ClusterFolders {
   }
 
   /** Returns a folder that may still have the data of an earlier run. */
-  ClusterFolder acquire(PostgresInstallation installation) throws IOException {
+  DataDirectory acquire(PostgresInstallation installation) throws IOException {
     Path template =
         cache.resolve(
             "postgres-"
                 + installation.major()
                 + "-"
                 + Long.toHexString(Hash.of(installation.toString())));
-    for (ClusterFolder folder : idle) {
+    for (DataDirectory folder : idle) {
       if (folder.isCopyOf(template)) {
         idle.remove(folder);
         return folder;
@@ -81,10 +81,10 @@ final class ClusterFolders {
         create(installation, template);
       }
     }
-    return new ClusterFolder(root.resolve(Integer.toString(++created)), template);
+    return new DataDirectory(root.resolve(Integer.toString(++created)), template);
   }
 
-  void release(ClusterFolder folder) {
+  void release(DataDirectory folder) {
     idle.add(folder);
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.program.postgres;
 
-import dev.faultline.program.lockstep.LogWrite;
 import dev.faultline.program.lockstep.ServerUser;
+import dev.faultline.program.lockstep.WalWrite;
 import dev.faultline.program.wire.PostgresSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,11 +14,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** The data directory of one server, which also has its sockets and its log. */
-final class ClusterFolder {
+final class DataDirectory {
   private final Path data;
   private final Path template;
 
-  ClusterFolder(Path data, Path template) throws IOException {
+  DataDirectory(Path data, Path template) throws IOException {
     this.data =
         Files.createDirectory(
             data,
@@ -54,7 +54,7 @@ final class ClusterFolder {
             .endsWith("\nready");
   }
 
-  void apply(LogWrite write) throws IOException {
+  void apply(WalWrite write) throws IOException {
     Path segment = data.resolve("pg_wal").resolve(write.segment());
     try (FileChannel file =
         FileChannel.open(segment, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {

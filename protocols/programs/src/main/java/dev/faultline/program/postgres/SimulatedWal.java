@@ -1,7 +1,7 @@
 package dev.faultline.program.postgres;
 
 import dev.faultline.program.kernel.SimulatedKernel;
-import dev.faultline.program.lockstep.LogWrite;
+import dev.faultline.program.lockstep.WalWrite;
 import dev.faultline.program.storage.FileTree;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.wire.FileChange;
@@ -22,26 +22,26 @@ import java.util.TreeMap;
  * is synced, or at the next start if the number has survived. So the simulated disk decides how
  * long a commit takes, and whether a crash loses it.
  */
-final class SimulatedLog {
-  private final ClusterFolder folder;
-  private final NavigableMap<Long, LogWrite> unsynced = new TreeMap<>();
+final class SimulatedWal {
+  private final DataDirectory folder;
+  private final NavigableMap<Long, WalWrite> unsynced = new TreeMap<>();
   private long lastNumber;
   private int inode;
   private boolean isSetUp;
   private boolean hasWritten;
 
-  SimulatedLog(ClusterFolder folder) {
+  SimulatedWal(DataDirectory folder) {
     this.folder = folder;
   }
 
-  ClusterFolder folder() {
+  DataDirectory folder() {
     return folder;
   }
 
   /** Brings the cluster to the state of the disk, and returns whether it is new. */
   boolean recover(List<FileChange> files) throws IOException {
     Inode file =
-        Objects.requireNonNull(new FileTree(files).root().child(PostgresSpec.LOG_POSITION_FILE));
+        Objects.requireNonNull(new FileTree(files).root().child(PostgresSpec.WAL_POSITION_FILE));
     ByteBuffer content = ByteBuffer.allocate(Long.BYTES);
     file.content().read(0, content);
     inode = file.number();
@@ -52,7 +52,7 @@ final class SimulatedLog {
       isSetUp = false;
       hasWritten = false;
     } else {
-      for (LogWrite write : unsynced.headMap(survived, true).values()) {
+      for (WalWrite write : unsynced.headMap(survived, true).values()) {
         apply(write);
       }
     }
@@ -65,13 +65,13 @@ final class SimulatedLog {
     isSetUp = true;
   }
 
-  private void apply(LogWrite write) throws IOException {
+  private void apply(WalWrite write) throws IOException {
     folder.apply(write);
     hasWritten = true;
   }
 
   /** Begins a write, which {@link #end} must follow once the disk has answered. */
-  void begin(LogWrite write, SimulatedKernel kernel) {
+  void begin(WalWrite write, SimulatedKernel kernel) {
     unsynced.put(++lastNumber, write);
     String number =
         new String(
@@ -84,8 +84,8 @@ final class SimulatedLog {
   }
 
   /** A write whose sync has failed is lost. */
-  LogWrite end(long number, boolean isDurable) throws IOException {
-    LogWrite write = Objects.requireNonNull(unsynced.remove(number));
+  WalWrite end(long number, boolean isDurable) throws IOException {
+    WalWrite write = Objects.requireNonNull(unsynced.remove(number));
     if (isDurable) {
       apply(write);
     }
