@@ -193,7 +193,7 @@ public record ProgramConfig(
 
   /** Returns the real server that a node runs, if any. */
   public Optional<PostgresConfig> postgresOf(NodeId node) {
-    return roleOf(node).map(roles::get).flatMap(ServerRoleConfig::postgres);
+    return roleOf(node).flatMap(name -> Objects.requireNonNull(roles.get(name)).postgres());
   }
 
   public JvmLaunchConfig launchOfClients() {
