@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The configuration of the protocol {@code program}. */
@@ -239,6 +240,14 @@ public record ProgramConfig(
         .map(server -> PostgresSpec.NAME + " " + server.installation().version())
         .distinct()
         .toList();
+  }
+
+  /** Returns the stated binaries of each role with a real server. */
+  public Map<String, Optional<Path>> serverBinaries() {
+    Map<String, Optional<Path>> binaries = new TreeMap<>();
+    roles.forEach(
+        (name, role) -> role.postgres().ifPresent(server -> binaries.put(name, server.binaries())));
+    return binaries;
   }
 
   private Stream<PostgresConfig> realServers() {

@@ -115,7 +115,9 @@ public final class LockstepServer implements Closeable {
     }
     ControlChannel channel = new ControlChannel(Objects.requireNonNull(listener.accept()));
     long ids = channel.read(watchdog).orElseThrow().value();
-    channel.read(watchdog).orElseThrow();
+    if (channel.read(watchdog).isEmpty()) {
+      throw new IOException("one of its processes was killed from outside");
+    }
     Member member = new Member((int) (ids >>> Integer.SIZE), (int) ids, channel);
     members.put(member.pid, member);
     return member;

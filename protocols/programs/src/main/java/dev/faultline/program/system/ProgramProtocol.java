@@ -5,10 +5,8 @@ import dev.faultline.program.AsyncClientAdapter;
 import dev.faultline.program.config.AssertionCatalog;
 import dev.faultline.program.config.ConfigValidator;
 import dev.faultline.program.config.JvmOptions;
-import dev.faultline.program.config.PostgresConfig;
 import dev.faultline.program.config.ProcessSpecBuilder;
 import dev.faultline.program.config.ProgramConfig;
-import dev.faultline.program.config.ServerRoleConfig;
 import dev.faultline.program.config.UnusedStartupSettings;
 import dev.faultline.program.launcher.ProcessHost;
 import dev.faultline.service.ProtocolSpecificService;
@@ -141,20 +139,10 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
       throw new IllegalArgumentException(
           "jvmOptions: an upgrade can change only -D options, because all nodes share one JVM");
     }
-    upgraded
-        .roles()
-        .forEach((name, role) -> {
-          Optional<PostgresConfig> before =
-              Optional.ofNullable(config.roles().get(name)).flatMap(ServerRoleConfig::postgres);
-          if (!before
-              .map(PostgresConfig::binaries)
-              .equals(role.postgres().map(PostgresConfig::binaries))) {
-            throw new IllegalArgumentException(
-                "roles."
-                    + name
-                    + ".postgres: an upgrade cannot add or remove a real server, or change its binaries");
-          }
-        });
+    if (!config.serverBinaries().equals(upgraded.serverBinaries())) {
+      throw new IllegalArgumentException(
+          "roles: an upgrade cannot add or remove a real server, or change its binaries");
+    }
     if (!config.finalCheck().equals(upgraded.finalCheck())) {
       throw new IllegalArgumentException(
           "finalCheck: an upgrade cannot change the final check, because only servers are upgraded");
