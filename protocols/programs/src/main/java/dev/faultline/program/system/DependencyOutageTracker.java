@@ -7,8 +7,11 @@ import dev.faultline.fault.FaultHistory;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.node.Context;
 import dev.faultline.node.RunScopedState;
+import dev.faultline.program.wire.TcpSegment;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -18,7 +21,13 @@ import java.util.function.Predicate;
  */
 final class DependencyOutageTracker {
   /** How long after an outage a process that has completed its start may begin to exit. */
-  private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
+  static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
+
+  /** The same for a process that may or may not have completed it, because it gives no sign. */
+  private static final Duration GRACE_PERIOD_OF_START = Duration.ofSeconds(15);
+
+  /** A request that waits this long for any segment may have met a partition. */
+  private static final Duration SILENCE = Duration.ofMillis(100);
 
   private final Context<?> context;
   private final StartSequence sequence;
@@ -27,6 +36,11 @@ final class DependencyOutageTracker {
   private Optional<NodeId> missingAtStart = Optional.empty();
   private Optional<NodeId> cause = Optional.empty();
 
+  /** By peer, since when the process waits for an answer, and when a silence last ended. */
+  private final Map<String, Long> waitsSince = new HashMap<>();
+
+  private final Map<String, Long> silentUntil = new HashMap<>();
+
   DependencyOutageTracker(Context<?> context, StartSequence sequence, Duration startsWithin) {
     this.context = context;
     this.sequence = sequence;
@@ -34,9 +48,35 @@ final class DependencyOutageTracker {
   }
 
   void processStarted() {
-    startedAt = RunScopedState.virtualNanos(context);
+    startedAt = now();
     missingAtStart = sequence.unreadyDependency();
     cause = Optional.empty();
+    waitsSince.clear();
+  }
+
+  void sent(String peer, TcpSegment segment) {
+    if (segment instanceof TcpSegment.Syn || segment instanceof TcpSegment.Data) {
+      waitsSince.putIfAbsent(peer, now());
+    }
+  }
+
+  void received(String peer) {
+    if (isSilent(peer)) {
+      silentUntil.put(peer, now());
+    }
+    waitsSince.remove(peer);
+  }
+
+  void disconnected(String peer) {
+    silentUntil.put(peer, now());
+  }
+
+  private boolean isSilent(String peer) {
+    return now() - waitsSince.getOrDefault(peer, now()) >= SILENCE.toNanos();
+  }
+
+  private long now() {
+    return RunScopedState.virtualNanos(context);
   }
 
   /** Notes a step towards the exit. The first one counts, because shutdown hooks may take long. */
@@ -52,12 +92,16 @@ final class DependencyOutageTracker {
   }
 
   private Optional<NodeId> recentlyOut() {
-    long from = Math.max(startedAt, RunScopedState.virtualNanos(context) - GRACE_PERIOD.toNanos());
+    long from = Math.max(startedAt, now() - GRACE_PERIOD.toNanos());
     return hitBy(fault -> isOutage(fault.effectKind()) && fault.spent() >= from);
   }
 
   private static boolean isOutage(EffectKind kind) {
-    return kind.haltsNodes() || kind == EffectKind.PARTITION || kind == EffectKind.CLOG;
+    return kind.haltsNodes() || cutsLinks(kind);
+  }
+
+  private static boolean cutsLinks(EffectKind kind) {
+    return kind == EffectKind.PARTITION || kind == EffectKind.CLOG;
   }
 
   /** A start rarely retries, so a single reset or error can end it, even after a long timeout. */
@@ -65,20 +109,31 @@ final class DependencyOutageTracker {
     if (sequence.hasCompletedStart()) {
       return Optional.empty();
     }
-    long until = sequence.showsEndOfStart() ? Long.MAX_VALUE : startedAt + startsWithin.toNanos();
-    return missingAtStart.or(() ->
-        hitBy(fault ->
-            fault.effectKind() != EffectKind.CLOCK
-                && fault.from() <= until
-                && fault.spent() >= startedAt));
+    boolean isStarting = sequence.showsEndOfStart();
+    long until = isStarting ? Long.MAX_VALUE : startedAt + startsWithin.toNanos();
+    long from =
+        isStarting ? startedAt : Math.max(startedAt, now() - GRACE_PERIOD_OF_START.toNanos());
+    return missingAtStart
+        .filter(any -> from == startedAt)
+        .or(() ->
+            hitBy(fault ->
+                fault.effectKind() != EffectKind.CLOCK
+                    && fault.from() <= until
+                    && fault.spent() >= from));
   }
 
   private Optional<NodeId> hitBy(Predicate<FaultSpan> counts) {
     return FaultHistory.of(context).spans().stream()
         .filter(fault -> fault.skipped().isEmpty() && counts.test(fault))
-        .flatMap(fault ->
-            sequence.dependencies().stream()
-                .filter(server -> fault.affected().explains(context.self(), server)))
+        .flatMap(fault -> sequence.dependencies().stream().filter(server -> hits(fault, server)))
         .findFirst();
+  }
+
+  /** A fault names its nodes, but not which of their links it cuts. The traffic shows that. */
+  private boolean hits(FaultSpan fault, NodeId server) {
+    return fault.affected().explains(context.self(), server)
+        && (!cutsLinks(fault.effectKind())
+            || isSilent(server.name())
+            || silentUntil.getOrDefault(server.name(), -1L) >= fault.from());
   }
 }

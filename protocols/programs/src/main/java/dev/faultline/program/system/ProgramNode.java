@@ -88,6 +88,7 @@ final class ProgramNode
 
   private @Nullable GuestProcessProxy process;
   private @Nullable Shutdown shutdown;
+  private Optional<Timer> exitTimeout = Optional.empty();
 
   ProgramNode(
       Context<Packet> context,
@@ -159,6 +160,7 @@ final class ProgramNode
       }
       return;
     }
+    outages.received(from.name());
     handle(
         switch (packet) {
           case TcpSegment segment -> new ProcessInputEvent.Receive(from.name(), segment);
@@ -173,6 +175,7 @@ final class ProgramNode
 
   @Override
   public void disconnected(NodeId peer) {
+    outages.disconnected(peer.name());
     handle(new ProcessInputEvent.Disconnect(peer.name()));
   }
 
@@ -225,7 +228,10 @@ final class ProgramNode
 
   private void apply(ProcessOutputAction output) {
     switch (output) {
-      case ProcessOutputAction.Send send -> network.send(send.peer(), send.segment());
+      case ProcessOutputAction.Send send -> {
+        outages.sent(send.peer(), send.segment());
+        network.send(send.peer(), send.segment());
+      }
       case ProcessOutputAction.Respond response -> network.respond(response);
       case ProcessOutputAction.SendUdp send -> network.send(send.peer(), send.packet());
       case ProcessOutputAction.Multicast multicast -> network.multicast(multicast);
@@ -247,9 +253,11 @@ final class ProgramNode
       case ProcessOutputAction.AssertionFailed failed ->
           assertions.failure(failed).ifPresent(this::apply);
       case ProcessOutputAction.Complete completion -> operations.complete(completion);
-      case ProcessOutputAction.MainThrew thrown ->
-          requireSupervised(FailureKind.EXCEPTION, thrown.reason(), thrown.stack());
-      case ProcessOutputAction.Exiting exiting -> exiting();
+      case ProcessOutputAction.MainThrew thrown -> mainThrew(thrown);
+      case ProcessOutputAction.Exiting exiting -> {
+        exitTimeout.ifPresent(Timer::cancel);
+        exiting();
+      }
       case ProcessOutputAction.Exit exit -> exited(exit);
       case ProcessOutputAction.Fail failure ->
           throw failure(failure.kind(), failure.reason(), failure.stack());
@@ -274,6 +282,7 @@ final class ProgramNode
     context.report(new LogMark(exit.reason()));
     release();
     wake.cancel();
+    exitTimeout.ifPresent(Timer::cancel);
     if (shutdown != null) {
       shutdown.exit();
     } else if (exit.status() == 0 && sequence.runningStep().isPresent()) {
@@ -288,6 +297,24 @@ final class ProgramNode
               context.report(new LogMark("will restart, because " + server + " was unavailable")));
       restart.restart(
           config.restartAfter().orElse(outages.cause().isPresent() ? SUPERVISOR_DELAY : DISK_POLL));
+    }
+  }
+
+  /**
+   * An outage excuses only an exit. No supervisor restarts a process that other threads keep alive.
+   */
+  private void mainThrew(ProcessOutputAction.MainThrew thrown) {
+    requireSupervised(FailureKind.EXCEPTION, thrown.reason(), thrown.stack());
+    if (outages.cause().isPresent() && shutdown == null && !diskErrors.isExitExpected()) {
+      Timer timeout =
+          context.timer(
+              "exit",
+              () -> {
+                throw failure(
+                    FailureKind.EXCEPTION, thrown.reason() + ", and did not exit", thrown.stack());
+              });
+      timeout.restart(DependencyOutageTracker.GRACE_PERIOD);
+      exitTimeout = Optional.of(timeout);
     }
   }
 

@@ -15,7 +15,7 @@ public final class TrafficSecrets {
       "(?:"
           + PASSWORD
           + "|token|signature|session|(?<![a-z])(?:pass|auth|authorization|jwt|sig)(?![a-z]))"
-          + "[\\w.%-]{0,40}+";
+          + "[\\w.%\\]-]{0,40}+";
 
   private static final String URL_PASSWORD = "(://[^\\s/:@]{0,200}+:)[^\\s/@]{1,200}+(?=@)";
 
@@ -32,6 +32,8 @@ public final class TrafficSecrets {
               "(?:authorization|cookie): ?",
               PARAMETER + "[\"']? ?[=:] ?",
               "password\\s",
+              // HTTP/2 sends the name of the header as an index.
+              "(?:bearer|basic) ",
               "://[^\\s/:@]*+:(?![0-9]*+(?:[/\\s]|$))",
               // PostgreSQL's password and SASL messages, and the AUTH of Redis.
               "^(?-i:[pR])(?=\\x00\\x00)",

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,9 @@ class DependencyOutagesTest {
       ask();
       new ServerSocket(80).setSoTimeout(0);
       System.out.println("works");
+      if (Boolean.getBoolean("lingers")) {
+        new Thread(LockSupport::park).start();
+      }
       for (int second = 0; second < Integer.getInteger("lives", 1_000); second++) {
         Thread.sleep(1_000);
         ask();
@@ -81,6 +85,27 @@ class DependencyOutagesTest {
   }
 
   @Test
+  void aProcessWithoutAPortIsNotExcusedForEver() {
+    String[] overrides =
+        overrides(
+            "{at: 500ms, for: 1s, crash: {target: db}}",
+            "system.config.main=" + StartSequenceTest.Script.class.getName(),
+            "system.config.args=[sleep 20000, exit 1]");
+
+    assertThat(ProgramRun.once(Service.class, overrides).violation().check())
+        .isEqualTo("program/exit");
+  }
+
+  @Test
+  void aProcessThatOutlivesItsMainThreadIsNotExcused() {
+    assertThat(
+            run("{at: 4s, for: 3s, kill: {target: db}}", "system.config.properties.lingers='true'")
+                .violation()
+                .message())
+        .endsWith("and did not exit");
+  }
+
+  @Test
   void aRunningServiceMayExitDuringAnOutage() {
     assertThat(run("{at: 4s, for: 3s, kill: {target: db}}").withoutViolation().log())
         .filteredOn("n1 works"::equals)
@@ -93,6 +118,7 @@ class DependencyOutagesTest {
         "",
         "{at: 9s, for: 9s, kill: {target: n3}}",
         "{at: 9s, for: 9s, partition: {isolate: n3}}",
+        "{at: 9s, for: 9s, partition: [[n1, n2], [n3]]}",
         "{at: 200ms, for: 100ms, kill: {target: db}}",
         "{at: 2200ms, for: 100ms, kill: {target: db}}",
         "{at: 9s, for: 9s, slow: {target: db, by: 1ms}}"

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,9 +21,12 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
   private final Transcript transcript;
   private final Deque<Expected> expected = new ArrayDeque<>();
   private final List<String> results = new ArrayList<>();
+  private final Deque<Savepoint> savepoints = new ArrayDeque<>();
   private Transaction transaction = new Transaction();
   private long rows;
   private boolean hasFailed;
+
+  private record Savepoint(String name, Transaction part) {}
 
   private sealed interface Expected {}
 
@@ -102,19 +106,45 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
       transaction.enter(State.OPEN, transcript.now());
     } else if (tag.equals("COMMIT")) {
       transaction.enter(State.COMMITTED, transcript.now());
-      transaction = new Transaction();
+      endTransaction();
       return "committed";
     } else if (tag.equals("ROLLBACK")) {
-      if (!(expected.peek() instanceof Request request
-          && request.statement().rollsBackToSavepoint())) {
-        transaction.enter(State.ROLLED_BACK, transcript.now());
-        transaction = new Transaction();
-      }
+      savepoint()
+          .ifPresentOrElse(
+              this::rollBackTo,
+              () -> {
+                transaction.enter(State.ROLLED_BACK, transcript.now());
+                endTransaction();
+              });
       return "rolled back";
+    } else if (tag.equals("SAVEPOINT")) {
+      savepoints.push(new Savepoint(savepoint().orElse(""), transaction.part()));
     } else if (expected.peek() instanceof Request request) {
-      request.exchange().joins(transaction);
+      request.exchange().joins(savepoints.isEmpty() ? transaction : savepoints.element().part());
     }
     return count.matches() ? NumberFormats.count(Long.parseLong(count.group(1)), "row") : "ok";
+  }
+
+  private Optional<String> savepoint() {
+    return expected.peek() instanceof Request request
+        ? request.statement().savepoint()
+        : Optional.empty();
+  }
+
+  private void rollBackTo(String name) {
+    while (!savepoints.isEmpty()) {
+      Savepoint last = savepoints.pop();
+      last.part().enter(State.UNDONE, transcript.now());
+      if (last.name().equals(name)) {
+        break;
+      }
+    }
+    savepoints.push(new Savepoint(name, transaction.part()));
+  }
+
+  private void endTransaction() {
+    transaction = new Transaction();
+    savepoints.clear();
   }
 
   private void result(String words) {
@@ -179,7 +209,7 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
       if (hasFailed) {
         transaction.enter(State.ROLLED_BACK, transcript.now());
       }
-      transaction = new Transaction();
+      endTransaction();
     }
     results.clear();
     rows = 0;

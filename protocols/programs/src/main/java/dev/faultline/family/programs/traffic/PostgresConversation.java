@@ -21,6 +21,10 @@ final class PostgresConversation implements Conversation {
   private static final Pattern OPENING =
       Pattern.compile("(?s)\\x00\\x00..(?:\\x00\\x03\\x00.[A-Za-z_]|\\x04\\xd2\\x16[./0])");
 
+  /** A portal runs its statement once. Further requests only fetch the remaining rows. */
+  private static final Portal CONTINUED =
+      new Portal(SqlStatement.of("FETCH of further rows"), List.of());
+
   private final Transcript transcript;
   private final PostgresAnswers answers;
   private final PostgresMessageReader client = new PostgresMessageReader(this::clientMessage);
@@ -82,7 +86,7 @@ final class PostgresConversation implements Conversation {
       case 'P' -> parse(fields);
       case 'B' -> bind(fields);
       case 'D' -> describe(fields);
-      case 'E' -> execute(portals.get(fields.text()));
+      case 'E' -> execute(portals.replace(fields.text(), CONTINUED));
       case 'C' -> (fields.code() == 'S' ? statements : portals).remove(fields.text());
       case 'S' -> sync();
       case 'X' -> transcript.note("logout", "logout");

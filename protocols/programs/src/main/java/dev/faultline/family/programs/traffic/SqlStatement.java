@@ -3,6 +3,7 @@ package dev.faultline.family.programs.traffic;
 import dev.faultline.program.wire.TrafficSecrets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,7 +39,8 @@ record SqlStatement(String name, String template, boolean isSecret) {
       Pattern.compile(
           "(?i)(?:^update|\\b(?:into|from|table(?: if(?: not)? exists)?)) ([\\w.\"]{1,63})");
 
-  private static final Pattern TO_SAVEPOINT = Pattern.compile("(?i)\\brollback (?:\\w+ )?to\\b");
+  private static final Pattern SAVEPOINT =
+      Pattern.compile("(?i)\\b(?:rollback (?:\\w+ )?to(?: savepoint)?|savepoint) ([^ ;]+)");
 
   static final SqlStatement UNKNOWN = of("EXECUTE of an unknown statement");
 
@@ -81,7 +83,10 @@ record SqlStatement(String name, String template, boolean isSecret) {
         .replaceAll(found -> {
           int number = Integer.parseInt(found.group(1));
           boolean isBound = number >= 1 && number <= literals.size();
-          return Matcher.quoteReplacement(isBound ? literals.get(number - 1) : "$" + number);
+          String text = isBound ? literals.get(number - 1) : "$" + number;
+          // Two minus signs would begin a comment.
+          boolean needsSpace = text.startsWith("-") && template.startsWith("-", found.start() - 1);
+          return Matcher.quoteReplacement(needsSpace ? " " + text : text);
         })
         .replace("\0", "");
   }
@@ -91,7 +96,12 @@ record SqlStatement(String name, String template, boolean isSecret) {
     return template.isEmpty() || List.of("BEGIN", "START", "SET", "SHOW").contains(name);
   }
 
-  boolean rollsBackToSavepoint() {
-    return TO_SAVEPOINT.matcher(template).find();
+  /** Returns the savepoint that it sets or rolls back to. */
+  Optional<String> savepoint() {
+    return SAVEPOINT
+        .matcher(template)
+        .results()
+        .map(found -> found.group(1).toLowerCase(Locale.ROOT))
+        .findFirst();
   }
 }

@@ -9,11 +9,27 @@ final class Transaction {
     IMPLICIT,
     OPEN,
     COMMITTED,
-    ROLLED_BACK
+    ROLLED_BACK,
+    /** It is the part of a transaction after a savepoint, to which the client has rolled back. */
+    UNDONE
   }
 
+  private final Transaction whole;
   private State state = State.IMPLICIT;
   private long since;
+
+  Transaction() {
+    this.whole = this;
+  }
+
+  private Transaction(Transaction whole) {
+    this.whole = whole;
+  }
+
+  /** Returns a new part, which ends as the whole does unless it is undone. */
+  Transaction part() {
+    return new Transaction(this);
+  }
 
   void enter(State next, long time) {
     state = next;
@@ -21,16 +37,18 @@ final class Transaction {
   }
 
   State state() {
-    return state;
+    return state == State.UNDONE ? state : whole.state;
   }
 
   /** Returns what follows the result of one of its statements. */
   String clause() {
-    return switch (state) {
+    return switch (state()) {
       case IMPLICIT -> "";
       case OPEN -> "; no commit of its transaction is confirmed";
-      case COMMITTED -> "; its transaction commits at " + NumberFormats.moment(since);
-      case ROLLED_BACK -> "; its transaction is rolled back at " + NumberFormats.moment(since);
+      case COMMITTED -> "; its transaction commits at " + NumberFormats.moment(whole.since);
+      case ROLLED_BACK ->
+          "; its transaction is rolled back at " + NumberFormats.moment(whole.since);
+      case UNDONE -> "; it is rolled back to a savepoint at " + NumberFormats.moment(since);
     };
   }
 }

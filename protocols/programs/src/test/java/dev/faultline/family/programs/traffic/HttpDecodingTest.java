@@ -87,6 +87,8 @@ class HttpDecodingTest {
         "Set-Cookie: id=hunter2",
         "{\"password\": \"hunter2\"}",
         "/login?pwd=hunter2",
+        "/login?user[password]=hunter2",
+        "W.Bearer hunter2",
         "ALTER ROLE a PASSWORD 'hunter2'",
         "amqp://guest:hunter2@n2",
         "p\0\0\0\fhunter2\0",

@@ -145,8 +145,9 @@ class PostgresDecodingTest {
 
   @Test
   void aStatementLearnsHowItsTransactionEnds() {
-    connection.client(query("BEGIN"), query("DELETE FROM t"), query("ROLLBACK TO SAVEPOINT s"));
-    for (String tag : new String[] {"BEGIN", "DELETE 2", "ROLLBACK"}) {
+    connection.client(query("BEGIN"), query("DELETE FROM t"), query("SAVEPOINT s"));
+    connection.client(query("DELETE FROM u"), query("ROLLBACK TO SAVEPOINT s"));
+    for (String tag : new String[] {"BEGIN", "DELETE 2", "SAVEPOINT", "DELETE 1", "ROLLBACK"}) {
       connection.server(complete(tag), IN_TRANSACTION);
     }
     assertThat(connection.sentences().getFirst())
@@ -156,6 +157,8 @@ class PostgresDecodingTest {
     connection.client(query("COMMIT"));
     assertThat(connection.server(complete("COMMIT"), IDLE)).isEqualTo("COMMIT -> committed");
     assertThat(connection.sentences().getFirst()).endsWith("its transaction commits at 1.500 s");
+    assertThat(connection.sentences())
+        .anyMatch(each -> each.matches(".*DELETE FROM u.*rolled back to a savepoint.*"));
   }
 
   @Test
