@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +25,13 @@ import org.junit.jupiter.api.Test;
  * is. The load curve and the capacity give the right answer, whatever the run did.
  */
 class OverloadLawTest {
+  /** The last batches of an overload share their segment with the pause that follows. */
+  private static final long PAUSE_AFTER_BATCHES = 74_001_524;
+
   @Test
   void eachOverloadIsOneDip() {
     List<String> broken =
-        CoreScenario.seeds(60)
+        LongStream.concat(CoreScenario.seeds(60), LongStream.of(PAUSE_AFTER_BATCHES))
             .mapToObj(LoadCurve::new)
             .flatMap(curve -> curve.mismatch().stream())
             .toList();

@@ -20,6 +20,9 @@ final class BurstFinder {
   /** The least number of bad operations in a burst. Each of its segments needs half as many. */
   private static final int MIN_BAD = 20;
 
+  /** The last few batches of an overload can fall into the quiet segment after it. */
+  private static final int MIN_BAD_BATCHES = 5;
+
   private final OperationSeries series;
   private final List<Segment> segments;
 
@@ -127,6 +130,7 @@ final class BurstFinder {
     int all = (int) Math.ceil(series.trials(segment));
     int bad = (int) Math.round(share * all);
     return series.bad(segment) >= MIN_BAD / 2
+        && series.trials(segment) * series.bad(segment) / segment.size() >= MIN_BAD_BATCHES
         && share - (hasClusters ? series.errorOfClusters(segment) : 0) > highestUsualShare
         && Significance.logLikelihoodRatio(bad, all - bad, highestUsualShare)
             >= Significance.CONCLUSIVE;
