@@ -2,6 +2,7 @@ package dev.faultline.standin;
 
 import static dev.faultline.standin.PostgresTest.URL;
 import static dev.faultline.standin.PostgresTest.query;
+import static dev.faultline.standin.StandInRuns.assertRepeats;
 import static dev.faultline.standin.StandInRuns.finalCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -177,17 +178,6 @@ class RealPostgresTest {
     assertThat(
             scenario.recording(Scenarios.run(scenario), "1.0").recorded().orElseThrow().version())
         .matches("1.0 with PostgreSQL \\d+\\.\\d+.*");
-  }
-
-  /** The fingerprint then has every byte that the server has sent. */
-  private static RunResult assertRepeats(Scenario scenario) {
-    RunResult first = Scenarios.run(scenario, options -> options.withContents(true));
-    RunResult second = Scenarios.run(scenario, options -> options.withContents(true));
-
-    assertThat(first.violations()).isEmpty();
-    assertThat(first.verdict()).as("%s", first.checks()).isEqualTo(Verdict.PASS);
-    assertThat(second.fingerprint()).isEqualTo(first.fingerprint());
-    return first;
   }
 
   private static Scenario scenario(String... overrides) {

@@ -39,7 +39,7 @@ class RedisTest {
         .containsExactly(
             "  EVAL", "  nonexistent global variable 'struct'",
             "  EVALSHA", "  redis.setresp is missing");
-    assertThat(result.diagnosis()).doesNotContain("postgres");
+    assertThat(result.diagnosis()).contains("with redis: {}").doesNotContain("postgres");
   }
 
   @Test

@@ -1,6 +1,10 @@
 package dev.faultline.standin;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 
 /** Scenarios with one stand-in as the server {@code n1}. */
@@ -27,5 +31,16 @@ final class StandInRuns {
 
   static String client(Class<?> adapter) {
     return "system.config.client={main: " + adapter.getName() + "}";
+  }
+
+  /** The fingerprint then has every byte that the server has sent. */
+  static RunResult assertRepeats(Scenario scenario) {
+    RunResult first = Scenarios.run(scenario, options -> options.withContents(true));
+    RunResult second = Scenarios.run(scenario, options -> options.withContents(true));
+
+    assertThat(first.violations()).isEmpty();
+    assertThat(first.verdict()).as("%s", first.checks()).isEqualTo(Verdict.PASS);
+    assertThat(second.fingerprint()).isEqualTo(first.fingerprint());
+    return first;
   }
 }

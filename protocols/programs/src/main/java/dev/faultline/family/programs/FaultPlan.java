@@ -101,7 +101,7 @@ record FaultPlan(
   List<NodeId> stoppable(Site site) {
     return downtime().limits().stoppableServers().stream()
         .filter(server -> site.servers().isEmpty() || site.servers().contains(server))
-        .filter(server -> general.settings().postgresOf(server).isEmpty())
+        .filter(server -> general.settings().realServerOf(server).isEmpty())
         .toList();
   }
 

@@ -96,7 +96,10 @@ public final class ConfigWarnings {
                         && limits.candidates(target, run.clients()).contains(server)))
         .map(server ->
             new Misfit(
-                "roles." + limits.config().roleOf(server).orElseThrow() + ".postgres",
+                "roles."
+                    + limits.config().roleOf(server).orElseThrow()
+                    + "."
+                    + limits.config().realServerOf(server).orElseThrow().key(),
                 "the disk of a real server cannot be full or corrupt; aim that fault at other nodes than "
                     + server
                     + ", or use 'fail'",

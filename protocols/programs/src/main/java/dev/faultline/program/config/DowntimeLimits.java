@@ -31,9 +31,9 @@ public record DowntimeLimits(ProgramConfig config, List<NodeId> servers)
         || effect instanceof Effect.CorruptDisk;
   }
 
-  /** A real server's files are not on the simulated disk, which only times and fails its syncs. */
+  /** A real server writes to real files. The simulated disk only times and fails its syncs. */
   public boolean canApply(Effect effect, NodeId node) {
-    return config.postgresOf(node).isEmpty()
+    return config.realServerOf(node).isEmpty()
         || !(effect instanceof Effect.FullDisk || effect instanceof Effect.CorruptDisk);
   }
 

@@ -34,9 +34,9 @@ public final class LaunchValidator {
     config
         .roles()
         .forEach((name, role) ->
-            role.postgres()
+            role.realServer()
                 .ifPresentOrElse(
-                    server -> checkPostgres("roles." + name + ".postgres", server),
+                    server -> checkRealServer("roles." + name + "." + server.key(), server),
                     () ->
                         checkMain(
                             "roles." + name + ".main",
@@ -117,7 +117,7 @@ public final class LaunchValidator {
         "'" + source + "' is larger than " + MAX_COPY_MEGABYTES + " MB");
   }
 
-  private static void checkPostgres(String setting, PostgresConfig server) {
+  private static void checkRealServer(String setting, RealServerConfig server) {
     for (int i = 0; i < server.scripts().size(); i++) {
       checkCopied(setting + ".scripts[" + i + "]", server.scripts().get(i));
     }

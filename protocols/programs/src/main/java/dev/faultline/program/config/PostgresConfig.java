@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A real PostgreSQL server, which a role runs instead of a Java program. */
+/** A real PostgreSQL server. */
 public record PostgresConfig(
     @About("The database that is created.") String database,
     @About("The superuser that is created; any password is accepted.") String user,
@@ -24,7 +24,8 @@ public record PostgresConfig(
     @About("Parameters of the server, as in postgresql.conf.") SortedMap<String, String> settings,
     @About(
             "The folder of the programs postgres and initdb; if omitted, that on the PATH, or the newest in a usual folder.")
-        Optional<Path> binaries) {
+        Optional<Path> binaries)
+    implements RealServerConfig {
 
   /** PostgreSQL truncates longer names. */
   private static final int MAX_NAME_BYTES = 63;
@@ -51,20 +52,23 @@ public record PostgresConfig(
         "expected a name of 1 to " + MAX_NAME_BYTES + " bytes, got '" + name + "'");
   }
 
-  /**
-   * Returns the server that this machine would run.
-   *
-   * @throws IllegalArgumentException with what to install, if there is none
-   */
+  @Override
+  public String key() {
+    return "postgres";
+  }
+
+  @Override
+  public int port() {
+    return PostgresSpec.PORT;
+  }
+
+  @Override
   public PostgresInstallation installation() {
     return PostgresInstallation.find(absoluteBinaries());
   }
 
-  private Optional<String> absoluteBinaries() {
-    return binaries.map(folder -> folder.toAbsolutePath().toString());
-  }
-
-  PostgresSpec spec() {
+  @Override
+  public PostgresSpec spec() {
     return new PostgresSpec(
         absoluteBinaries(),
         database,

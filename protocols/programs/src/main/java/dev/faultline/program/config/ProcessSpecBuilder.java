@@ -1,8 +1,8 @@
 package dev.faultline.program.config;
 
 import dev.faultline.node.SimulatorFailureException;
-import dev.faultline.program.wire.PostgresSpec;
 import dev.faultline.program.wire.ProcessSpec;
+import dev.faultline.program.wire.ServerSpec;
 import dev.faultline.simulation.FinalChecker;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
@@ -32,7 +32,7 @@ public record ProcessSpecBuilder(
 
   private ProcessSpec of(NodeId node, JvmLaunchConfig launch) {
     boolean isClient = !servers.contains(node);
-    Optional<PostgresConfig> postgres = config.postgresOf(node);
+    Optional<ServerSpec> real = config.realServerOf(node).map(RealServerConfig::spec);
     JvmOptions options = JvmOptions.parse(config.jvmOptions());
     SortedMap<String, String> properties = options.properties();
     properties.putAll(launch.properties());
@@ -41,22 +41,20 @@ public record ProcessSpecBuilder(
         node.name(),
         servers.stream().map(NodeId::name).toList(),
         isClient,
-        postgres.isPresent() ? PostgresSpec.NAME : entryPoint(node, launch),
+        real.isPresent() ? real.get().product() : entryPoint(node, launch),
         launch.args().stream().map(templates::expand).toList(),
         classPath(launch),
         config.ownCode(),
         templates.expand(properties),
         templates.expand(launch.env()),
-        postgres.isPresent()
-            ? new TreeMap<>(Map.of(PostgresSpec.WAL_POSITION_FILE, ""))
-            : files(launch, templates),
+        real.isPresent() ? new TreeMap<>(real.get().files()) : files(launch, templates),
         config.unavailable(),
         options.memory(),
         config.preemption().value(),
         config.preemptionDelay().toNanos(),
         config.partialReads().value(),
         config.writeback().toNanos(),
-        postgres.map(PostgresConfig::spec));
+        real);
   }
 
   public StartupConfig startupOf(NodeId node) {

@@ -2,7 +2,6 @@ package dev.faultline.program.config;
 
 import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.OwnPackages;
-import dev.faultline.program.wire.PostgresSpec;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.LogLineFactExtractor;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The configuration of the protocol {@code program}. */
@@ -179,8 +178,8 @@ public record ProgramConfig(
   /** Returns a role's startup settings, which it inherits unless it has its own main class. */
   public StartupConfig startupOf(String name) {
     ServerRoleConfig role = Objects.requireNonNull(roles.get(name));
-    if (role.postgres().isPresent()) {
-      return role.startup().over(StartupConfig.listeningOn(PostgresSpec.PORT), name);
+    if (role.realServer().isPresent()) {
+      return role.startup().over(StartupConfig.listeningOn(role.realServer().get().port()), name);
     }
     return role.launch().main().isPresent() ? role.startup() : role.startup().over(startup, name);
   }
@@ -193,8 +192,8 @@ public record ProgramConfig(
   }
 
   /** Returns the real server that a node runs, if any. */
-  public Optional<PostgresConfig> postgresOf(NodeId node) {
-    return roleOf(node).flatMap(name -> Objects.requireNonNull(roles.get(name)).postgres());
+  public Optional<RealServerConfig> realServerOf(NodeId node) {
+    return roleOf(node).flatMap(name -> Objects.requireNonNull(roles.get(name)).realServer());
   }
 
   public JvmLaunchConfig launchOfClients() {
@@ -236,22 +235,20 @@ public record ProgramConfig(
 
   @Override
   public List<String> installedServers() {
-    return realServers()
-        .map(server -> PostgresSpec.NAME + " " + server.installation().version())
-        .distinct()
-        .toList();
+    return realServers().map(server -> server.installation().release()).distinct().toList();
   }
 
-  /** Returns the stated binaries of each role with a real server. */
-  public Map<String, Optional<Path>> serverBinaries() {
-    Map<String, Optional<Path>> binaries = new TreeMap<>();
-    roles.forEach(
-        (name, role) -> role.postgres().ifPresent(server -> binaries.put(name, server.binaries())));
+  /** Returns the stated binaries of each real server, by its role and its kind. */
+  public Map<List<String>, Optional<Path>> serverBinaries() {
+    Map<List<String>, Optional<Path>> binaries = new HashMap<>();
+    roles.forEach((name, role) ->
+        role.realServer()
+            .ifPresent(server -> binaries.put(List.of(name, server.key()), server.binaries())));
     return binaries;
   }
 
-  private Stream<PostgresConfig> realServers() {
-    return roles.values().stream().flatMap(role -> role.postgres().stream());
+  private Stream<RealServerConfig> realServers() {
+    return roles.values().stream().flatMap(role -> role.realServer().stream());
   }
 
   @Override

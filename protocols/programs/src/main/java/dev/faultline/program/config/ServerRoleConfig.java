@@ -17,7 +17,9 @@ public record ServerRoleConfig(
             "The most servers of this role that may be down at once; with 0, campaigns neither stop them nor damage their disks.")
         Optional<Integer> maxDown,
     @About("Runs a real PostgreSQL server instead of a Java program.")
-        Optional<PostgresConfig> postgres) {
+        Optional<PostgresConfig> postgres,
+    @About("Runs a real Redis or Valkey server instead of a Java program.")
+        Optional<RedisConfig> redis) {
 
   @Defaults
   public static final ServerRoleConfig DEFAULT =
@@ -26,14 +28,25 @@ public record ServerRoleConfig(
           JvmLaunchConfig.DEFAULT,
           StartupConfig.DEFAULT,
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
 
   public ServerRoleConfig {
     maxDown.ifPresent(count -> Require.atLeast(0, "maxDown", count));
     ConfigValidator.require(
-        postgres.isEmpty() || (launch.equals(JvmLaunchConfig.DEFAULT) && startup.init().isEmpty()),
+        postgres.isEmpty() || redis.isEmpty(), "redis", "a role runs either postgres or redis");
+    boolean isJava = !launch.equals(JvmLaunchConfig.DEFAULT) || !startup.init().isEmpty();
+    String problem =
+        "a role with a real server has no main, args, init or other setting of a Java program";
+    ConfigValidator.require(
+        postgres.isEmpty() || !isJava,
         "postgres",
-        "a role with a real server has no main, args, init or other setting of a Java program; its SQL files go in postgres.scripts");
+        problem + "; its SQL files go in postgres.scripts");
+    ConfigValidator.require(redis.isEmpty() || !isJava, "redis", problem);
+  }
+
+  public Optional<RealServerConfig> realServer() {
+    return postgres.<RealServerConfig>map(server -> server).or(() -> redis);
   }
 
   /** Returns whether campaigns must leave its processes and disks alone. */

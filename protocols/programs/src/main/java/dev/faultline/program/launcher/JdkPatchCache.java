@@ -1,5 +1,6 @@
 package dev.faultline.program.launcher;
 
+import dev.faultline.program.server.RealFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -73,11 +73,6 @@ record JdkPatchCache(Path folder) {
 
   private static void delete(Path patches) throws IOException {
     // Half of the patches must never be taken for all.
-    Path renamed = Files.move(patches, patches.resolveSibling(patches.getFileName() + "-0"));
-    try (Stream<Path> files = Files.walk(renamed)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    RealFiles.deleteTree(Files.move(patches, patches.resolveSibling(patches.getFileName() + "-0")));
   }
 }

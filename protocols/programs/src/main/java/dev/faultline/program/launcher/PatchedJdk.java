@@ -2,9 +2,9 @@ package dev.faultline.program.launcher;
 
 import com.samskivert.mustache.Mustache;
 import dev.faultline.program.bridge.InstrumentationHooks;
-import dev.faultline.program.postgres.PostgresClusters;
 import dev.faultline.program.rewrite.RewrittenClassCache;
 import dev.faultline.program.runtime.EnvironmentInterceptors;
+import dev.faultline.program.server.ServerWorkspace;
 import dev.faultline.program.worker.JdkPatcherMain;
 import dev.faultline.simulation.CoreModules;
 import dev.faultline.trace.CallSite;
@@ -219,7 +219,7 @@ public final class PatchedJdk {
     worker.environment().put("PATH", System.getenv().getOrDefault("PATH", ""));
     worker
         .environment()
-        .put(PostgresClusters.CACHE_VARIABLE, patches.resolveSibling("servers").toString());
+        .put(ServerWorkspace.CACHE_VARIABLE, patches.resolveSibling("servers").toString());
     return worker;
   }
 

@@ -1,20 +1,17 @@
 package dev.faultline.program.launcher;
 
 import dev.faultline.program.kernel.WorkerNotice;
+import dev.faultline.program.lockstep.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * The operating system's process of a worker. It ends when this JVM does, even if that is killed.
@@ -117,19 +114,8 @@ final class WorkerProcess {
     return process.isAlive();
   }
 
-  /** Returns whether all threads sleep: none is stopped, or waits for a processor or a disk. */
   boolean isAsleep() {
-    try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
-      for (Path thread : threads.toList()) {
-        if (!Files.readString(thread.resolve("stat"), StandardCharsets.ISO_8859_1)
-            .contains(") S ")) {
-          return false;
-        }
-      }
-      return true;
-    } catch (IOException | UncheckedIOException threadEnded) {
-      return false;
-    }
+    return Programs.isAsleep(process.pid());
   }
 
   long cpuNanos() {

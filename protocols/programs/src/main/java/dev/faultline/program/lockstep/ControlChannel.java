@@ -1,5 +1,6 @@
 package dev.faultline.program.lockstep;
 
+import dev.faultline.program.lockstep.DiskRequest.WalWrite;
 import dev.faultline.simulation.HangTimer;
 import java.io.Closeable;
 import java.io.EOFException;

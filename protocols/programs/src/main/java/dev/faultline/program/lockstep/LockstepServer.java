@@ -22,12 +22,13 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The processes of a native server: a parent and the children that it forks. One runs at a time,
+ * The processes of a native server: a parent, its children and their threads. One runs at a time,
  * until it would block. Of those that can go on, the seed picks the next.
  */
 public final class LockstepServer implements Closeable {
   private static final int MAX_TURNS_PER_EVENT = 1_000_000;
   private static final int SECONDS_TO_EXIT = 5;
+  private static final int EIO = 5;
 
   private final Process root;
   private final ServerSocketChannel listener;
@@ -39,10 +40,10 @@ public final class LockstepServer implements Closeable {
   private final NavigableMap<Integer, Member> members = new TreeMap<>();
 
   private final List<Member> ready = new ArrayList<>();
-  private final List<WalWrite> writes = new ArrayList<>();
+  private final List<DiskRequest> requests = new ArrayList<>();
   private final Member parent;
 
-  /** A process, which waits unless it has its turn. */
+  /** A process or thread, which waits unless it has its turn. */
   public static final class Member {
     private final int pid;
     private final long realPid;
@@ -50,8 +51,8 @@ public final class LockstepServer implements Closeable {
     private Report.Kind state = Report.Kind.WAITS;
     private long deadline = WorkerResponse.NEVER;
     private long turns;
-    private boolean isOutputFull;
     private int signal;
+    private int exited;
     private int error;
 
     private Member(int pid, long realPid, ControlChannel channel) {
@@ -64,11 +65,13 @@ public final class LockstepServer implements Closeable {
       return turns;
     }
 
-    /** Notes that its socket is empty again, and returns whether it may be waiting for that. */
-    public boolean outputDrained() {
-      boolean wasFull = isOutputFull;
-      isOutputFull = false;
-      return wasFull;
+    /** Returns whether one of its sockets has had no room for its output. */
+    public boolean waitsToSend() {
+      return state == Report.Kind.WAITS_TO_SEND;
+    }
+
+    private boolean waitsForDisk() {
+      return state == Report.Kind.WRITES_WAL || state == Report.Kind.SYNCS;
     }
   }
 
@@ -125,19 +128,20 @@ public final class LockstepServer implements Closeable {
 
   /** Lets a process go on, because something has happened that it may wait for. */
   public void wake(Member member) {
-    if (member.state != Report.Kind.WRITES_WAL
-        && members.containsKey(member.pid)
-        && !ready.contains(member)) {
+    if (!member.waitsForDisk() && members.containsKey(member.pid) && !ready.contains(member)) {
       ready.add(member);
     }
   }
 
-  /** Gives the parent a turn to accept a connection, and returns those that may serve it. */
-  public List<Member> accept() throws IOException {
+  public Member parent() {
+    return parent;
+  }
+
+  /** Gives the parent a turn, and returns the children that it has forked. */
+  public List<Member> fork() throws IOException {
     int last = members.lastKey();
-    turn(parent, 0);
-    List<Member> forked = List.copyOf(members.tailMap(last, false).values());
-    return forked.isEmpty() ? List.of(parent) : forked;
+    turn(parent);
+    return List.copyOf(members.tailMap(last, false).values());
   }
 
   public void signal(int signal) {
@@ -155,16 +159,18 @@ public final class LockstepServer implements Closeable {
         throw new IOException(
             "its processes keep waking each other, and simulated time cannot pass");
       }
-      turn(ready.get(random.nextInt(ready.size())), 0);
+      turn(ready.get(random.nextInt(ready.size())));
     }
   }
 
-  private void turn(Member member, int exited) throws IOException {
+  private void turn(Member member) throws IOException {
     ready.remove(member);
     member.turns++;
     member.channel.send(
-        new Grant(clock.nanoTime(), clock.epochNanos(), member.signal, exited, member.error));
+        new Grant(
+            clock.nanoTime(), clock.epochNanos(), member.signal, member.exited, member.error));
     member.signal = 0;
+    member.exited = 0;
     member.error = 0;
     int forks = follow(member, new TurnWatchdog(member.realPid, heartbeat));
     int last = members.isEmpty() ? 0 : members.lastKey();
@@ -174,7 +180,10 @@ public final class LockstepServer implements Closeable {
     }
     members.tailMap(last, false).values().forEach(this::wake);
     if (!members.containsKey(member.pid) && isRunning()) {
-      turn(parent, member.pid);
+      parent.exited = member.pid;
+      if (!parent.waitsForDisk()) {
+        turn(parent);
+      }
     }
   }
 
@@ -192,42 +201,43 @@ public final class LockstepServer implements Closeable {
       switch (report.kind()) {
         case STARTED -> throw new IllegalStateException("a process has started twice");
         case FORKED -> forks++;
-        case FULL -> member.isOutputFull = true;
         case SIGNALLED ->
             Optional.ofNullable(members.get((int) report.value())).ifPresent(this::wake);
         case POSTED ->
             members.values().stream()
-                .filter(other ->
-                    !other.equals(member) && other.state == Report.Kind.WAITS_FOR_SEMAPHORE)
+                .filter(other -> !other.equals(member) && other.state == Report.Kind.WAITS_FOR_POST)
                 .forEach(this::wake);
-        case WAITS, WAITS_FOR_SEMAPHORE -> {
+        case WAITS, WAITS_TO_SEND, WAITS_FOR_POST -> {
           member.state = report.kind();
           member.deadline = report.value();
           return forks;
         }
-        case WRITES_WAL -> {
+        case WRITES_WAL, SYNCS -> {
           member.state = report.kind();
           member.deadline = WorkerResponse.NEVER;
-          writes.add(member.channel.readWalWrite(member.pid, (int) report.value(), watchdog));
+          requests.add(
+              report.kind() == Report.Kind.SYNCS
+                  ? new DiskRequest.FileSync(member.pid, report.value())
+                  : member.channel.readWalWrite(member.pid, (int) report.value(), watchdog));
           return forks;
         }
       }
     }
   }
 
-  /** Returns the writes that have begun since the last call. Each needs a {@link #complete}. */
-  public List<WalWrite> takeWrites() {
-    List<WalWrite> taken = List.copyOf(writes);
-    writes.clear();
+  /** Returns the requests since the last call. Each needs a {@link #complete}. */
+  public List<DiskRequest> takeRequests() {
+    List<DiskRequest> taken = List.copyOf(requests);
+    requests.clear();
     return taken;
   }
 
-  /** Ends the wait for a write, with an {@code errno} or 0. */
-  public void complete(WalWrite write, int error) {
-    Member writer = Objects.requireNonNull(members.get(write.process()));
-    writer.state = Report.Kind.WAITS;
-    writer.error = error;
-    wake(writer);
+  /** Ends the wait for the disk. */
+  public void complete(DiskRequest request, boolean isDurable) {
+    Member waiter = Objects.requireNonNull(members.get(request.process()));
+    waiter.state = Report.Kind.WAITS;
+    waiter.error = isDurable ? 0 : EIO;
+    wake(waiter);
   }
 
   /** Returns the monotonic time of the next timeout of any process. */

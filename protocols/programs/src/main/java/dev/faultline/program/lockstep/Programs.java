@@ -4,6 +4,7 @@ import dev.faultline.simulation.HangTimer;
 import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Finds and runs the programs that prepare a server, in real time. */
+/** Finds, runs and watches programs of this machine, in real time. */
 public final class Programs {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -43,6 +44,21 @@ public final class Programs {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
+    }
+  }
+
+  /** Returns whether all threads sleep: none is stopped, or waits for a processor or a disk. */
+  public static boolean isAsleep(long pid) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+      for (Path thread : threads.toList()) {
+        if (!Files.readString(thread.resolve("stat"), StandardCharsets.ISO_8859_1)
+            .contains(") S ")) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException | UncheckedIOException threadEnded) {
+      return false;
     }
   }
 }

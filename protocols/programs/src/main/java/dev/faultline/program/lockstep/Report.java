@@ -8,10 +8,13 @@ record Report(Kind kind, long value) {
     FORKED,
     SIGNALLED,
     POSTED,
-    /** A socket had no room for its output. */
-    FULL,
     WAITS,
-    WAITS_FOR_SEMAPHORE,
-    WRITES_WAL
+    /** It waits, and a socket has no room for its output. */
+    WAITS_TO_SEND,
+    /** It waits for a semaphore or a condition variable. */
+    WAITS_FOR_POST,
+    WRITES_WAL,
+    /** The value is the real inode number of the file. */
+    SYNCS
   }
 }

@@ -2,9 +2,6 @@ package dev.faultline.program.lockstep;
 
 import dev.faultline.simulation.HangTimer;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 
 /**
@@ -29,21 +26,11 @@ public final class TurnWatchdog {
         ProcessHandle.of(pid)
             .flatMap(process -> process.info().totalCpuDuration())
             .orElse(Duration.ZERO);
-    if (timer.poll(cpu.toNanos(), this::isAsleep).compareTo(LIMIT) >= 0) {
+    if (timer.poll(cpu.toNanos(), () -> Programs.isAsleep(pid)).compareTo(LIMIT) >= 0) {
       throw new IOException(
           "one of its processes has not finished its turn within "
               + LIMIT.toSeconds()
-              + " s; simulated time stands still while a statement runs, so no timeout ends an endless one");
-    }
-  }
-
-  private boolean isAsleep() {
-    try {
-      String state =
-          Files.readString(Path.of("/proc/" + pid + "/stat"), StandardCharsets.ISO_8859_1);
-      return !state.contains(") R ") && !state.contains(") D ");
-    } catch (IOException hasExited) {
-      return true;
+              + " s; simulated time does not advance while a statement or script runs, so no timeout ends an endless one");
     }
   }
 }

@@ -1,7 +1,8 @@
 package dev.faultline.program.postgres;
 
+import dev.faultline.program.lockstep.DiskRequest.WalWrite;
 import dev.faultline.program.lockstep.ServerUser;
-import dev.faultline.program.lockstep.WalWrite;
+import dev.faultline.program.server.ServerFolder;
 import dev.faultline.program.wire.PostgresSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,20 +12,17 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 
-/** The data directory of one server, which also has its sockets and its log. */
+/** The data directory of one server. */
 final class DataDirectory {
+  private final ServerFolder folder;
   private final Path data;
   private final Path template;
 
-  DataDirectory(Path data, Path template) throws IOException {
-    this.data =
-        Files.createDirectory(
-            data,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+  DataDirectory(ServerFolder folder, Path template) {
+    this.folder = folder;
+    this.data = folder.path();
     this.template = template;
-    ServerUser.give(data);
   }
 
   boolean isCopyOf(Path other) {
@@ -43,7 +41,6 @@ final class DataDirectory {
     ServerUser.give(Files.writeString(file, configuration, StandardOpenOption.CREATE_NEW));
     Files.deleteIfExists(pidFile());
     Files.deleteIfExists(Path.of(clientSocket() + ".lock"));
-    Files.deleteIfExists(log());
   }
 
   /** Returns whether the server accepts connections, as {@code pg_ctl} finds out. */
@@ -64,20 +61,12 @@ final class DataDirectory {
     }
   }
 
-  Path data() {
-    return data;
+  ServerFolder folder() {
+    return folder;
   }
 
   Path clientSocket() {
     return data.resolve(".s.PGSQL." + PostgresSpec.PORT);
-  }
-
-  Path controlSocket() {
-    return data.resolve(".control");
-  }
-
-  Path log() {
-    return data.resolve(".log");
   }
 
   private Path pidFile() {

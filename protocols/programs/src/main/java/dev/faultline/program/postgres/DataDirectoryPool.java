@@ -1,8 +1,9 @@
 package dev.faultline.program.postgres;
 
-import dev.faultline.program.lockstep.LockstepLibrary;
 import dev.faultline.program.lockstep.Programs;
 import dev.faultline.program.lockstep.ServerUser;
+import dev.faultline.program.server.ServerFolder;
+import dev.faultline.program.server.ServerWorkspace;
 import dev.faultline.simulation.HangTimer;
 import dev.faultline.values.Hash;
 import java.io.IOException;
@@ -16,8 +17,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The private folder of one worker, with a data directory for each server that it has run at once.
- * They are copies of a cluster that {@code initdb} creates once for each installation.
+ * A data directory for each server that a worker has run at once. They are copies of a cluster that
+ * {@code initdb} creates once for each installation.
  */
 final class DataDirectoryPool {
   /** The template's further database, which is renamed to the scenario's. */
@@ -25,35 +26,15 @@ final class DataDirectoryPool {
 
   static final String SUPERUSER = "postgres";
 
-  /** The path of a Unix socket has at most 107 bytes, so {@code TMPDIR} could be too long. */
-  private static final Path TEMPORARY = Path.of("/tmp");
-
-  /** Waits for the end of its input, and so also notices a worker that was killed. */
-  private static final String CLEANER =
-      "trap '' INT TERM HUP; read line; rm -rf \"$0\" || { sleep 1; rm -rf \"$0\"; }";
-
+  private final ServerWorkspace workspace;
   private final Path cache;
   private final Runnable heartbeat;
-  private final Path root;
-  private final Path library;
   private final List<DataDirectory> idle = new ArrayList<>();
-  private int created;
 
-  @SuppressWarnings("UnusedVariable") // Its input must stay open.
-  private final Process cleaner;
-
-  DataDirectoryPool(Path cache, Runnable heartbeat) throws IOException {
-    this.cache = Files.createDirectories(cache);
-    this.heartbeat = heartbeat;
-    this.root = Files.createTempDirectory(TEMPORARY, "faultline-postgres-");
-    this.cleaner = new ProcessBuilder("/bin/sh", "-c", CLEANER, root.toString()).start();
-    this.library = root.resolve("lockstep.so");
-    LockstepLibrary.install(library, cache, heartbeat);
-    ServerUser.give(root);
-  }
-
-  Path library() {
-    return library;
+  DataDirectoryPool(ServerWorkspace workspace) {
+    this.workspace = workspace;
+    this.cache = workspace.cache();
+    this.heartbeat = workspace.heartbeat();
   }
 
   /** Returns a folder that may still have the data of an earlier run. */
@@ -81,7 +62,7 @@ final class DataDirectoryPool {
         create(installation, template);
       }
     }
-    return new DataDirectory(root.resolve(Integer.toString(++created)), template);
+    return new DataDirectory(workspace.newFolder(), template);
   }
 
   void release(DataDirectory folder) {
@@ -90,7 +71,10 @@ final class DataDirectoryPool {
 
   /** The server's user may not be able to enter the cache, so the cluster is copied there. */
   private void create(PostgresInstallation installation, Path template) throws IOException {
-    String data = root.resolve(String.valueOf(template.getFileName())).toString();
+    ServerFolder folder = workspace.newFolder();
+    Path root = folder.path();
+    Path library = folder.library();
+    String data = root.resolve("template").toString();
     Path log = root.resolve("initdb.log");
     List<String> initdb =
         List.of(

@@ -1,11 +1,11 @@
 package dev.faultline.program.postgres;
 
+import dev.faultline.program.server.RealFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +29,7 @@ final class FolderMirror {
       BasicFileAttributes original = attributes(from);
       boolean exists = unmatched.remove(name);
       if (exists && !isSame(original, attributes(to))) {
-        delete(to);
+        RealFiles.deleteTree(to);
         exists = false;
       }
       if (!exists) {
@@ -42,7 +42,7 @@ final class FolderMirror {
       }
     }
     for (String name : unmatched) {
-      delete(target.resolve(name));
+      RealFiles.deleteTree(target.resolve(name));
     }
   }
 
@@ -59,14 +59,6 @@ final class FolderMirror {
   private static List<String> names(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.map(file -> String.valueOf(file.getFileName())).toList();
-    }
-  }
-
-  private static void delete(Path tree) throws IOException {
-    try (Stream<Path> files = Files.walk(tree)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 }

@@ -1,54 +1,44 @@
 package dev.faultline.program.postgres;
 
+import dev.faultline.program.server.ServerProcess;
+import dev.faultline.program.server.ServerWorkspace;
+import dev.faultline.program.wire.PostgresSpec;
 import dev.faultline.program.wire.ProcessInputEvent;
 import dev.faultline.program.wire.WorkerRequest;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** The clusters of a worker. That of a node outlives its processes, until the end of the run. */
 public final class PostgresClusters {
-  /** Names the folder in which a worker caches what it prepares for servers. */
-  public static final String CACHE_VARIABLE = "FAULTLINE_SERVER_CACHE";
-
   private final Runnable heartbeat;
+  private final DataDirectoryPool folders;
   private final Map<Node, SimulatedWal> wals = new HashMap<>();
-  private @Nullable DataDirectoryPool folders;
 
   private record Node(long run, String host) {}
 
-  /**
-   * Creates an empty set.
-   *
-   * @param heartbeat is called while the worker waits for a real process
-   */
-  public PostgresClusters(Runnable heartbeat) {
-    this.heartbeat = heartbeat;
+  public PostgresClusters(ServerWorkspace workspace) {
+    this.heartbeat = workspace.heartbeat();
+    this.folders = new DataDirectoryPool(workspace);
   }
 
-  public PostgresProcess start(WorkerRequest request, ProcessInputEvent.Start start)
-      throws IOException {
-    if (folders == null) {
-      folders = new DataDirectoryPool(Path.of(System.getenv(CACHE_VARIABLE)), heartbeat);
-    }
-    PostgresInstallation installation =
-        PostgresInstallation.find(start.spec().postgres().orElseThrow().binaries());
+  public ServerProcess start(
+      WorkerRequest request, ProcessInputEvent.Start start, PostgresSpec spec) throws IOException {
     Node node = new Node(WorkerRequest.runOf(request.process()), start.spec().host());
     SimulatedWal wal = wals.get(node);
     if (wal == null) {
-      wal = new SimulatedWal(folders.acquire(installation));
+      wal = new SimulatedWal(folders.acquire(PostgresInstallation.find(spec.binaries())));
       wals.put(node, wal);
     }
-    return new PostgresProcess(request, start, installation, wal, folders.library(), heartbeat);
+    wal.recover(start.files());
+    return new PostgresProcess(request, start, spec, wal, heartbeat);
   }
 
   /** Releases the clusters of a run whose processes have ended. */
   public void endRun(long run) {
     for (Node node : wals.keySet().stream().filter(each -> each.run() == run).toList()) {
-      Objects.requireNonNull(folders).release(Objects.requireNonNull(wals.remove(node)).folder());
+      folders.release(Objects.requireNonNull(wals.remove(node)).folder());
     }
   }
 }

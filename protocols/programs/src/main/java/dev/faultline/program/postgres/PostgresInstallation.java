@@ -1,11 +1,10 @@
 package dev.faultline.program.postgres;
 
-import dev.faultline.program.lockstep.LockstepLibrary;
 import dev.faultline.program.lockstep.Programs;
-import dev.faultline.program.lockstep.ServerUser;
+import dev.faultline.program.server.ServerInstallation;
+import dev.faultline.program.wire.PostgresSpec;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -22,7 +21,8 @@ import java.util.stream.Stream;
  *
  * @param version as {@code postgres --version} prints it, such as {@code 15.18 (Debian 15.18-1)}
  */
-public record PostgresInstallation(Path binaries, int major, String version) {
+public record PostgresInstallation(Path binaries, int major, String version)
+    implements ServerInstallation {
   private static final int OLDEST = 15;
   private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) ((\\d+).*)");
   private static final Pattern FATAL = Pattern.compile("FATAL: +(.*)");
@@ -57,12 +57,16 @@ public record PostgresInstallation(Path binaries, int major, String version) {
                 .orElseThrow(() ->
                     new IllegalArgumentException(
                         "PostgreSQL's server is not installed; install it, as with 'apt install postgresql', or state its folder in 'binaries'"));
-    found
-        .problem()
-        .or(LockstepLibrary::problem)
-        .ifPresent(problem -> {
-          throw new IllegalArgumentException(problem);
-        });
+    if (found.major < OLDEST) {
+      throw new IllegalArgumentException(
+          "expected PostgreSQL "
+              + OLDEST
+              + " or newer, got "
+              + found.version
+              + " in "
+              + found.binaries);
+    }
+    ServerInstallation.checkRunnable(found.binaries);
     return found;
   }
 
@@ -81,7 +85,8 @@ public record PostgresInstallation(Path binaries, int major, String version) {
       if (!Files.isExecutable(server.resolveSibling("initdb"))) {
         return Optional.empty();
       }
-      Matcher match = VERSION.matcher(output(server.toString(), "--version"));
+      Matcher match =
+          VERSION.matcher(ServerInstallation.output(List.of(server.toString(), "--version")));
       return match.find()
           ? Optional.of(
               new PostgresInstallation(
@@ -92,13 +97,13 @@ public record PostgresInstallation(Path binaries, int major, String version) {
     }
   }
 
-  private static String output(String... command) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().clear();
-    return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  @Override
+  public String release() {
+    return PostgresSpec.NAME + " " + version;
   }
 
-  /** Returns why the server would reject a parameter, if so. With -C it only reads them. */
+  /** With -C the server only reads its parameters. */
+  @Override
   public Optional<String> rejection(String name, String value) {
     return REJECTIONS.computeIfAbsent(
         List.of(
@@ -112,7 +117,7 @@ public record PostgresInstallation(Path binaries, int major, String version) {
         command -> {
           try {
             return FATAL
-                .matcher(output(command.toArray(String[]::new)))
+                .matcher(ServerInstallation.output(command))
                 .results()
                 .map(match -> match.group(1))
                 .findFirst();
@@ -120,23 +125,6 @@ public record PostgresInstallation(Path binaries, int major, String version) {
             return Optional.of(String.valueOf(e.getMessage()));
           }
         });
-  }
-
-  private Optional<String> problem() {
-    if (major < OLDEST) {
-      return Optional.of(
-          "expected PostgreSQL " + OLDEST + " or newer, got " + version + " in " + binaries);
-    }
-    try {
-      return ServerUser.canReach(binaries)
-          ? Optional.empty()
-          : Optional.of(
-              "PostgreSQL cannot run as root, and the user nobody cannot enter "
-                  + binaries
-                  + "; install it in another folder");
-    } catch (IOException e) {
-      return Optional.of("cannot read " + binaries);
-    }
   }
 
   String program(String name) {

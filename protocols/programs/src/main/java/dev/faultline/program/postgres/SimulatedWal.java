@@ -1,7 +1,7 @@
 package dev.faultline.program.postgres;
 
 import dev.faultline.program.kernel.SimulatedKernel;
-import dev.faultline.program.lockstep.WalWrite;
+import dev.faultline.program.lockstep.DiskRequest.WalWrite;
 import dev.faultline.program.storage.FileTree;
 import dev.faultline.program.storage.Inode;
 import dev.faultline.program.wire.FileChange;
@@ -38,8 +38,8 @@ final class SimulatedWal {
     return folder;
   }
 
-  /** Brings the cluster to the state of the disk, and returns whether it is new. */
-  boolean recover(List<FileChange> files) throws IOException {
+  /** Brings the cluster to the state of the disk. */
+  void recover(List<FileChange> files) throws IOException {
     Inode file =
         Objects.requireNonNull(new FileTree(files).root().child(PostgresSpec.WAL_POSITION_FILE));
     ByteBuffer content = ByteBuffer.allocate(Long.BYTES);
@@ -57,7 +57,10 @@ final class SimulatedWal {
       }
     }
     unsynced.clear();
-    return !isSetUp;
+  }
+
+  boolean isSetUp() {
+    return isSetUp;
   }
 
   /** Notes that the cluster has its database, which from now on only a wipe removes. */

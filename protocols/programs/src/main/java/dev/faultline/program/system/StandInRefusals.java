@@ -24,10 +24,13 @@ final class StandInRefusals implements RefusedRequests {
   private static final Pattern VALUE = Pattern.compile("'[^']*+'|\\b\\d++");
   private static final int MAX_SHOWN = 3;
 
-  private static final String POSTGRES = "dev.faultline.standin.Postgres";
-  private static final String REAL_POSTGRES =
-      "to run the real server, replace main and args of its role with"
-          + " postgres: { database: app, user: app, scripts: [schema.sql] }";
+  /** The setting for the real server, by the main class of its stand-in. */
+  private static final Map<String, String> REAL_SERVERS =
+      Map.of(
+          "dev.faultline.standin.Postgres",
+          "postgres: { database: app, user: app, scripts: [schema.sql] }",
+          "dev.faultline.standin.Redis",
+          "redis: {}");
 
   /**
    * The number of different seconds with a refusal that ends the run. Seconds are counted instead
@@ -69,8 +72,10 @@ final class StandInRefusals implements RefusedRequests {
               + refusal.group("error")
               + "\n");
     }
-    if (main.equals(POSTGRES)) {
-      remedy = REAL_POSTGRES;
+    if (REAL_SERVERS.containsKey(main)) {
+      remedy =
+          "to run the real server, replace main and args of its role with "
+              + REAL_SERVERS.get(main);
     }
     if (FAILURE_AFTER_REFUSAL_IS_UNDECIDED.appliesIn(context)) {
       count(context, time);

@@ -1,6 +1,7 @@
 package dev.faultline.program.wire;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -14,7 +15,8 @@ public record PostgresSpec(
     String database,
     String user,
     List<Script> scripts,
-    SortedMap<String, String> settings) {
+    SortedMap<String, String> settings)
+    implements ServerSpec {
   public static final String NAME = "PostgreSQL";
   public static final int PORT = 5432;
 
@@ -23,4 +25,19 @@ public record PostgresSpec(
 
   /** A file of SQL, with one character for each byte. */
   public record Script(String name, String bytes) {}
+
+  @Override
+  public String product() {
+    return NAME;
+  }
+
+  @Override
+  public int port() {
+    return PORT;
+  }
+
+  @Override
+  public Map<String, String> files() {
+    return Map.of(WAL_POSITION_FILE, "");
+  }
 }

@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * @param unavailable the calls that throw instead of ending the run
  * @param preemption the probability that a thread is preempted at a switch point
  * @param preemptionDelayNanos the longest time for which a preempted thread does not run
- * @param postgres the real server that runs instead of a Java program, if any
+ * @param realServer the server that runs instead of a Java program, if any
  */
 public record ProcessSpec(
     String host,
@@ -32,4 +32,4 @@ public record ProcessSpec(
     long preemptionDelayNanos,
     double partialReads,
     long writebackNanos,
-    Optional<PostgresSpec> postgres) {}
+    Optional<ServerSpec> realServer) {}

@@ -1,7 +1,6 @@
 package dev.faultline.program.worker;
 
 import dev.faultline.program.loader.ClassPath;
-import dev.faultline.program.postgres.PostgresClusters;
 import dev.faultline.program.rewrite.Probes;
 import dev.faultline.program.wire.OwnPackages;
 import dev.faultline.program.wire.ProcessInputEvent;
@@ -20,7 +19,7 @@ public final class ProcessTable {
   private final Map<Code, ClassPath> classPaths = new HashMap<>();
 
   private final Runnable heartbeat;
-  private final PostgresClusters clusters;
+  private final RealServers servers;
 
   private record Code(List<String> classPath, OwnPackages own, Probes probes) {}
 
@@ -31,7 +30,7 @@ public final class ProcessTable {
    */
   public ProcessTable(Runnable heartbeat) {
     this.heartbeat = heartbeat;
-    this.clusters = new PostgresClusters(heartbeat);
+    this.servers = new RealServers(heartbeat);
   }
 
   /** Passes an event to its process, which {@code Start} creates and {@code Destroy} removes. */
@@ -42,8 +41,8 @@ public final class ProcessTable {
       }
       processes.put(
           request.process(),
-          start.spec().postgres().isPresent()
-              ? new RealServerProcess(clusters, request, start)
+          start.spec().realServer().isPresent()
+              ? new RealServerProcess(servers, request, start)
               : new ReplayableProcess(
                   request,
                   start,
@@ -74,7 +73,7 @@ public final class ProcessTable {
                 .filter(id -> WorkerRequest.runOf(id) == run)
                 .sorted()
                 .toList());
-    clusters.endRun(run);
+    servers.endRun(run);
     return response;
   }
 

@@ -1,7 +1,6 @@
 package dev.faultline.program.worker;
 
-import dev.faultline.program.postgres.PostgresClusters;
-import dev.faultline.program.postgres.PostgresProcess;
+import dev.faultline.program.server.ServerProcess;
 import dev.faultline.program.wire.ProcessInputEvent;
 import dev.faultline.program.wire.WorkerRequest;
 import dev.faultline.program.wire.WorkerResponse;
@@ -9,14 +8,13 @@ import java.io.IOException;
 
 /** A real server. What goes wrong on the real machine is a failure of the simulator. */
 final class RealServerProcess implements NodeProcess {
-  private final String host;
-  private final PostgresProcess server;
+  private final String name;
+  private final ServerProcess server;
 
-  RealServerProcess(
-      PostgresClusters clusters, WorkerRequest request, ProcessInputEvent.Start start) {
-    this.host = start.spec().host();
+  RealServerProcess(RealServers servers, WorkerRequest request, ProcessInputEvent.Start start) {
+    this.name = start.spec().entryPoint() + " on " + start.spec().host();
     try {
-      this.server = clusters.start(request, start);
+      this.server = servers.start(request, start);
     } catch (IOException e) {
       throw failure(e);
     }
@@ -42,7 +40,6 @@ final class RealServerProcess implements NodeProcess {
   }
 
   private RealServerException failure(IOException cause) {
-    return new RealServerException(
-        "cannot run PostgreSQL on " + host + ": " + cause.getMessage(), cause);
+    return new RealServerException("cannot run " + name + ": " + cause.getMessage(), cause);
   }
 }

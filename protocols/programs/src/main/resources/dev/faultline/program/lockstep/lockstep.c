@@ -1,13 +1,15 @@
 /*
  * Preloaded into an unmodified server, this library makes its processes take turns in virtual time.
- * A process runs only after a grant from the driver, until it would block. ControlChannel.java is
- * the other side.
+ * A process, or each of its threads, runs only after a grant from the driver, until it would block.
+ * ControlChannel.java is the other side.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
+#include <netdb.h>
+#include <pthread.h>
 #include <semaphore.h>
 #include <signal.h>
 #include <stdint.h>
@@ -19,6 +21,7 @@
 #include <sys/resource.h>
 #include <sys/shm.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/time.h>
 #include <sys/un.h>
 #include <sys/wait.h>
@@ -35,19 +38,23 @@
 #define SECOND 1000000000LL
 #define FIRST_PID 100
 #define MAX_PID (1 << 22)
+#define MAX_DESCRIPTORS (1 << 20)
 #define WAL_NAME_LENGTH 24
 
-enum report { STARTED, FORKED, SIGNALLED, POSTED, FULL, WAITS, WAITS_FOR_SEMAPHORE, WRITES_WAL };
+enum report {
+  STARTED, FORKED, SIGNALLED, POSTED,
+  WAITS, WAITS_TO_SEND, WAITS_FOR_POST, WRITES_WAL, SYNCS
+};
 
 static struct {
   int64_t monotonic, wall; /* in nanoseconds */
   int64_t signal;          /* to raise, or 0 */
   int64_t exited;          /* a child that has exited, or 0 */
-  int64_t error;           /* of a write to the log, or 0 */
+  int64_t error;           /* of the write or sync for which it waits, or 0 */
 } grant;
 
 static struct sockaddr_un driver = {.sun_family = AF_UNIX};
-static int control = -1;
+static __thread int control __attribute__((tls_model("initial-exec"))) = -1;
 static int64_t alarm_at = NEVER;
 static uint64_t random_state;
 
@@ -112,6 +119,16 @@ static int block(enum report kind, int64_t deadline) {
   return -1;
 }
 
+/* Returns the control socket of a new process or thread. */
+static int enlist(pid_t id, pid_t real_pid) {
+  int channel = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  int64_t started[] = {STARTED, (int64_t)id << 32 | real_pid};
+  if (connect(channel, (struct sockaddr *)&driver, sizeof driver) ||
+      send(channel, started, sizeof started, MSG_NOSIGNAL) < 0)
+    fail("cannot reach the driver");
+  return channel;
+}
+
 static void join(pid_t real_pid) {
   /* Only the driver can write to standard input. When it dies, Linux kills even a busy process. */
   static int input = -1;
@@ -120,9 +137,7 @@ static void join(pid_t real_pid) {
   if (fcntl(input, F_SETOWN, real_pid) || fcntl(input, F_SETSIG, SIGKILL) ||
       fcntl(input, F_SETFL, O_ASYNC))
     fail("cannot watch standard input");
-  control = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  if (connect(control, (struct sockaddr *)&driver, sizeof driver)) fail("cannot reach the driver");
-  report(STARTED, (int64_t)self << 32 | real_pid);
+  control = enlist(self, real_pid);
   block(WAITS, NEVER);
 }
 
@@ -138,7 +153,8 @@ __attribute__((constructor)) static void start(void) {
   if (user && (fchown(0, id, id) || setgroups(0, NULL) || setgid(id) || setuid(id)))
     fail("cannot give up the privileges of root");
   if (!path) return;
-  if (!dlsym(RTLD_NEXT, "RAND_bytes")) errno = ENOTSUP, fail("a server without OpenSSL would not repeat");
+  if (getenv("LOCKSTEP_NEEDS_OPENSSL") && !dlsym(RTLD_NEXT, "RAND_bytes"))
+    errno = ENOTSUP, fail("a server without OpenSSL would not repeat");
   strncpy(driver.sun_path, path, sizeof driver.sun_path - 1);
   random_state = strtoull(getenv("LOCKSTEP_SEED"), NULL, 10);
   pids = mmap(NULL, sizeof *pids, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
@@ -180,7 +196,37 @@ void uuid_generate_time(unsigned char uuid[16]) {
   uuid[6] = (uuid[6] & 0x0f) | 0x10;
 }
 
-/* Processes */
+/*
+ * Redis reads the seed of its hash tables from /dev/urandom. Without /proc it neither logs this
+ * machine's settings nor finds the processor's clock.
+ */
+FILE *fopen(const char *path, const char *mode) {
+  REPLACES(fopen, path, mode);
+  if (!strncmp(path, "/proc/", 6) || !strncmp(path, "/sys/", 5)) return errno = ENOENT, NULL;
+  if (strcmp(path, "/dev/urandom")) return real(path, mode);
+  static char bytes[256];
+  getrandom(bytes, sizeof bytes, 0);
+  return fmemopen(bytes, sizeof bytes, mode);
+}
+
+FILE *fopen64(const char *path, const char *mode) __attribute__((alias("fopen")));
+
+/* No command of a client can make the server use the real network. */
+
+int socket(int domain, int type, int protocol) {
+  REPLACES(socket, domain, type, protocol);
+  return domain == AF_UNIX ? real(domain, type, protocol) : (errno = ENETUNREACH, -1);
+}
+
+int getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+                struct addrinfo **result) {
+  REPLACES(getaddrinfo, host, service, hints, result);
+  struct addrinfo numeric = hints ? *hints : (struct addrinfo){0};
+  numeric.ai_flags |= AI_NUMERICHOST;
+  return real(host, service, &numeric, result);
+}
+
+/* Processes and threads */
 
 pid_t getpid(void) {
   REPLACES(getpid);
@@ -205,10 +251,40 @@ pid_t fork(void) {
   return 0;
 }
 
+struct thread {
+  int control;
+  void *(*run)(void *), *argument;
+};
+
+static void *run_thread(void *start) {
+  struct thread thread = *(struct thread *)start;
+  control = thread.control;
+  block(WAITS, NEVER);
+  free(start);
+  void *result = thread.run(thread.argument);
+  close(control);
+  control = -1;
+  return result;
+}
+
+/* The creator opens the socket, so that the numbers of descriptors repeat. */
+int pthread_create(pthread_t *id, const pthread_attr_t *attributes, void *(*run)(void *),
+                   void *argument) {
+  REPLACES(pthread_create, id, attributes, run, argument);
+  struct thread *thread = malloc(sizeof *thread);
+  if (!thread || pids->last + 1 == MAX_PID) return free(thread), EAGAIN;
+  *thread = (struct thread){enlist(++pids->last, real_self()), run, argument};
+  report(FORKED, pids->last);
+  if ((errno = real(id, attributes, run_thread, thread))) fail("cannot start a thread");
+  return 0;
+}
+
 /* The server only ever waits for any child. */
 pid_t waitpid(pid_t pid, int *status, int options) {
   REPLACES(waitpid, pid, status, options);
-  pid_t ended = real(pid, status, options);
+  pid_t ended;
+  while (!(ended = real(pid, status, options | WNOHANG)) && !(options & WNOHANG))
+    block(WAITS, NEVER);
   for (pid_t each = pids->last; ended > 0 && each > FIRST_PID; each--)
     if (pids->real[each] == ended) return pids->real[each] = 0, each;
   return ended;
@@ -243,13 +319,27 @@ void *shmat(int id, const void *address, int flags) {
 
 /* Waits */
 
+/* The sockets that have no room for their output. */
+static char is_full[MAX_DESCRIPTORS];
+static int full_sockets;
+
+int epoll_ctl(int epoll, int operation, int file, struct epoll_event *event) {
+  REPLACES(epoll_ctl, epoll, operation, file, event);
+  if (file >= 0 && file < MAX_DESCRIPTORS) {
+    full_sockets -= is_full[file];
+    is_full[file] = operation != EPOLL_CTL_DEL && event->events & EPOLLOUT;
+    full_sockets += is_full[file];
+  }
+  return real(epoll, operation, file, event);
+}
+
 int epoll_wait(int epoll, struct epoll_event *events, int most, int millis) {
   REPLACES(epoll_wait, epoll, events, most, millis);
   int64_t deadline = millis < 0 ? NEVER : grant.monotonic + millis * (SECOND / 1000);
   for (;;) {
     int ready = real(epoll, events, most, 0);
     if (ready || grant.monotonic >= deadline) return ready;
-    if (block(WAITS, deadline)) return -1;
+    if (block(full_sockets ? WAITS_TO_SEND : WAITS, deadline)) return -1;
   }
 }
 
@@ -266,13 +356,6 @@ int select(int count, fd_set *read, fd_set *write, fd_set *except, struct timeva
   }
 }
 
-ssize_t send(int socket, const void *bytes, size_t size, int flags) {
-  REPLACES(send, socket, bytes, size, flags);
-  ssize_t sent = real(socket, bytes, size, flags);
-  if (sent < 0 && errno == EAGAIN) report(FULL, 0), errno = EAGAIN;
-  return sent;
-}
-
 int nanosleep(const struct timespec *time, struct timespec *left) {
   REPLACES(nanosleep, time, left);
   int64_t deadline = grant.monotonic + time->tv_sec * SECOND + time->tv_nsec;
@@ -282,10 +365,14 @@ int nanosleep(const struct timespec *time, struct timespec *left) {
   return 0;
 }
 
+int usleep(useconds_t micros) {
+  return nanosleep(&(struct timespec){micros / 1000000, micros % 1000000 * 1000}, NULL);
+}
+
 int sem_wait(sem_t *semaphore) {
   REPLACES(sem_wait, semaphore);
   while (sem_trywait(semaphore))
-    if (block(WAITS_FOR_SEMAPHORE, NEVER)) return -1;
+    if (block(WAITS_FOR_POST, NEVER)) return -1;
   return 0;
 }
 
@@ -295,7 +382,44 @@ int sem_post(sem_t *semaphore) {
   return real(semaphore);
 }
 
-/* The driver writes to the write-ahead log itself, once the simulated disk has the bytes. */
+/* Every post wakes all waiters, which POSIX allows. */
+int pthread_cond_wait(pthread_cond_t *condition, pthread_mutex_t *mutex) {
+  REPLACES(pthread_cond_wait, condition, mutex);
+  pthread_mutex_unlock(mutex);
+  block(WAITS_FOR_POST, NEVER);
+  return pthread_mutex_lock(mutex);
+}
+
+int pthread_cond_broadcast(pthread_cond_t *condition) {
+  REPLACES(pthread_cond_broadcast, condition);
+  report(POSTED, 0);
+  return 0;
+}
+
+int pthread_cond_signal(pthread_cond_t *condition) {
+  return pthread_cond_broadcast(condition);
+}
+
+/* Disks */
+
+/* Ends a turn whose report has asked for the disk. Returns -1 with errno if that fails. */
+static int await_disk(const sigset_t *mask) {
+  await_turn(mask);
+  return grant.error ? (errno = grant.error, -1) : 0;
+}
+
+int fsync(int file) {
+  REPLACES(fsync, file);
+  struct stat info;
+  if (fstat(file, &info)) return -1;
+  sigset_t mask = end_turn();
+  report(SYNCS, info.st_ino);
+  return await_disk(&mask);
+}
+
+int fdatasync(int file) __attribute__((alias("fsync")));
+
+/* The driver writes to PostgreSQL's write-ahead log itself, once the simulated disk has the bytes. */
 ssize_t pwrite(int file, const void *bytes, size_t size, off_t offset) {
   REPLACES(pwrite, file, bytes, size, offset);
   char link[32], path[4096];
@@ -309,14 +433,13 @@ ssize_t pwrite(int file, const void *bytes, size_t size, off_t offset) {
   send_all(&(int64_t){offset}, sizeof(int64_t));
   send_all(name, WAL_NAME_LENGTH);
   send_all(bytes, size);
-  await_turn(&mask);
-  return grant.error ? (errno = grant.error, -1) : (ssize_t)size;
+  return await_disk(&mask) ? -1 : (ssize_t)size;
 }
 
 ssize_t pwrite64(int file, const void *bytes, size_t size, off64_t offset)
     __attribute__((alias("pwrite")));
 
-/* Time, which stands still during a turn */
+/* Time, which does not advance during a turn */
 
 int clock_gettime(clockid_t clock, struct timespec *time) {
   REPLACES(clock_gettime, clock, time);

@@ -1,14 +1,12 @@
-package dev.faultline.program.postgres;
+package dev.faultline.program.server;
 
 import dev.faultline.program.kernel.FileDescriptorTarget;
 import dev.faultline.program.lockstep.LockstepServer;
 import dev.faultline.program.lockstep.LockstepServer.Member;
 import dev.faultline.program.net.TcpListener;
 import java.io.IOException;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Moves the bytes of one connection between its simulated socket and the server's real one. */
@@ -26,13 +24,14 @@ final class ClientRelay {
   /** The backends' turns when their output was last read to its end. There is none without one. */
   private long turnsWhenDrained = -1;
 
-  ClientRelay(TcpListener.Stream client, LockstepServer server, Path serverSocket)
+  ClientRelay(
+      TcpListener.Stream client, LockstepServer server, SocketChannel socket, List<Member> backends)
       throws IOException {
     this.client = client;
     this.server = server;
-    this.socket = SocketChannel.open(UnixDomainSocketAddress.of(serverSocket));
+    this.socket = socket;
     socket.configureBlocking(false);
-    this.backends = server.accept();
+    this.backends = backends;
   }
 
   /** Moves what it can without waiting, and returns whether the server has more to do. */
@@ -73,6 +72,7 @@ final class ClientRelay {
 
   private boolean pumpOutput() throws IOException {
     long turns = backends.stream().mapToLong(Member::turns).sum();
+    boolean hasMadeRoom = false;
     while (toClient.hasRemaining() ? client.write(toClient) > 0 : turns != turnsWhenDrained) {
       if (!toClient.hasRemaining()) {
         int count = receive();
@@ -81,9 +81,10 @@ final class ClientRelay {
           return false;
         }
         turnsWhenDrained = count == 0 ? turns : -1;
+        hasMadeRoom |= count > 0;
       }
     }
-    return turns == turnsWhenDrained && backends.stream().anyMatch(Member::outputDrained);
+    return hasMadeRoom && backends.stream().anyMatch(Member::waitsToSend);
   }
 
   private int receive() {

@@ -1,4 +1,4 @@
-package dev.faultline.program.postgres;
+package dev.faultline.program.server;
 
 import java.io.Closeable;
 import java.io.FileInputStream;
@@ -12,9 +12,9 @@ final class ServerLog implements Closeable {
   private final InputStream input;
   private final String folder;
 
-  ServerLog(DataDirectory cluster) throws IOException {
-    this.input = new FileInputStream(cluster.log().toFile());
-    this.folder = cluster.data().toString();
+  ServerLog(ServerFolder folder) throws IOException {
+    this.input = new FileInputStream(folder.log().toFile());
+    this.folder = folder.path().toString();
   }
 
   /** Returns the new lines, without the name of the private folder, which differs between runs. */
