@@ -82,20 +82,18 @@ public record RedisInstallation(Path program, int major, String release)
     }
   }
 
-  /** The server reads its settings in order, and never gets past the unknown one at the end. */
+  /** Without a port, the server exits once it has read its settings. */
   @Override
   public Optional<String> rejection(String name, String value) {
-    String last = "end-of-settings";
     return REJECTIONS.computeIfAbsent(
-        List.of(program.toString(), "--" + name, value, "--" + last, "yes"),
+        List.of(program.toString(), "--port", "0", "--" + name, value),
         command -> {
           try {
-            return REJECTION
-                .matcher(ServerInstallation.output(command))
-                .results()
-                .filter(match -> !match.group().startsWith(">>> '" + last))
-                .map(match -> match.group(1))
-                .findFirst();
+            String output = ServerInstallation.output(command);
+            // Redis 8 leaves unknown names to its modules.
+            return output.contains("Unresolved Configuration")
+                ? Optional.of("Bad directive")
+                : REJECTION.matcher(output).results().map(match -> match.group(1)).findFirst();
           } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
           }
