@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -303,15 +304,66 @@ class BurstRecoveryTest extends GatesFixture {
         .doesNotStartWith("violation");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {300, 900})
+  void aHealthCheckBetweenBatchesDoesNotHideAnOverload(int offsetMillis) {
+    String scenario =
+        listed(
+            60_000,
+            time ->
+                time % 1000 == offsetMillis
+                    ? 1
+                    : time % 1000 > 0 ? 0 : time / 20_000 == 1 ? 70 : 50);
+
+    assertThat(verdict(scenario, "system.config.queue=50", recoversWithin("18s")))
+        .startsWith("violation");
+  }
+
+  /** Every eighth second of the overload has fewer operations, and still loses half of them. */
+  @Test
+  void aQuieterSecondThatStillLosesIsNoRecovery() {
+    String scenario =
+        listed(
+            60_000,
+            time -> time % 1000 > 0 ? 0 : time / 20_000 != 1 ? 4 : time % 8000 == 0 ? 12 : 80);
+
+    assertThat(verdict(scenario, recoversWithin("18s"))).startsWith("violation");
+  }
+
+  /** Twice the capacity arrives from 10 s to 20 s. */
+  @Test
+  void aLaterBatchDoesNotEraseAnOverload() {
+    String scenario =
+        listed(
+            50_000,
+            time -> time == 40_000 ? 8000 : time % (time / 10_000 == 1 ? 50 : 250) == 0 ? 1 : 0);
+
+    assertThat(verdict(scenario, "workload.work=100ms", recoversWithin("8s")))
+        .startsWith("violation");
+  }
+
+  @Test
+  void lossesThatAreTheSameInEverySecondAreAnErrorRate() {
+    String scenario = listed(60_000, time -> time % 1000 < 200 && time % 2 == 0 ? 1 : 0);
+
+    assertThat(verdict(scenario, "system.config.queue=50", recoversWithin("5s")))
+        .doesNotStartWith("violation");
+  }
+
   /** The batches have another size from 20 s to 40 s. */
   private static String batches(int periodMillis, int size, int otherSize) {
+    return listed(
+        60_000, time -> time % periodMillis > 0 ? 0 : time / 20_000 == 1 ? otherSize : size);
+  }
+
+  /** Returns a scenario with a stated number of arrivals in each millisecond. */
+  private static String listed(int millis, IntUnaryOperator arrivals) {
     String times =
-        IntStream.iterate(0, time -> time < 60_000, time -> time + periodMillis)
-            .mapToObj(
-                time -> Collections.nCopies(time / 20_000 == 1 ? otherSize : size, time + "ms"))
+        IntStream.range(0, millis)
+            .mapToObj(time -> Collections.nCopies(arrivals.applyAsInt(time), time + "ms"))
             .flatMap(List::stream)
             .collect(Collectors.joining(", "));
-    return oneServer("10ms", 60).replace("curve: [", "times: [" + times);
+    return oneServer("10ms", millis / 1000).replace("curve: [", "times: [" + times);
   }
 
   /** There is no load from 11 s to 30 s. */

@@ -2,8 +2,10 @@ package dev.faultline.servicelevel;
 
 import dev.faultline.servicelevel.ChangePoints.Segment;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -67,9 +69,16 @@ final class BurstFinder {
             .orElse(0);
   }
 
-  /** Returns the bursts in time order. */
-  static List<Dip> find(OperationSeries series) {
-    return series.totalBad() < MIN_BAD ? List.of() : new BurstFinder(series).bursts();
+  /**
+   * Returns the bursts in time order.
+   *
+   * @param rows the rows that count, in time order
+   * @param until the time up to which the table has all operations
+   */
+  static List<Dip> find(OperationTable table, int[] rows, IntPredicate isBad, long until) {
+    return Arrays.stream(rows).filter(isBad).limit(MIN_BAD).count() < MIN_BAD
+        ? List.of()
+        : new BurstFinder(new OperationSeries(table, rows, isBad, until)).bursts();
   }
 
   private List<Dip> bursts() {
@@ -82,9 +91,11 @@ final class BurstFinder {
         boolean continues = !bursts.isEmpty() && normalSinceBurst < Dip.BRIEF;
         bursts.add(continues ? bursts.removeLast().followedBy(burst) : burst);
         normalSinceBurst = 0;
+      } else if (series.share(segment) < limit || !exceedsUsualShare(segment)) {
+        normalSinceBurst += series.length(segment);
       } else {
-        boolean hasGood = series.bad(segment) < segment.size();
-        normalSinceBurst += hasGood ? series.length(segment) : series.idleAtEnd(segment);
+        // Too little evidence of a burst is no evidence of a recovery.
+        normalSinceBurst = Math.max(normalSinceBurst, series.longestWithoutBad(segment));
       }
     }
     boolean endsNormally = normalSinceBurst > 0;
@@ -131,9 +142,14 @@ final class BurstFinder {
     int bad = (int) Math.round(share * all);
     return series.bad(segment) >= MIN_BAD / 2
         && series.trials(segment) * series.bad(segment) / segment.size() >= MIN_BAD_BATCHES
-        && share - (hasClusters ? series.errorOfClusters(segment) : 0) > highestUsualShare
+        && exceedsUsualShare(segment)
         && Significance.logLikelihoodRatio(bad, all - bad, highestUsualShare)
             >= Significance.CONCLUSIVE;
+  }
+
+  private boolean exceedsUsualShare(Segment segment) {
+    return series.share(segment) - (hasClusters ? series.errorOfClusters(segment) : 0)
+        > highestUsualShare;
   }
 
   private boolean isClearlyBelowLimit(Segment segment) {

@@ -82,7 +82,18 @@ final class ChangePoints {
   }
 
   private static Cut cut(Model model, int first, int at, int end) {
-    double apart = model.logLikelihood(first, at) + model.logLikelihood(at, end);
-    return new Cut(first, at, end, apart - model.logLikelihood(first, end));
+    return new Cut(first, at, end, gain(model, first, at, end));
+  }
+
+  /** Returns how much better two segments explain the elements {@code [first, end)} than one. */
+  static double gain(Model model, int first, int at, int end) {
+    return model.logLikelihood(first, at)
+        + model.logLikelihood(at, end)
+        - model.logLikelihood(first, end);
+  }
+
+  /** Returns the term that a count contributes to the log-likelihood of its own rate. */
+  static double countTimesLog(int count, long total) {
+    return count == 0 ? 0 : count * StrictMath.log(count / (double) total);
   }
 }

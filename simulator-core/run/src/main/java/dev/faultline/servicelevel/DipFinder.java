@@ -109,11 +109,10 @@ final class DipFinder {
     IntPredicate isExcluded = levels.outageFinder()::isInStartUp;
     List<Dip> inRun =
         BurstFinder.find(
-            new OperationSeries(
-                table,
-                judgedRows(this::isBad, 0, isExcluded.or(inOutagesOfFaults()::get)),
-                row -> isBad(table, row),
-                Math.min(table.censoredFrom(), levels.faults().until())));
+            table,
+            judgedRows(this::isBad, 0, isExcluded.or(inOutagesOfFaults()::get)),
+            row -> isBad(table, row),
+            Math.min(table.censoredFrom(), levels.faults().until()));
     if (inRun.isEmpty() || baseline.get() == levels) {
       return inRun;
     }

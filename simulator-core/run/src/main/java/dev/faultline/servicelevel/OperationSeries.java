@@ -1,6 +1,7 @@
 package dev.faultline.servicelevel;
 
-import dev.faultline.servicelevel.ChangePoints.Model;
+import static dev.faultline.servicelevel.ChangePoints.countTimesLog;
+
 import dev.faultline.servicelevel.ChangePoints.Segment;
 import java.util.Arrays;
 import java.util.List;
@@ -20,17 +21,6 @@ final class OperationSeries {
 
   private static final int PARTS = 10;
 
-  /** The order of the operations within so many nanoseconds says nothing about the load. */
-  private static final long WINDOW = 100_000_000;
-
-  /** Larger batches are evidence enough by themselves. */
-  private static final int MAX_DISPERSION = 16;
-
-  /** An operation joins a batch if its gap is this many times shorter than those around it. */
-  private static final int BATCH_CONTRAST = 20;
-
-  private static final int NEIGHBOURS = 32;
-
   private final OperationTable table;
   private final int[] rows;
 
@@ -39,13 +29,7 @@ final class OperationSeries {
   /** For each position, and for the end, how many earlier operations were bad. */
   private final int[] badBefore;
 
-  private final long[] elapsed;
-
-  /** The first position of each window, and the end. Segments consist of whole windows. */
-  private final int[] windows;
-
-  /** Where batches arrive at random, so many operations are the evidence of only one. */
-  private final double arrivalDispersion;
+  private final ArrivalWindows arrivals;
 
   /**
    * @param rows the rows that count, in time order
@@ -57,85 +41,23 @@ final class OperationSeries {
     this.badPositions = IntStream.range(0, rows.length).filter(i -> isBad.test(rows[i])).toArray();
     this.badBefore = new int[rows.length + 1];
     Arrays.stream(badPositions).forEach(position -> badBefore[position + 1] = 1);
-    this.elapsed = new long[rows.length + 1];
+    long[] elapsed = new long[rows.length + 1];
     for (int i = 0; i < rows.length; i++) {
       badBefore[i + 1] += badBefore[i];
       long next = rows[i] + 1 < table.size() ? table.scheduled(rows[i] + 1) : until;
       elapsed[i + 1] = elapsed[i] + Math.max(0, next - table.scheduled(rows[i]));
     }
-    this.arrivalDispersion = estimateDispersion();
-    this.windows = spreadWindows();
+    this.arrivals = ArrivalWindows.of(elapsed);
   }
 
-  /**
-   * Multiplies the mean size of a batch by the local variation of the gaps between batches, which
-   * is 1 for random gaps and 0 for regular ones, whatever their length (Shinomoto et al., 2003).
-   */
-  private double estimateDispersion() {
-    int all = 0;
-    int batches = 0;
-    double variation = 0;
-    long previous = 0;
-    for (int i = NEIGHBOURS; i + NEIGHBOURS < rows.length; i++, all++) {
-      long around =
-          Math.min(elapsed[i] - elapsed[i - NEIGHBOURS], elapsed[i + NEIGHBOURS] - elapsed[i]);
-      long gap = elapsed[i + 1] - elapsed[i];
-      if (gap > around / NEIGHBOURS / BATCH_CONTRAST) {
-        double change = batches++ == 0 ? 0 : (gap - previous) / (double) (gap + previous);
-        variation += 3 * change * change;
-        previous = gap;
-      }
-    }
-    return Math.clamp(
-        all / (batches + 1.0) * Math.min(1, variation / (batches + 1)), 1, MAX_DISPERSION);
-  }
-
-  /**
-   * Spreads each window evenly until the next, so that a log with whole seconds is a steady load,
-   * and returns their starts and the end. A pause is a window of its own.
-   */
-  private int[] spreadWindows() {
-    IntStream.Builder starts = IntStream.builder();
-    for (int first = 0, end = 1; first < rows.length; first = end++) {
-      while (end < rows.length && elapsed[end] - elapsed[first] < WINDOW) {
-        end++;
-      }
-      long length = elapsed[end] - elapsed[first];
-      boolean pauses = elapsed[end] - elapsed[end - 1] > Dip.BRIEF;
-      for (int i = first + 1; i < end; i++) {
-        elapsed[i] = elapsed[first] + (pauses ? WINDOW : length) * (i - first) / (end - first);
-      }
-      starts.add(first);
-      if (pauses && end - 1 > first) {
-        starts.add(end - 1);
-      }
-    }
-    return starts.add(rows.length).build().toArray();
-  }
-
-  /** Returns the segments with a constant arrival rate, as in a Poisson process. */
+  /** Returns the segments with a constant arrival rate. */
   List<Segment> byLoad() {
-    return segments(this::logLikelihoodOfArrivals);
+    return arrivals.segments((first, end) -> 0);
   }
 
   /** Returns the segments in which the share of bad operations is constant too. */
   List<Segment> byLoadAndOutcome() {
-    return segments(
-        (first, end) -> logLikelihoodOfArrivals(first, end) + logLikelihoodOfOutcomes(first, end));
-  }
-
-  private List<Segment> segments(Model model) {
-    return ChangePoints.segments(
-            windows.length - 1,
-            (first, end) -> model.logLikelihood(windows[first], windows[end]),
-            arrivalDispersion * StrictMath.log(rows.length / Significance.LEVEL))
-        .stream()
-        .map(segment -> new Segment(windows[segment.first()], windows[segment.end()]))
-        .toList();
-  }
-
-  private double logLikelihoodOfArrivals(int first, int end) {
-    return countTimesLog(end - first, Math.max(1, elapsed[end] - elapsed[first]));
+    return arrivals.segments(this::logLikelihoodOfOutcomes);
   }
 
   private double logLikelihoodOfOutcomes(int first, int end) {
@@ -144,31 +66,32 @@ final class OperationSeries {
     return (countTimesLog(count, all) + countTimesLog(all - count, all)) / DISPERSION;
   }
 
-  private static double countTimesLog(int count, long total) {
-    return count == 0 ? 0 : count * StrictMath.log(count / (double) total);
-  }
-
-  int totalBad() {
-    return badPositions.length;
-  }
-
   int bad(Segment segment) {
     return badBefore[segment.end()] - badBefore[segment.first()];
   }
 
   /** Returns how many independent operations would be the same evidence. */
   double trials(Segment segment) {
-    return segment.size() / arrivalDispersion;
+    return segment.size() / arrivals.dispersion();
   }
 
   long length(Segment segment) {
-    return elapsed[segment.end()] - elapsed[segment.first()];
+    return arrivals.between(segment.first(), segment.end());
   }
 
-  /** Returns the time from the end of the last operation to the end of the segment. */
-  long idleAtEnd(Segment segment) {
-    int last = segment.end() - 1;
-    return Math.max(0, elapsed[last + 1] - elapsed[last] - table.latency(rows[last]));
+  /** Returns the longest time in which no bad operation arrived or was open. */
+  long longestWithoutBad(Segment segment) {
+    long longest = 0;
+    for (Segment good : goodSeries(segment)) {
+      int bad = good.first() - 1;
+      longest =
+          Math.max(
+              longest,
+              bad < segment.first()
+                  ? length(good)
+                  : arrivals.between(bad, good.end()) - table.latency(rows[bad]));
+    }
+    return longest;
   }
 
   /** Returns the part from the first to the last bad operation, of a segment that has one. */
