@@ -58,6 +58,13 @@ record BriefActionDescriber(HandlerDescriber full, MessageLabeler labeler) {
         + loss;
   }
 
+  /** Returns whether the description says that a message of the action was lost. */
+  boolean showsLoss(NodeAction action) {
+    return !full.graph().isRestart(action.first())
+        && facts(action).isEmpty()
+        && sendings(action).stream().findFirst().flatMap(full.graph()::loss).isPresent();
+  }
+
   private static String joined(String trigger, List<String> effects) {
     return trigger + (effects.isEmpty() ? "" : ": " + String.join(", ", effects));
   }
@@ -89,7 +96,7 @@ record BriefActionDescriber(HandlerDescriber full, MessageLabeler labeler) {
 
   /** Describes the first message, with the others of its type that fare alike. */
   private Optional<String> sent(NodeAction action) {
-    List<Sending> all = action.handlers().stream().flatMap(each -> each.sent().stream()).toList();
+    List<Sending> all = sendings(action);
     return all.stream()
         .findFirst()
         .map(first ->
@@ -106,5 +113,9 @@ record BriefActionDescriber(HandlerDescriber full, MessageLabeler labeler) {
                         .distinct()
                         .toList())
                 + full.fate(first));
+  }
+
+  private static List<Sending> sendings(NodeAction action) {
+    return action.handlers().stream().flatMap(each -> each.sent().stream()).toList();
   }
 }

@@ -57,13 +57,20 @@ final class SliceDescriber {
     List<ActionGroup> shown =
         groups.stream().flatMap(group -> shortened(group, sentences).stream()).toList();
     List<Story.Step> steps = new ArrayList<>();
-    shown.forEach(group -> steps.add(step(group, events, sentences)));
+    Set<Long> withLoss = new HashSet<>();
+    for (ActionGroup group : shown) {
+      BriefActionDescriber brief = describer(group, events, sentences);
+      steps.add(step(group, brief, about(group, sentences)));
+      if (brief.showsLoss(group.best()) && !context.account().minimal()) {
+        group.handlers().forEach(handler -> withLoss.add(handler.event()));
+      }
+    }
     Set<String> aboutMessages = faults.messageSentences();
     others.stream()
         .flatMap(merged ->
             merged.without(part -> shown.stream().anyMatch(group -> isAbout(part, group))).stream())
         .map(MergedSentence::step)
-        .filter(step -> !aboutMessages.contains(step.text()) || !showsFate(step, events))
+        .filter(step -> !aboutMessages.contains(step.text()) || !showsFate(step, events, withLoss))
         .forEach(steps::add);
     steps.sort(
         Comparator.comparingLong(Story.Step::time)
@@ -125,34 +132,40 @@ final class SliceDescriber {
   }
 
   /**
-   * Returns whether a shown event's sentence says that a message was lost, late or duplicated. Its
-   * brief wording may omit a loss, which a shrunk scenario needs.
+   * Returns whether a shown event's sentence says that a message was lost, late or duplicated.
+   *
+   * @param withLoss the events whose loss needs no step of its own
    */
-  private boolean showsFate(Story.Step step, Set<Long> shown) {
+  private boolean showsFate(Story.Step step, Set<Long> shown, Set<Long> withLoss) {
     return step.events().stream()
         .filter(shown::contains)
         .flatMap(event -> graph.handler(event).stream())
-        .filter(handler -> !context.account().minimal() || !graph.losesMessage(handler))
+        .filter(handler -> withLoss.contains(handler.event()) || !graph.losesMessage(handler))
         .anyMatch(graph::hasMessageFault);
   }
 
-  private Story.Step step(ActionGroup group, Set<Long> shown, List<ExplanationSentence> sentences) {
-    List<ExplanationSentence> taken = about(group, sentences);
-    HandlerDescriber describer =
+  private BriefActionDescriber describer(
+      ActionGroup group, Set<Long> shown, List<ExplanationSentence> sentences) {
+    return new BriefActionDescriber(
         describer(
             handler -> shown.contains(handler.event()),
-            hasWordsOf(taken),
-            fact -> sentences.stream().anyMatch(each -> quotes(each, fact)));
+            hasWordsOf(about(group, sentences)),
+            fact -> sentences.stream().anyMatch(each -> quotes(each, fact))),
+        labeler);
+  }
+
+  private Story.Step step(
+      ActionGroup group, BriefActionDescriber brief, List<ExplanationSentence> taken) {
     List<NodeId> nodes = group.handlers().map(Handler::node).distinct().toList();
     String who = NodeListFormatter.joined(nodes) + " ";
-    String text = who + describer.describe(group.best(), nodes.size() > 1);
+    String text = who + brief.full().describe(group.best(), nodes.size() > 1);
     long time = group.first().time();
     return new Story.Step(
         time,
         group.handlers().map(Handler::event).sorted().toList(),
         MergedSentence.ended(text, time, lastTime(group)),
         taken.stream().anyMatch(each -> each.priority() == Priority.CULPRIT),
-        who + new BriefActionDescriber(describer, labeler).describe(group.best(), nodes.size() > 1),
+        who + brief.describe(group.best(), nodes.size() > 1),
         taken.isEmpty() ? rank(group) : 0);
   }
 

@@ -108,12 +108,11 @@ class OwnProtocolTest {
   }
 
   @Test
-  void aDroppedMessageOfAMinimalScenarioHasAStepOfItsOwn() {
-    String scenario =
-        STALE.replace(
-            "faults:\n", "faults:\n  - { at: 0s, drop: { from: c1, to: n3, message: Fetch } }\n");
+  void aDroppedMessageHasAStepOfItsOwn() {
+    String drop = "faults:\n  - { at: 0s, drop: { from: c1, to: n3, message: Fetch } }\n";
 
-    assertThat(steps(scenario)).contains("Fetch from c1 to n3 is lost.");
+    assertThat(steps(STALE.replace("faults:\n", drop))).contains("Fetch from c1 to n3 is lost.");
+    assertThat(steps(UNSHRUNK.replace("faults:\n", drop))).contains("Fetch from c1 to n3 is lost.");
   }
 
   @Test
