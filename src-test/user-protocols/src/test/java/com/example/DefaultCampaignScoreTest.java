@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRunner;
+import dev.faultline.campaign.score.DefaultFuzzScorer;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -27,6 +28,11 @@ class DefaultCampaignScoreTest {
   /** Below the measured share, because each change of the generator draws other scenarios. */
   private static final double MIN_SHARE_FOUND = 0.75;
 
+  private static final double MIN_SHARE_BY_HISTORY = 0.5;
+
+  /** Leaves out the protocols' invariants, as {@code score} does. */
+  private static final boolean BY_HISTORY = Boolean.getBoolean("faultline.scores.byHistory");
+
   @Tag("nightly")
   @Test
   void mostFlawsAreFound() {
@@ -46,7 +52,8 @@ class DefaultCampaignScoreTest {
     }
     System.out.println(String.join("\n", rows) + "\n" + found + " of " + rows.size() + " found");
 
-    assertThat((double) found / rows.size()).isGreaterThanOrEqualTo(MIN_SHARE_FOUND);
+    assertThat((double) found / rows.size())
+        .isGreaterThanOrEqualTo(BY_HISTORY ? MIN_SHARE_BY_HISTORY : MIN_SHARE_FOUND);
   }
 
   @Tag("nightly")
@@ -79,6 +86,10 @@ class DefaultCampaignScoreTest {
     LongFunction<Scenario> scenarios = new Swarm(flawed).scenarios(Benchmark.ordinary(protocol));
     SeedRunner runner = new SeedRunner(flawed);
     return LongStream.rangeClosed(1, seeds)
-        .filter(seed -> runner.run(scenarios.apply(seed)).failed());
+        .filter(seed -> runner.run(withSelectedChecks(scenarios.apply(seed))).failed());
+  }
+
+  private static Scenario withSelectedChecks(Scenario scenario) {
+    return BY_HISTORY ? DefaultFuzzScorer.withoutInvariants(scenario) : scenario;
   }
 }

@@ -179,7 +179,8 @@ public class DefaultFuzzScorer {
     return new Hunt(needed, hunt.caught(), hunt.events(), hunt.wallNanos());
   }
 
-  private static Scenario withoutInvariants(Scenario scenario) {
+  /** Returns a copy without the protocol's invariants. */
+  public static Scenario withoutInvariants(Scenario scenario) {
     List<Check> checks =
         scenario.checks().stream().filter(check -> !(check instanceof Check.Rules)).toList();
     return scenario.edited(draft -> draft.checks = checks);
