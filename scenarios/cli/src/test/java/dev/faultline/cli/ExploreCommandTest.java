@@ -314,6 +314,9 @@ class ExploreCommandTest {
     assertThat(exploreText(scenario + command).out().lines().findFirst().orElseThrow())
         .startsWith("PASS")
         .contains("admin commands were not searched");
+    assertThat(
+            json(exploreText(scenario + command, "--json")).get("omitsAdminCommands").asBoolean())
+        .isTrue();
     assertThat(exploreText(scenario).out()).startsWith("PASS").doesNotContain("admin commands");
   }
 }

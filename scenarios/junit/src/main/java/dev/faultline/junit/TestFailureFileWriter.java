@@ -13,7 +13,6 @@ import dev.faultline.cli.support.RunRecorder;
 import dev.faultline.cli.support.ShellCommand;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
-import dev.faultline.execution.JavaExecutable;
 import dev.faultline.execution.Progress;
 import dev.faultline.explore.Counterexample;
 import dev.faultline.outside.Agent;
@@ -25,10 +24,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Writes the failures of tests: one folder per seed, as {@code faultline run} does, and one Java
@@ -142,10 +141,7 @@ final class TestFailureFileWriter {
 
   /** The command with these arguments, from wherever it is typed. */
   String command(String... arguments) {
-    return Stream.concat(
-            Stream.of(JavaExecutable.PATH, "@" + argumentFile()), Arrays.stream(arguments))
-        .map(ShellCommand::quoted)
-        .collect(Collectors.joining(" "));
+    return ShellCommand.of("@" + argumentFile(), List.of(arguments));
   }
 
   private Path argumentFile() {
@@ -156,7 +152,8 @@ final class TestFailureFileWriter {
   private void writeArgumentFile() throws IOException {
     String options =
         Agent.options().stream().map(option -> quoted(option) + "\n").collect(Collectors.joining())
-            + "--enable-native-access=ALL-UNNAMED\n-Dslf4j.internal.verbosity=ERROR\n-cp\n"
+            + quoted("-Dfaultline.command=@" + argumentFile())
+            + "\n--enable-native-access=ALL-UNNAMED\n-Dslf4j.internal.verbosity=ERROR\n-cp\n"
             + quoted(absolute(System.getProperty("java.class.path")))
             + "\n"
             + Main.class.getName()

@@ -93,7 +93,9 @@ class SimulationTestTest {
     assertThat(type(row(message, "Reproduce")))
         .startsWith("1: " + message.lines().findFirst().orElseThrow())
         .contains("the same run");
-    assertThat(type(row(message, "Shrink") + " --shrink-runs 50")).startsWith("0: ");
+    String shrunk = type(row(message, "Shrink") + " --shrink-runs 50");
+    assertThat(shrunk).startsWith("0: ");
+    assertThat(type(row(shrunk, "Reproduce"))).startsWith("1: VIOLATION");
     assertThat(Path.of(row(message, "Report")).resolveSibling("minimal.yaml"))
         .content()
         .contains("check: raft/one-vote-per-term");

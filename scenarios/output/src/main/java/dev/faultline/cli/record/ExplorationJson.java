@@ -61,6 +61,7 @@ public final class ExplorationJson {
     operations();
     bounds(exploration.bounds());
     JsonHelpers.strings(json, "assumptions", exploration.assumptions());
+    json.writeBooleanProperty("omitsAdminCommands", exploration.omitsAdminCommands());
     exploration.excess().ifPresent(excess -> json.writeStringProperty("beyondBudget", excess));
     JsonHelpers.strings(json, "undecided", exploration.doubts());
     DiagnosticsJson.write(json, diagnostics, scope);

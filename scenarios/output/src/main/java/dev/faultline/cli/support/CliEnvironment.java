@@ -176,7 +176,7 @@ public record CliEnvironment(
 
   /** Returns the program's name, quoted for a shell. */
   public String quotedCommand() {
-    return ShellCommand.quoted(command);
+    return ShellCommand.program(command);
   }
 
   /** Returns the file that a scenario argument names; see {@link ScenarioFinder#find}. */

@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import dev.faultline.execution.JavaExecutable;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -50,9 +51,13 @@ public final class ShellCommand {
 
   /** Returns the program and its arguments as one quoted command line. */
   public static String of(String program, List<String> words) {
-    return Stream.concat(Stream.of(program), words.stream())
-        .map(ShellCommand::quoted)
+    return Stream.concat(Stream.of(program(program)), words.stream().map(ShellCommand::quoted))
         .collect(Collectors.joining(" "));
+  }
+
+  /** Quotes a launcher. One that begins with {@code @} is an argument file of this JVM. */
+  static String program(String program) {
+    return (program.startsWith("@") ? quoted(JavaExecutable.PATH) + " " : "") + quoted(program);
   }
 
   /** Quotes a word for a POSIX shell, if necessary. */
