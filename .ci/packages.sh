@@ -44,9 +44,10 @@ install_conda_forge() {
   micromamba create --quiet --yes --prefix "$tools" --channel conda-forge "$@"
 }
 
-# Installs Debian's PostgreSQL, and the compiler for the library that is preloaded into it.
-use_postgres() {
+# Installs Debian's PostgreSQL and Redis, and the compiler for the library that is preloaded into them.
+use_real_servers() {
   compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || have initdb || install postgresql
+  have redis-server valkey-server || install redis-server
   have cc || install gcc libc6-dev
 }
 

@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        slice: [figures, library, explore, scores, shrinking, growth, guides, release, user-protocols, user-programs, programs, postgres, zookeeper, kafka, maelstrom, spark]
+        slice: [figures, library, explore, scores, shrinking, growth, guides, release, user-protocols, user-programs, programs, real-servers, zookeeper, kafka, maelstrom, spark]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -23,7 +23,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - if: matrix.slice == 'postgres'
+      - if: matrix.slice == 'real-servers'
         uses: mamba-org/setup-micromamba@v2
       - run: .ci/nightly "$SLICE"
         env:
