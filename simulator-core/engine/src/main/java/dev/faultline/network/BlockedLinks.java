@@ -34,7 +34,10 @@ final class BlockedLinks {
     }
   }
 
+  private record Ended(LinkFilter links, long time) {}
+
   private final Engine engine;
+  private final List<Ended> ended = new ArrayList<>();
   private final List<LinkFilter> cuts = new ArrayList<>();
   private final List<Clog> clogs = new ArrayList<>();
 
@@ -47,7 +50,9 @@ final class BlockedLinks {
   }
 
   void heal(LinkFilter links) {
-    cuts.remove(links);
+    if (cuts.remove(links)) {
+      ended.add(new Ended(links, engine.now()));
+    }
   }
 
   void clog(LinkFilter links) {
@@ -65,7 +70,9 @@ final class BlockedLinks {
   boolean unclog(LinkFilter links) {
     for (int i = 0; i < clogs.size(); i++) {
       if (clogs.get(i).links() == links) {
-        release(clogs.remove(i));
+        Clog clog = clogs.remove(i);
+        ended.add(new Ended(clog::blocks, engine.now()));
+        release(clog);
         return true;
       }
     }
@@ -103,6 +110,12 @@ final class BlockedLinks {
   boolean isOpen(Endpoint from, Endpoint to) {
     return !isCut(from, to)
         && (clogs.isEmpty() || clogs.stream().noneMatch(clog -> clog.blocks(from, to)));
+  }
+
+  /** Returns whether a link is not open, or was not at some moment since a time. */
+  boolean wasBlocked(Endpoint from, Endpoint to, long since) {
+    return !isOpen(from, to)
+        || ended.stream().anyMatch(each -> each.time() >= since && each.links().covers(from, to));
   }
 
   /** Holds a message in the first clog that covers its link, and returns whether there is one. */

@@ -758,6 +758,15 @@ public final class Network implements Receiver {
     obstructionsChanged();
   }
 
+  /** Returns whether a link was cut or clogged in either direction at some moment since a time. */
+  public boolean wasBlocked(NodeId one, NodeId other, long since) {
+    Endpoint a = endpoint(one);
+    Endpoint b = endpoint(other);
+    return a != null
+        && b != null
+        && (blocked.wasBlocked(a, b, since) || blocked.wasBlocked(b, a, since));
+  }
+
   /** Returns whether the link between two nodes is neither cut nor clogged in either direction. */
   public boolean areConnected(Endpoint one, Endpoint other) {
     return blocked.isOpen(one, other) && blocked.isOpen(other, one);

@@ -172,7 +172,7 @@ final class SimulationAssembler {
     this.faults =
         new FaultInjector(
             cluster, engine, network, recorder, choices, settings.duration().toNanos());
-    world.share(FaultHistory.class, faults::spans);
+    world.share(FaultHistory.class, FaultHistory.of(faults, network));
     this.schedule =
         settings
             .extensions()

@@ -7,11 +7,8 @@ import dev.faultline.fault.FaultHistory;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.node.Context;
 import dev.faultline.node.RunScopedState;
-import dev.faultline.program.wire.TcpSegment;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -26,20 +23,12 @@ final class DependencyOutageTracker {
   /** The same for a process that may or may not have completed it, because it gives no sign. */
   private static final Duration GRACE_PERIOD_OF_START = Duration.ofSeconds(15);
 
-  /** A request that waits this long for any segment may have met a partition. */
-  private static final Duration SILENCE = Duration.ofMillis(100);
-
   private final Context<?> context;
   private final StartSequence sequence;
   private final Duration startsWithin;
   private long startedAt;
   private Optional<NodeId> missingAtStart = Optional.empty();
   private Optional<NodeId> cause = Optional.empty();
-
-  /** By peer, since when the process waits for an answer, and when a silence last ended. */
-  private final Map<String, Long> waitsSince = new HashMap<>();
-
-  private final Map<String, Long> silentUntil = new HashMap<>();
 
   DependencyOutageTracker(Context<?> context, StartSequence sequence, Duration startsWithin) {
     this.context = context;
@@ -51,28 +40,6 @@ final class DependencyOutageTracker {
     startedAt = now();
     missingAtStart = sequence.unreadyDependency();
     cause = Optional.empty();
-    waitsSince.clear();
-  }
-
-  void sent(String peer, TcpSegment segment) {
-    if (segment instanceof TcpSegment.Syn || segment instanceof TcpSegment.Data) {
-      waitsSince.putIfAbsent(peer, now());
-    }
-  }
-
-  void received(String peer) {
-    if (isSilent(peer)) {
-      silentUntil.put(peer, now());
-    }
-    waitsSince.remove(peer);
-  }
-
-  void disconnected(String peer) {
-    silentUntil.put(peer, now());
-  }
-
-  private boolean isSilent(String peer) {
-    return now() - waitsSince.getOrDefault(peer, now()) >= SILENCE.toNanos();
   }
 
   private long now() {
@@ -129,11 +96,10 @@ final class DependencyOutageTracker {
         .findFirst();
   }
 
-  /** A fault names its nodes, but not which of their links it cuts. The traffic shows that. */
+  /** A partition between other nodes may name the server too. */
   private boolean hits(FaultSpan fault, NodeId server) {
     return fault.affected().explains(context.self(), server)
         && (!cutsLinks(fault.effectKind())
-            || isSilent(server.name())
-            || silentUntil.getOrDefault(server.name(), -1L) >= fault.from());
+            || FaultHistory.of(context).hasBlocked(context.self(), server, fault.from()));
   }
 }

@@ -160,7 +160,6 @@ final class ProgramNode
       }
       return;
     }
-    outages.received(from.name());
     handle(
         switch (packet) {
           case TcpSegment segment -> new ProcessInputEvent.Receive(from.name(), segment);
@@ -175,7 +174,6 @@ final class ProgramNode
 
   @Override
   public void disconnected(NodeId peer) {
-    outages.disconnected(peer.name());
     handle(new ProcessInputEvent.Disconnect(peer.name()));
   }
 
@@ -228,10 +226,7 @@ final class ProgramNode
 
   private void apply(ProcessOutputAction output) {
     switch (output) {
-      case ProcessOutputAction.Send send -> {
-        outages.sent(send.peer(), send.segment());
-        network.send(send.peer(), send.segment());
-      }
+      case ProcessOutputAction.Send send -> network.send(send.peer(), send.segment());
       case ProcessOutputAction.Respond response -> network.respond(response);
       case ProcessOutputAction.SendUdp send -> network.send(send.peer(), send.packet());
       case ProcessOutputAction.Multicast multicast -> network.multicast(multicast);

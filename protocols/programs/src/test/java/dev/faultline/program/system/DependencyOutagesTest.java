@@ -48,7 +48,7 @@ class DependencyOutagesTest {
 
     private static void ask() throws IOException {
       try (Socket socket = new Socket()) {
-        socket.connect(new InetSocketAddress("n2", 5432), 500);
+        socket.connect(new InetSocketAddress("n2", 5432), Integer.getInteger("timeout", 500));
         socket.setSoTimeout(500);
         socket.getOutputStream().write(1);
         socket.getInputStream().read();
@@ -128,6 +128,17 @@ class DependencyOutagesTest {
 
     assertThat(violation.check()).isEqualTo("program/exit");
     assertThat(violation.time()).isLessThan(12_000_000_000L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{isolate: n2}", "[[n1], [n2, n3]]"})
+  void aServiceWithAShortTimeoutMayExitWhenItsLinkIsCut(String cut) {
+    assertThat(
+            run("{at: 4s, for: 3s, partition: " + cut + "}", "system.config.properties.timeout=50")
+                .withoutViolation()
+                .log())
+        .filteredOn("n1 works"::equals)
+        .hasSize(2);
   }
 
   @Test
