@@ -39,6 +39,8 @@ final class ArrivalWindows {
   /** How much the rates of neighbours differ, as a gain in log-likelihood, in ascending order. */
   private final double[] gains;
 
+  private final double dispersion;
+
   private ArrivalWindows(long[] times, long window) {
     this.elapsed = times.clone();
     this.starts = spread(window);
@@ -49,6 +51,11 @@ final class ArrivalWindows {
                 ChangePoints.gain(this::logLikelihood, starts[i - 2], starts[i - 1], starts[i]))
             .sorted()
             .toArray();
+    // A window has at least one batch. That bounds the estimate where few windows have neighbours.
+    long windows = Arrays.stream(starts).skip(1).filter(end -> !pausesBefore(end)).count();
+    double meanSize = (times.length - 1) / (double) Math.max(1, windows);
+    double median = gains.length == 0 ? 0 : gains[gains.length / 2];
+    this.dispersion = Math.clamp(Math.min(median / MEDIAN_GAIN, meanSize), 1, MAX_DISPERSION);
   }
 
   /**
@@ -96,9 +103,7 @@ final class ArrivalWindows {
    * comes from the median, so that neither a change of the load nor a single batch affects it.
    */
   double dispersion() {
-    return gains.length == 0
-        ? 1
-        : Math.clamp(gains[gains.length / 2] / MEDIAN_GAIN, 1, MAX_DISPERSION);
+    return dispersion;
   }
 
   long between(int first, int end) {
