@@ -71,6 +71,17 @@
       <artifactId>jgroups</artifactId>
       <version>5.5.7.Final</version>
     </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-provider-jdbc-template</artifactId>
+      <version>7.12.0</version>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.15</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- The scenario language and @SimulationTest. -->
     <dependency>
       <groupId>dev.faultline</groupId>
