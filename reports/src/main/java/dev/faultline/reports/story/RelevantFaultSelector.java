@@ -32,8 +32,8 @@ public final class RelevantFaultSelector {
   /** If a fault affected more messages than this, the fault is described instead of each one. */
   private static final int MAX_LISTED_MESSAGES = 3;
 
-  /** In a run with more faults, admin commands before the explained period are left out. */
-  private static final int MAX_FAULTS_FOR_ADMIN_COMMANDS = 5;
+  /** In a run with more faults, those before the explained period are left out. */
+  private static final int FEW_FAULTS = 5;
 
   private final Account account;
   private final Recording recording;
@@ -57,7 +57,8 @@ public final class RelevantFaultSelector {
     this.account = account;
     this.recording = account.recording();
     this.nodes = new TreeSet<>(nodes);
-    this.from = from;
+    // Nothing shows what a program remembers of an earlier fault.
+    this.from = account.faults().size() <= FEW_FAULTS && account.hasOpaqueTraffic() ? 0 : from;
     this.since = since;
     this.to = to;
     List<FaultSpan> meanwhile =
@@ -66,7 +67,7 @@ public final class RelevantFaultSelector {
             // A wiped disk is relevant however long ago it happened.
             .filter(fault ->
                 account.minimal()
-                    || fault.to() >= from
+                    || fault.to() >= this.from
                     || fault.effectKind() == EffectKind.WIPE
                     || isRareAdminCommand(fault))
             .toList();
@@ -85,7 +86,7 @@ public final class RelevantFaultSelector {
   private boolean isRareAdminCommand(FaultSpan fault) {
     return fault.effectKind().isAdminCommand()
         && (affectsStoryNode(fault) || nodes.contains(Simulation.ADMINISTRATOR))
-        && account.faults().size() <= MAX_FAULTS_FOR_ADMIN_COMMANDS;
+        && account.faults().size() <= FEW_FAULTS;
   }
 
   private boolean isRelevant(FaultSpan fault, List<FaultSpan> meanwhile) {

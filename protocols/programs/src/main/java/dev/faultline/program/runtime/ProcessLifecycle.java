@@ -77,7 +77,10 @@ public final class ProcessLifecycle {
         .scheduler()
         .onLastNonDaemon(() ->
             exitFromOutside(
-                mainStatus, "exited because main returned and only daemon threads are left"));
+                mainStatus,
+                "exited because main "
+                    + (mainStatus == 0 ? "returned" : "threw")
+                    + " and only daemon threads are left"));
     spawn("main", this::runMain);
   }
 

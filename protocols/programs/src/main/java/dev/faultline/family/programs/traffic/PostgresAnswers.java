@@ -26,6 +26,7 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
   private long rows;
   private boolean hasFailed;
 
+  /** A released one has no name. What followed it is still undone with an earlier one. */
   private record Savepoint(String name, Transaction part) {}
 
   private sealed interface Expected {}
@@ -119,6 +120,8 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
       return "rolled back";
     } else if (tag.equals("SAVEPOINT")) {
       savepoints.push(new Savepoint(savepoint().orElse(""), transaction.part()));
+    } else if (tag.equals("RELEASE")) {
+      savepoint().ifPresent(this::release);
     } else if (expected.peek() instanceof Request request) {
       request.exchange().joins(savepoints.isEmpty() ? transaction : savepoints.element().part());
     }
@@ -140,6 +143,18 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
       }
     }
     savepoints.push(new Savepoint(name, transaction.part()));
+  }
+
+  private void release(String name) {
+    Deque<Savepoint> released = new ArrayDeque<>();
+    for (boolean isFound = false; !isFound && !savepoints.isEmpty(); ) {
+      Savepoint last = savepoints.pop();
+      released.push(new Savepoint("", last.part()));
+      isFound = last.name().equals(name);
+    }
+    if (!savepoints.isEmpty()) {
+      released.forEach(savepoints::push);
+    }
   }
 
   private void endTransaction() {

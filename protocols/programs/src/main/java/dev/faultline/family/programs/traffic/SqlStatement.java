@@ -40,7 +40,8 @@ record SqlStatement(String name, String template, boolean isSecret) {
           "(?i)(?:^update|\\b(?:into|from|table(?: if(?: not)? exists)?)) ([\\w.\"]{1,63})");
 
   private static final Pattern SAVEPOINT =
-      Pattern.compile("(?i)\\b(?:rollback (?:\\w+ )?to(?: savepoint)?|savepoint) ([^ ;]+)");
+      Pattern.compile(
+          "(?i)\\b(?:(?:rollback (?:\\w+ )?to|release)(?: savepoint)?|savepoint) ([^ ;]+)");
 
   static final SqlStatement UNKNOWN = of("EXECUTE of an unknown statement");
 
@@ -96,7 +97,7 @@ record SqlStatement(String name, String template, boolean isSecret) {
     return template.isEmpty() || List.of("BEGIN", "START", "SET", "SHOW").contains(name);
   }
 
-  /** Returns the savepoint that it sets or rolls back to. */
+  /** Returns the savepoint that it sets, releases or rolls back to. */
   Optional<String> savepoint() {
     return SAVEPOINT
         .matcher(template)

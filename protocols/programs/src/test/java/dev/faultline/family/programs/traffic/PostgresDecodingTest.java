@@ -162,6 +162,22 @@ class PostgresDecodingTest {
   }
 
   @Test
+  void aReleasedSavepointNoLongerHidesAnEarlierOneOfItsName() {
+    for (String sql :
+        "BEGIN;SAVEPOINT s;DELETE FROM t;SAVEPOINT s;DELETE FROM u;RELEASE s;ROLLBACK TO s;COMMIT"
+            .split(";", -1)) {
+      connection.client(query(sql));
+      connection.server(
+          complete(sql.replaceAll(" .*", "").replace("DELETE", "DELETE 1")), IN_TRANSACTION);
+    }
+
+    assertThat(connection.sentences())
+        .filteredOn(each -> each.contains("DELETE FROM"))
+        .hasSize(2)
+        .allMatch(each -> each.contains("rolled back to a savepoint"));
+  }
+
+  @Test
   void theCommitOfAFailedTransactionIsARollback() {
     connection.client(query("COMMIT"));
 
