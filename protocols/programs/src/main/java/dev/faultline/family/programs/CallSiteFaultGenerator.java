@@ -91,6 +91,24 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
     return rule(id, trigger(location, when, after), 1, begins, lasts, begins.length(), effect);
   }
 
+  /** Returns a fault before at most one call within a period, each with the same probability. */
+  Fault atRandomCall(
+      String id,
+      Location location,
+      double chance,
+      Effect effect,
+      FaultPeriod begins,
+      Duration lasts) {
+    return rule(
+        id,
+        trigger(location, Point.BEFORE, Duration.ZERO),
+        chance,
+        begins,
+        lasts,
+        begins.length(),
+        effect);
+  }
+
   /** Draws stalls that other requests can overtake, and some that outlast timeouts. */
   Fault stalls(String id, Site site, Duration longest, FaultPeriod period, SeededRandom random) {
     Duration wanted =

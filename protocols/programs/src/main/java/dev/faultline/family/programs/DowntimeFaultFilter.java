@@ -71,7 +71,7 @@ record DowntimeFaultFilter(DowntimeLimits limits, Scene scene) {
     List<NodeId> candidates = limits.candidates(target, scene.clients());
     List<NodeId> allowed =
         candidates.stream()
-            .filter(node -> isUnprotected(node) && limits.canApply(fault.effect(), node))
+            .filter(node -> isUnprotected(node) && limits.mayDraw(fault.effect(), node))
             .toList();
     if (allowed.isEmpty()) {
       return Optional.empty();
@@ -82,7 +82,7 @@ record DowntimeFaultFilter(DowntimeLimits limits, Scene scene) {
   private boolean canApplyToReporter(Fault fault) {
     return !(fault instanceof Fault.Repeated(FaultRule rule)
             && rule.schedule() instanceof FaultRule.Each each)
-        || each.trigger().node().map(node -> limits.canApply(fault.effect(), node)).orElse(true);
+        || each.trigger().node().map(node -> limits.mayDraw(fault.effect(), node)).orElse(true);
   }
 
   private boolean isUnprotected(NodeId node) {

@@ -58,11 +58,16 @@ record FaultPlan(
     return downtime().limits().tolerated().servers();
   }
 
+  List<NodeId> realServers() {
+    return scene().servers().stream()
+        .filter(server -> general.settings().realServerOf(server).isPresent())
+        .toList();
+  }
+
   /** Returns the servers of the roles that a server depends on. */
   List<NodeId> dependenciesOf(NodeId server) {
     ProgramConfig config = general.settings();
-    List<String> roles =
-        config.roleOf(server).map(config::startupOf).orElse(config.startup()).dependsOn();
+    List<String> roles = config.startupOf(server).dependsOn();
     return scene().servers().stream()
         .filter(other -> config.roleOf(other).filter(roles::contains).isPresent())
         .toList();

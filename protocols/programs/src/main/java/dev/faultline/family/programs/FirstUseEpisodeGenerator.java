@@ -12,6 +12,7 @@ import dev.faultline.trace.CallSite.Point;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +39,36 @@ record FirstUseEpisodeGenerator(FaultPlan plan) {
           effect.get(),
           down,
           period.get(),
+          random);
+    }
+  }
+
+  /**
+   * Interrupts a start at any of its requests to a real server. All statements of a migration have
+   * the same site, in the driver, and its first call comes before any lock is taken.
+   */
+  void restartInMigration(SeededRandom random) {
+    List<NodeId> callers =
+        plan.downtime().limits().stoppableServers().stream()
+            .filter(
+                server -> !Collections.disjoint(plan.dependenciesOf(server), plan.realServers()))
+            .toList();
+    Optional<FaultPeriod> period = plan.times().firstUse();
+    Optional<Effect> effect = plan.restartEffect(new Target.Reporter(), random);
+    if (period.isPresent() && effect.isPresent() && !callers.isEmpty()) {
+      Duration down = length(5, 1_000, period.get(), random);
+      Location location =
+          new Location(Site.any(Call.SEND, true), Optional.of(random.at("server").pick(callers)));
+      double chance = random.at("chance").pick(List.of(0.01, 0.02, 0.05, 0.1));
+      plan.add(
+          plan.atSites()
+              .atRandomCall(
+                  plan.id(effect.get().kind()),
+                  location,
+                  chance,
+                  effect.get(),
+                  begins(period.get(), down),
+                  down),
           random);
     }
   }
@@ -103,9 +134,14 @@ record FirstUseEpisodeGenerator(FaultPlan plan) {
       Duration lasts,
       FaultPeriod period,
       SeededRandom random) {
-    FaultPeriod begins = new FaultPeriod(period.from(), period.length().minus(lasts));
     plan.add(
-        plan.atSites().atFirstCall(plan.id(effect.kind()), location, when, effect, begins, lasts),
+        plan.atSites()
+            .atFirstCall(
+                plan.id(effect.kind()), location, when, effect, begins(period, lasts), lasts),
         random);
+  }
+
+  private static FaultPeriod begins(FaultPeriod period, Duration lasts) {
+    return new FaultPeriod(period.from(), period.length().minus(lasts));
   }
 }

@@ -21,6 +21,9 @@ final class ProgramEpisodeGenerator {
   /** The share of the seeds that have a restart at a first use besides their other episodes. */
   private static final double FIRST_USE_SHARE = 0.15;
 
+  /** The share of the other seeds that have one among the first requests to a real server. */
+  private static final double MIGRATION_SHARE = 0.25;
+
   private enum Kind {
     /** Any fault, at a time, a sync or a fact. */
     GENERAL(0.55),
@@ -42,7 +45,9 @@ final class ProgramEpisodeGenerator {
     CRASH_AFTER_KILL(0.08),
     /** The retry of one client is delayed, mostly until after a restart. */
     LATE_RETRY(0.15),
-    RESETS(0.15);
+    RESETS(0.15),
+    /** A real server commits only after its clients have given up. */
+    SLOW_COMMITS(0.3);
 
     /** The share of the seeds that have it. */
     private final double share;
@@ -105,6 +110,8 @@ final class ProgramEpisodeGenerator {
     }
     if (random.at("hasFirstUse").chance(FIRST_USE_SHARE)) {
       new FirstUseEpisodeGenerator(plan).restart(random.at("firstUse"));
+    } else if (random.at("hasMigration").chance(MIGRATION_SHARE)) {
+      new FirstUseEpisodeGenerator(plan).restartInMigration(random.at("migration"));
     }
     return plan.faults();
   }
@@ -179,6 +186,7 @@ final class ProgramEpisodeGenerator {
       case CRASH_AFTER_KILL -> plan.allows(FaultKind.KILL) && isPossible(Kind.CRASH_IN_STALL);
       case LATE_RETRY -> plan.allows(FaultKind.CLOG) && !plan.scene().clients().isEmpty();
       case RESETS -> plan.allows(FaultKind.RESET);
+      case SLOW_COMMITS -> plan.allows(FaultKind.DISK) && !plan.realServers().isEmpty();
     };
   }
 
@@ -205,6 +213,7 @@ final class ProgramEpisodeGenerator {
         case CRASH_AFTER_KILL -> disks.crashAfterKill(period, own);
         case LATE_RETRY -> retries.lateRetry(period, own);
         case RESETS -> retries.resets(period, own);
+        case SLOW_COMMITS -> retries.slowCommits(period, own);
       }
     }
   }

@@ -1,16 +1,32 @@
 package dev.faultline.family.programs;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.SlowSyncs;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.List;
 
 /** Draws faults that make a client repeat a request which a server executes, or has executed. */
 record RetryEpisodeGenerator(FaultPlan plan) {
+  /** A usual timeout of a driver or pool, which the scenario does not show. */
+  private static final Duration DRIVER_TIMEOUT = Duration.ofSeconds(5);
 
   void resets(FaultPeriod period, SeededRandom random) {
     plan.add(plan.general().resets(plan.id("reset"), period, random), random);
+  }
+
+  /** A client that times out cannot yet see its commit, which still takes effect. */
+  void slowCommits(FaultPeriod period, SeededRandom random) {
+    Target server = new Target.Named(List.of(random.at("server").pick(plan.realServers())));
+    double sync = period.shareOf(random.at("sync").multipleOf(DRIVER_TIMEOUT, 0.3, 2), 0.7);
+    double length = random.at("for").logUniform(0.03, 0.3);
+    double from = random.at("at").uniform() * (1 - sync - length);
+    plan.add(
+        period.once(
+            plan.id("disk"), from, length, new SlowSyncs(server, period.share(sync)).asEffect()),
+        random);
   }
 
   /**

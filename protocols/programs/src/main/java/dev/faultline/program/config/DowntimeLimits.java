@@ -37,6 +37,13 @@ public record DowntimeLimits(ProgramConfig config, List<NodeId> servers)
         || !(effect instanceof Effect.FullDisk || effect instanceof Effect.CorruptDisk);
   }
 
+  /** After a failed sync, Redis can need an operator, whatever its clients do. */
+  public boolean mayDraw(Effect effect, NodeId node) {
+    return canApply(effect, node)
+        && !(effect instanceof Effect.FailSyncs
+            && config.realServerOf(node).orElse(null) instanceof RedisConfig);
+  }
+
   /** Returns whether campaigns may stop a server or client, or damage its disk. */
   public boolean mayStop(NodeId node) {
     return servers.contains(node)

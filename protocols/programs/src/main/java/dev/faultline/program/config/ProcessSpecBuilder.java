@@ -62,7 +62,7 @@ public record ProcessSpecBuilder(
       return StartupConfig.DEFAULT;
     }
     return servers.contains(node)
-        ? config.roleOf(node).map(config::startupOf).orElse(config.startup())
+        ? config.startupOf(node)
         : new StartupConfig(List.of(), config.client().dependsOn(), Optional.empty());
   }
 

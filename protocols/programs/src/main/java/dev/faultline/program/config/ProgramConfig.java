@@ -184,6 +184,10 @@ public record ProgramConfig(
     return role.launch().main().isPresent() ? role.startup() : role.startup().over(startup, name);
   }
 
+  public StartupConfig startupOf(NodeId server) {
+    return roleOf(server).map(this::startupOf).orElse(startup);
+  }
+
   public Optional<String> roleOf(NodeId server) {
     return roles.entrySet().stream()
         .filter(role -> role.getValue().nodes().contains(server))

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.fault.CallTrigger;
+import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.SlowSyncs;
 import dev.faultline.fault.Target;
 import dev.faultline.program.ClientAdapter;
 import dev.faultline.scenario.Fault;
@@ -24,6 +26,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The services n1 and n2 depend on the database n3. */
 class LifecycleEpisodesTest {
@@ -94,6 +98,39 @@ class LifecycleEpisodesTest {
     assertThat(stops)
         .filteredOn(stop -> stop.effect().named().contains(DATABASE))
         .hasSizeLessThan(stops.size() / 4);
+  }
+
+  @Test
+  @Tag("system")
+  void someCommitsOfARealServerOutlastTheTimeout() {
+    assertThat(drawn("duration=30s", "system.config.roles.db.postgres={}"))
+        .flatMap(Scenario::faults)
+        .map(Fault::effect)
+        .anyMatch(effect ->
+            CustomFaultEffect.unwrap(effect) instanceof SlowSyncs slow
+                && effect.named().contains(DATABASE)
+                && slow.time().toSeconds() >= 1);
+  }
+
+  @Test
+  @Tag("system")
+  void someSeedsInterruptAStartBetweenItsStatementsToARealServer() {
+    assertThat(atFirstUse("system.config.roles.db.postgres={}"))
+        .filteredOn(rule -> ((FaultRule.Each) rule.schedule()).chance().value() < 1)
+        .hasSizeBetween(5, 30)
+        .allMatch(rule -> rule.effect().aim().equals(Optional.of(new Target.Reporter())));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"postgres, true", "redis, false"})
+  @Tag("system")
+  void onlyAServerThatRecoversByItselfGetsFailingSyncs(String server, boolean fails) {
+    assertThat(
+            drawn("system.config.roles.db." + server + "={}", "fuzz.faults=[disk, crash]").stream()
+                .flatMap(seed -> seed.faults().stream().map(Fault::effect))
+                .anyMatch(effect ->
+                    effect instanceof Effect.FailSyncs && effect.named().contains(DATABASE)))
+        .isEqualTo(fails);
   }
 
   @Test
