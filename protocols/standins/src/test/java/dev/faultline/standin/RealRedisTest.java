@@ -109,6 +109,24 @@ class RealRedisTest {
             "faults=[{ at: 1s, for: 2s, disk: { target: n1, fail: true } }]"));
   }
 
+  @Test
+  void clientsThatReconnectDuringASyncWaitInSimulatedTime() {
+    Scenarios.runPassing(
+        withProgram(
+            Rewrites.class,
+            "duration=12s",
+            SETTINGS + "{appendonly: 'yes', appendfsync: always, tcp-backlog: '2'}",
+            "faults=[{ at: 1s, for: 100ms, disk: { target: n1, sync: 10s } }]"));
+  }
+
+  @Test
+  void aDirectiveHasTheWordsOfItsValue() {
+    Scenarios.runPassing(
+        scenario(
+            SETTINGS
+                + "{user: 'app on >pw ~* +@all', rename-command: 'KEYS \"\"', tcp-keepalive: '0'}"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -168,7 +186,9 @@ class RealRedisTest {
         a.clientList();
 
         assert a.unlink("set") == 1;
+        long flushed = System.currentTimeMillis();
         a.flushAll();
+        assert System.currentTimeMillis() - flushed < 20 : "a thread's result waited for a timer";
         var popped = CompletableFuture.supplyAsync(() -> a.blpop(5, "queue"));
         Thread.sleep(1000);
         b.rpush("queue", "job");

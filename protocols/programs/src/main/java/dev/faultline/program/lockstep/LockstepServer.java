@@ -70,6 +70,10 @@ public final class LockstepServer implements Closeable {
       return state == Report.Kind.WAITS_TO_SEND;
     }
 
+    public boolean waitsForSockets() {
+      return state == Report.Kind.WAITS || waitsToSend();
+    }
+
     private boolean waitsForDisk() {
       return state == Report.Kind.WRITES_WAL || state == Report.Kind.SYNCS;
     }
@@ -118,9 +122,6 @@ public final class LockstepServer implements Closeable {
     }
     ControlChannel channel = new ControlChannel(Objects.requireNonNull(listener.accept()));
     long ids = channel.read(watchdog).orElseThrow().value();
-    if (channel.read(watchdog).isEmpty()) {
-      throw new IOException("one of its processes was killed from outside");
-    }
     Member member = new Member((int) (ids >>> Integer.SIZE), (int) ids, channel);
     members.put(member.pid, member);
     return member;
@@ -179,6 +180,10 @@ public final class LockstepServer implements Closeable {
       admit();
     }
     members.tailMap(last, false).values().forEach(this::wake);
+    if (member.realPid == parent.realPid && !member.equals(parent)) {
+      // A thread can report its result through a pipe.
+      wake(parent);
+    }
     if (!members.containsKey(member.pid) && isRunning()) {
       parent.exited = member.pid;
       if (!parent.waitsForDisk()) {
@@ -187,7 +192,7 @@ public final class LockstepServer implements Closeable {
     }
   }
 
-  /** Reads the reports of a turn, and returns how many children the process has forked. */
+  /** Reads the reports of a turn, and returns how many children and threads it has started. */
   private int follow(Member member, TurnWatchdog watchdog) throws IOException {
     int forks = 0;
     while (true) {
@@ -207,7 +212,7 @@ public final class LockstepServer implements Closeable {
             members.values().stream()
                 .filter(other -> !other.equals(member) && other.state == Report.Kind.WAITS_FOR_POST)
                 .forEach(this::wake);
-        case WAITS, WAITS_TO_SEND, WAITS_FOR_POST -> {
+        case WAITS, WAITS_TO_SEND, SLEEPS, WAITS_FOR_POST -> {
           member.state = report.kind();
           member.deadline = report.value();
           return forks;

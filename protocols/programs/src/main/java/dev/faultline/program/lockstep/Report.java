@@ -5,12 +5,16 @@ record Report(Kind kind, long value) {
   enum Kind {
     /** The value has its virtual process id in the upper half, and its real one in the lower. */
     STARTED,
+    /** It has started a child or a thread. */
     FORKED,
     SIGNALLED,
     POSTED,
+    /** It waits for its sockets. */
     WAITS,
-    /** It waits, and a socket has no room for its output. */
+    /** The same, and one has no room for its output. */
     WAITS_TO_SEND,
+    /** It waits for a time or a child. */
+    SLEEPS,
     /** It waits for a semaphore or a condition variable. */
     WAITS_FOR_POST,
     WRITES_WAL,

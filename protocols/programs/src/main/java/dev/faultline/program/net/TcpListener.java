@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class TcpListener {
   private final TcpSocket socket;
 
-  /** When an idle connection is probed, and given up. Times are seconds. */
+  /** When an idle connection is probed, and given up. Times are seconds; 0 means never. */
   public record Keepalive(int idle, int interval, int count) {}
 
   /** An accepted connection. Its results are those of {@code FileDescriptorTarget}. */
@@ -43,10 +43,12 @@ public final class TcpListener {
   public TcpListener(SimulatedKernel kernel, TcpStack stack, int port, Keepalive keepalive)
       throws BindException {
     this.socket = new TcpSocket(kernel, stack);
-    socket.setOption(TcpSocket.SO_KEEPALIVE, 1);
-    socket.setOption(TcpSocket.TCP_KEEPIDLE, keepalive.idle());
-    socket.setOption(TcpSocket.TCP_KEEPINTVL, keepalive.interval());
-    socket.setOption(TcpSocket.TCP_KEEPCNT, keepalive.count());
+    if (keepalive.idle() > 0) {
+      socket.setOption(TcpSocket.SO_KEEPALIVE, 1);
+      socket.setOption(TcpSocket.TCP_KEEPIDLE, keepalive.idle());
+      socket.setOption(TcpSocket.TCP_KEEPINTVL, keepalive.interval());
+      socket.setOption(TcpSocket.TCP_KEEPCNT, keepalive.count());
+    }
     socket.bind(new InetSocketAddress(0).getAddress(), port);
     stack.listen(socket);
   }

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** One incarnation of a PostgreSQL server. The first creates the database and runs the scripts. */
@@ -60,8 +61,7 @@ final class PostgresProcess extends ServerProcess {
         Map.of("LOCKSTEP_NEEDS_OPENSSL", "1"),
         cluster.clientSocket(),
         settings.keepalive(),
-        SIGINT,
-        FATAL_LINE);
+        SIGINT);
   }
 
   @Override
@@ -90,6 +90,11 @@ final class PostgresProcess extends ServerProcess {
   protected List<Member> accept() throws IOException {
     List<Member> forked = server.fork();
     return forked.isEmpty() ? List.of(server.parent()) : forked;
+  }
+
+  @Override
+  protected Optional<String> causeOfExit(List<String> lines) {
+    return lines.stream().filter(FATAL_LINE.asPredicate()).findFirst();
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The installed server of Redis or Valkey.
@@ -86,7 +87,9 @@ public record RedisInstallation(Path program, int major, String release)
   @Override
   public Optional<String> rejection(String name, String value) {
     return REJECTIONS.computeIfAbsent(
-        List.of(program.toString(), "--port", "0", "--" + name, value),
+        Stream.concat(
+                Stream.of(program.toString(), "--port", "0"), RedisSettings.arguments(name, value))
+            .toList(),
         command -> {
           try {
             String output = ServerInstallation.output(command);

@@ -16,13 +16,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Pattern;
 
 /** One incarnation of a Redis or Valkey server. It keeps only what its simulated disk has. */
 public final class RedisProcess extends ServerProcess {
   private static final int SIGTERM = 15;
-  private static final Pattern WARNING = Pattern.compile(" # (?!WARNING)");
 
   private final ServerFolder folder;
   private final MirroredFiles files;
@@ -56,8 +55,7 @@ public final class RedisProcess extends ServerProcess {
             Map.of("TZ", "UTC"),
             folder.path().resolve(RedisSettings.SOCKET),
             settings.keepalive(),
-            SIGTERM,
-            WARNING);
+            SIGTERM);
     MirroredFiles files =
         new MirroredFiles(folder.path().resolve(RedisSettings.DATA), start.files());
     return new RedisProcess(request, start, launch, files, workspace.heartbeat());
@@ -95,6 +93,12 @@ public final class RedisProcess extends ServerProcess {
   protected List<Member> accept() {
     server.wake(server.parent());
     return List.of(server.parent());
+  }
+
+  /** Returns the last warning, whose level is a number sign. */
+  @Override
+  protected Optional<String> causeOfExit(List<String> lines) {
+    return lines.reversed().stream().filter(line -> line.contains(" # ")).findFirst();
   }
 
   @Override

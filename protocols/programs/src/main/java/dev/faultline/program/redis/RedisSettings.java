@@ -31,6 +31,7 @@ public final class RedisSettings {
           "bind.*|unixsocket.*|(tls|rdma|cluster|syslog|io-threads|enable|oom-score|activedefrag).*|(replica|slave)of|sentinel|(log|pid|acl)file|include|loadmodule|daemonize|supervised|watchdog-period|.*cpulist");
 
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]*");
+  private static final Pattern WORD = Pattern.compile("([\"'])(.*?)\\1|\\S+");
   private static final String KEEPALIVE = "tcp-keepalive";
   private static final String DEFAULT_KEEPALIVE_SECONDS = "300";
   private static final int PROBES = 3;
@@ -50,20 +51,28 @@ public final class RedisSettings {
     if (FIXED.containsKey(name) || RESERVED.matcher(name).matches()) {
       return Optional.of("cannot be changed, because the simulation depends on it");
     }
-    if (value.startsWith("--") || value.indexOf(0) >= 0) {
-      return Optional.of("expected a value that does not begin with --, and has no NUL");
+    if (value.indexOf(0) >= 0 || words(value).anyMatch(word -> word.startsWith("--"))) {
+      return Optional.of("expected a value without NUL, or a word that begins with --");
     }
-    return name.equals(KEEPALIVE) && !value.matches("[1-9]\\d{0,4}")
-        ? Optional.of("expected 1 to 99999 seconds, got '" + value + "'")
+    return name.equals(KEEPALIVE) && !value.matches("\\d{1,5}")
+        ? Optional.of("expected 0 to 99999 seconds, got '" + value + "'")
         : Optional.empty();
+  }
+
+  /** Returns the arguments of the server for one directive. */
+  static Stream<String> arguments(String name, String value) {
+    return Stream.concat(Stream.of("--" + name), value.isBlank() ? Stream.of("") : words(value));
+  }
+
+  private static Stream<String> words(String value) {
+    return WORD.matcher(value).results().map(word -> word.group(word.group(2) == null ? 0 : 2));
   }
 
   /** Returns the command line. The path of a file would show in the answer to {@code INFO}. */
   List<String> command(RedisInstallation installation) {
     return Stream.concat(
             Stream.of(installation.program().toString()),
-            all.entrySet().stream()
-                .flatMap(each -> Stream.of("--" + each.getKey(), each.getValue())))
+            all.entrySet().stream().flatMap(each -> arguments(each.getKey(), each.getValue())))
         .toList();
   }
 

@@ -4,14 +4,12 @@ import dev.faultline.program.net.TcpListener.Keepalive;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * How a server is started, reached and stopped.
  *
  * @param socket the Unix socket on which it listens
  * @param keepalive its settings for TCP, which the simulated socket applies
- * @param fatalLine finds the lines of its log that can explain an exit
  */
 public record ServerLaunch(
     ServerFolder folder,
@@ -19,5 +17,4 @@ public record ServerLaunch(
     Map<String, String> environment,
     Path socket,
     Keepalive keepalive,
-    int stopSignal,
-    Pattern fatalLine) {}
+    int stopSignal) {}

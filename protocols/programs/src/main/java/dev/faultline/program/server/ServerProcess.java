@@ -77,6 +77,9 @@ public abstract class ServerProcess {
   /** Lets the server accept a new connection, and returns those that may serve it. */
   protected abstract List<Member> accept() throws IOException;
 
+  /** Returns which of its last lines explains why the server has exited. */
+  protected abstract Optional<String> causeOfExit(List<String> lines);
+
   /** Returns whether a new server is still being prepared. Until then it is closed and silent. */
   protected boolean isSettingUp() {
     return false;
@@ -137,7 +140,10 @@ public abstract class ServerProcess {
     if (listener == null && Files.exists(launch.socket())) {
       listener = new TcpListener(kernel, network, port, launch.keepalive());
     }
-    Optional<TcpListener.Stream> client = listener == null ? Optional.empty() : listener.accept();
+    // Otherwise the real socket's backlog would fill, and block the worker.
+    boolean canAccept = server.parent().waitsForSockets();
+    Optional<TcpListener.Stream> client =
+        listener != null && canAccept ? listener.accept() : Optional.empty();
     if (client.isPresent()) {
       connect(client.get());
     }
@@ -161,8 +167,7 @@ public abstract class ServerProcess {
 
   private void exit() throws IOException {
     serveDisk(List.of());
-    Optional<String> cause =
-        emitLog().stream().filter(launch.fatalLine().asPredicate()).findFirst();
+    Optional<String> cause = causeOfExit(emitLog());
     for (ClientRelay relay : relays) {
       relay.pump();
     }

@@ -43,7 +43,7 @@
 
 enum report {
   STARTED, FORKED, SIGNALLED, POSTED,
-  WAITS, WAITS_TO_SEND, WAITS_FOR_POST, WRITES_WAL, SYNCS
+  WAITS, WAITS_TO_SEND, SLEEPS, WAITS_FOR_POST, WRITES_WAL, SYNCS
 };
 
 static struct {
@@ -119,7 +119,7 @@ static int block(enum report kind, int64_t deadline) {
   return -1;
 }
 
-/* Returns the control socket of a new process or thread. */
+/* Returns the control socket of a new process or thread, which must then await its first turn. */
 static int enlist(pid_t id, pid_t real_pid) {
   int channel = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   int64_t started[] = {STARTED, (int64_t)id << 32 | real_pid};
@@ -137,8 +137,9 @@ static void join(pid_t real_pid) {
   if (fcntl(input, F_SETOWN, real_pid) || fcntl(input, F_SETSIG, SIGKILL) ||
       fcntl(input, F_SETFL, O_ASYNC))
     fail("cannot watch standard input");
+  sigset_t mask = end_turn();
   control = enlist(self, real_pid);
-  block(WAITS, NEVER);
+  await_turn(&mask);
 }
 
 static pid_t real_self(void) {
@@ -253,13 +254,14 @@ pid_t fork(void) {
 
 struct thread {
   int control;
+  sigset_t mask;
   void *(*run)(void *), *argument;
 };
 
 static void *run_thread(void *start) {
   struct thread thread = *(struct thread *)start;
   control = thread.control;
-  block(WAITS, NEVER);
+  await_turn(&thread.mask);
   free(start);
   void *result = thread.run(thread.argument);
   close(control);
@@ -267,16 +269,17 @@ static void *run_thread(void *start) {
   return result;
 }
 
-/* The creator opens the socket, so that the numbers of descriptors repeat. */
+/* The creator speaks for the thread, which starts at some moment of real time. */
 int pthread_create(pthread_t *id, const pthread_attr_t *attributes, void *(*run)(void *),
                    void *argument) {
   REPLACES(pthread_create, id, attributes, run, argument);
   struct thread *thread = malloc(sizeof *thread);
   if (!thread || pids->last + 1 == MAX_PID) return free(thread), EAGAIN;
-  *thread = (struct thread){enlist(++pids->last, real_self()), run, argument};
+  sigset_t mask = end_turn();
+  *thread = (struct thread){enlist(++pids->last, real_self()), mask, run, argument};
   report(FORKED, pids->last);
   if ((errno = real(id, attributes, run_thread, thread))) fail("cannot start a thread");
-  return 0;
+  return sigprocmask(SIG_SETMASK, &mask, NULL);
 }
 
 /* The server only ever waits for any child. */
@@ -284,7 +287,7 @@ pid_t waitpid(pid_t pid, int *status, int options) {
   REPLACES(waitpid, pid, status, options);
   pid_t ended;
   while (!(ended = real(pid, status, options | WNOHANG)) && !(options & WNOHANG))
-    block(WAITS, NEVER);
+    block(SLEEPS, NEVER);
   for (pid_t each = pids->last; ended > 0 && each > FIRST_PID; each--)
     if (pids->real[each] == ended) return pids->real[each] = 0, each;
   return ended;
@@ -361,7 +364,7 @@ int nanosleep(const struct timespec *time, struct timespec *left) {
   int64_t deadline = grant.monotonic + time->tv_sec * SECOND + time->tv_nsec;
   if (left) *left = (struct timespec){0};
   while (grant.monotonic < deadline)
-    if (block(WAITS, deadline)) return -1;
+    if (block(SLEEPS, deadline)) return -1;
   return 0;
 }
 
