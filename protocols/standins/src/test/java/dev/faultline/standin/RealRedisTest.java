@@ -110,6 +110,49 @@ class RealRedisTest {
   }
 
   @Test
+  void aWriteWhoseSyncHasFailedIsNotAcknowledged() {
+    Scenario scenario =
+        withProgram(
+            WritesOnce.class,
+            "duration=4s",
+            SETTINGS + "{appendonly: 'yes', appendfsync: always}",
+            "faults=[{ at: 1s, for: 2s, disk: { target: n1, fail: true } }]");
+
+    assertThat(Scenarios.run(scenario).violations())
+        .anyMatch(violation -> violation.message().contains("Unexpected end of stream"));
+  }
+
+  @Test
+  void aTornWriteThatTheServerHasCutOffStaysAway() {
+    for (int seed = 1; seed <= 6; seed++) {
+      Scenarios.runPassing(
+          withProgram(
+              WritesMuchAndThenLittle.class,
+              "seed=" + seed,
+              "duration=6s",
+              "disk.sync=200ms",
+              "disk.damage=100%",
+              SETTINGS + "{appendonly: 'yes', appendfsync: always}",
+              "faults=[{ at: 1600ms, for: 100ms, crash: { target: n1 } },"
+                  + " { at: 5s, for: 100ms, kill: { target: n1 } }]",
+              finalCheck(HasTheKey.class)));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, VIOLATION", "0, PASS"})
+  void keepaliveDecidesWhetherAnIdleConnectionOutlastsAPartition(int seconds, Verdict verdict) {
+    Scenario scenario =
+        withProgram(
+            Idles.class,
+            "duration=20s",
+            SETTINGS + "{tcp-keepalive: '" + seconds + "'}",
+            "faults=[{ at: 2s, for: 8s, partition: { isolate: n1 } }]");
+
+    assertThat(Scenarios.run(scenario).verdict()).isEqualTo(verdict);
+  }
+
+  @Test
   void clientsThatReconnectDuringASyncWaitInSimulatedTime() {
     Scenarios.runPassing(
         withProgram(
@@ -233,6 +276,33 @@ class RealRedisTest {
       Thread.sleep(1500);
       try (Jedis redis = new Jedis("n1", 6379)) {
         redis.set("key", "value");
+      }
+      Thread.sleep(Long.MAX_VALUE);
+    }
+  }
+
+  public static final class WritesMuchAndThenLittle {
+    private WritesMuchAndThenLittle() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+      Thread.sleep(1500);
+      try (Jedis redis = new Jedis("n1", 6379, 500)) {
+        redis.set("large", "x".repeat(20_000));
+      } catch (JedisException crashed) {
+        WritesOnce.main(arguments);
+      }
+    }
+  }
+
+  public static final class Idles {
+    private Idles() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+      Thread.sleep(1000);
+      try (Jedis redis = new Jedis("n1", 6379, 0)) {
+        redis.ping();
+        Thread.sleep(10_000);
+        redis.ping();
       }
       Thread.sleep(Long.MAX_VALUE);
     }
