@@ -23,7 +23,11 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -165,6 +169,29 @@ class RealPostgresTest {
   }
 
   @Test
+  void sessionsShareNoRandomValues() {
+    Scenarios.runPassing(scenario(finalCheck(DrawsIds.class)));
+  }
+
+  @Test
+  void sessionsThatWakeTogetherRunInEitherOrder() {
+    Scenarios.runPassing(scenario(finalCheck(Races.class)));
+  }
+
+  @Test
+  void aStopEndsOpenSessions() {
+    Scenario scenario =
+        scenario(
+            "duration=5s",
+            "system.nodes=2",
+            "system.config.main=" + Sleeps.class.getName(),
+            "faults=[{ at: 2s, for: 2s, stop: { target: n1 } }]");
+
+    assertThat(Scenarios.run(scenario).violations())
+        .anyMatch(violation -> violation.message().contains("due to administrator command"));
+  }
+
+  @Test
   void aFaultThatCannotApplyIsRefused() {
     assertThatThrownBy(() ->
             scenario("faults=[{ at: 100ms, for: 100ms, disk: { target: database, full: true } }]"))
@@ -259,6 +286,60 @@ class RealPostgresTest {
         String answers =
             new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         assert answers.split("SELECT 1", -1).length == 1001;
+      }
+    }
+  }
+
+  public record DrawsIds(List<String> servers) implements FinalCheck<Object, Object> {
+    @Override
+    public void check(List<HistoryEntry<Object, Object>> history) throws SQLException {
+      for (int session = 0; session < 20; session++) {
+        try (Connection connection = DriverManager.getConnection(URL);
+            Statement statement = connection.createStatement()) {
+          statement.execute("create table if not exists ids (id uuid primary key)");
+          statement.execute("insert into ids select gen_random_uuid() from generate_series(1, 50)");
+        }
+      }
+    }
+  }
+
+  /** Two sessions queue for a shared lock, always in the same order, and get it at once. */
+  public record Races(List<String> servers) implements FinalCheck<Object, Object> {
+    @Override
+    public void check(List<HistoryEntry<Object, Object>> history) throws Exception {
+      try (Connection holder = DriverManager.getConnection(URL);
+          Connection a = DriverManager.getConnection(URL);
+          Connection b = DriverManager.getConnection(URL);
+          Statement statement = holder.createStatement()) {
+        statement.execute("create sequence places");
+        Set<Boolean> orders = new HashSet<>();
+        for (int round = 0; round < 20; round++) {
+          statement.execute("select pg_advisory_lock(1)");
+          Future<Long> first = queue(a);
+          Future<Long> second = queue(b);
+          statement.execute("select pg_advisory_unlock(1)");
+          orders.add(first.get() < second.get());
+        }
+        assert orders.size() == 2 : "always the same order";
+      }
+    }
+
+    private static Future<Long> queue(Connection session) throws InterruptedException {
+      String sql = "select nextval('places') from pg_advisory_xact_lock_shared(1)";
+      var place = new FutureTask<>(() -> Long.valueOf(query(session, sql).orElseThrow()));
+      new Thread(place).start();
+      Thread.sleep(50);
+      return place;
+    }
+  }
+
+  public static final class Sleeps {
+    private Sleeps() {}
+
+    public static void main(String[] arguments) throws InterruptedException, SQLException {
+      Thread.sleep(1000);
+      try (Connection connection = DriverManager.getConnection(URL)) {
+        query(connection, "select pg_sleep(60)");
       }
     }
   }
