@@ -21,6 +21,11 @@ final class TrackedLinkFilter implements LinkFilter {
     return true;
   }
 
+  @Override
+  public boolean includes(Endpoint from, Endpoint to) {
+    return links.covers(from, to);
+  }
+
   /** Returns why the fault had no effect, or an empty string if it matched a message. */
   String skipped() {
     return touched ? "" : "it hit no message";

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The active link faults: cuts drop messages, and clogs hold messages back until they end. */
@@ -71,7 +72,9 @@ final class BlockedLinks {
     for (int i = 0; i < clogs.size(); i++) {
       if (clogs.get(i).links() == links) {
         Clog clog = clogs.remove(i);
-        ended.add(new Ended(clog::blocks, engine.now()));
+        if (clog.type() == null) {
+          ended.add(new Ended(links, engine.now()));
+        }
         release(clog);
         return true;
       }
@@ -81,6 +84,7 @@ final class BlockedLinks {
 
   /** Restricts all current cuts and clogs to these links and makes them permanent. */
   void narrowTo(LinkFilter links) {
+    blocking().forEach(each -> ended.add(new Ended(each, engine.now())));
     cuts.replaceAll(cut -> (a, b) -> cut.covers(a, b) && links.covers(a, b));
     clogs.forEach(this::release);
     clogs.replaceAll(
@@ -114,8 +118,14 @@ final class BlockedLinks {
 
   /** Returns whether a link is not open, or was not at some moment since a time. */
   boolean wasBlocked(Endpoint from, Endpoint to, long since) {
-    return !isOpen(from, to)
-        || ended.stream().anyMatch(each -> each.time() >= since && each.links().covers(from, to));
+    return Stream.concat(
+            blocking(), ended.stream().filter(each -> each.time() >= since).map(Ended::links))
+        .anyMatch(links -> links.includes(from, to));
+  }
+
+  private Stream<LinkFilter> blocking() {
+    return Stream.concat(
+        cuts.stream(), clogs.stream().filter(clog -> clog.type() == null).map(Clog::links));
   }
 
   /** Holds a message in the first clog that covers its link, and returns whether there is one. */

@@ -60,7 +60,7 @@ final class DependencyOutageTracker {
 
   private Optional<NodeId> recentlyOut() {
     long from = Math.max(startedAt, now() - GRACE_PERIOD.toNanos());
-    return hitBy(fault -> isOutage(fault.effectKind()) && fault.spent() >= from);
+    return hitSince(from, fault -> isOutage(fault.effectKind()));
   }
 
   private static boolean isOutage(EffectKind kind) {
@@ -83,23 +83,23 @@ final class DependencyOutageTracker {
     return missingAtStart
         .filter(any -> from == startedAt)
         .or(() ->
-            hitBy(fault ->
-                fault.effectKind() != EffectKind.CLOCK
-                    && fault.from() <= until
-                    && fault.spent() >= from));
+            hitSince(
+                from, fault -> fault.effectKind() != EffectKind.CLOCK && fault.from() <= until));
   }
 
-  private Optional<NodeId> hitBy(Predicate<FaultSpan> counts) {
+  private Optional<NodeId> hitSince(long from, Predicate<FaultSpan> counts) {
     return FaultHistory.of(context).spans().stream()
-        .filter(fault -> fault.skipped().isEmpty() && counts.test(fault))
-        .flatMap(fault -> sequence.dependencies().stream().filter(server -> hits(fault, server)))
+        .filter(fault -> fault.skipped().isEmpty() && fault.spent() >= from && counts.test(fault))
+        .flatMap(
+            fault -> sequence.dependencies().stream().filter(server -> hits(fault, server, from)))
         .findFirst();
   }
 
   /** A partition between other nodes may name the server too. */
-  private boolean hits(FaultSpan fault, NodeId server) {
+  private boolean hits(FaultSpan fault, NodeId server, long from) {
     return fault.affected().explains(context.self(), server)
         && (!cutsLinks(fault.effectKind())
-            || FaultHistory.of(context).hasBlocked(context.self(), server, fault.from()));
+            || FaultHistory.of(context)
+                .hasBlocked(context.self(), server, Math.max(from, fault.from())));
   }
 }
