@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
 
@@ -163,6 +165,15 @@ class RealRedisTest {
   }
 
   @Test
+  void aServerThatIsNeverIdleAcceptsConnections() {
+    Scenarios.runPassing(
+        scenario(
+            SETTINGS + "{appendonly: 'yes', appendfsync: always}",
+            "disk.sync=5ms",
+            finalCheck(ConnectsUnderLoad.class)));
+  }
+
+  @Test
   void aDirectiveHasTheWordsOfItsValue() {
     Scenarios.runPassing(
         scenario(
@@ -229,6 +240,11 @@ class RealRedisTest {
         a.clientList();
 
         assert a.unlink("set") == 1;
+        // The second command signals the child in the turn that has forked it.
+        try (Pipeline both = a.pipelined()) {
+          both.sendCommand(Protocol.Command.BGSAVE, new String[0]);
+          both.sendCommand(Protocol.Command.FLUSHALL, new String[0]);
+        }
         long flushed = System.currentTimeMillis();
         a.flushAll();
         assert System.currentTimeMillis() - flushed < 20 : "a thread's result waited for a timer";
@@ -313,6 +329,28 @@ class RealRedisTest {
     public void check(List<HistoryEntry<Object, Object>> history) {
       try (Jedis redis = new Jedis("n1", 6379)) {
         assert redis.exists("key") : "no key";
+      }
+    }
+  }
+
+  public record ConnectsUnderLoad(List<String> servers) implements FinalCheck<Object, Object> {
+    @Override
+    public void check(List<HistoryEntry<Object, Object>> history) throws InterruptedException {
+      for (int i = 0; i < 4; i++) {
+        Thread.ofPlatform().start(ConnectsUnderLoad::count);
+        Thread.sleep(2);
+      }
+      Thread.sleep(100);
+      try (Jedis redis = new Jedis("n1", 6379, 500)) {
+        redis.ping();
+      }
+    }
+
+    private static void count() {
+      try (Jedis redis = new Jedis("n1", 6379)) {
+        for (int i = 0; i < 200; i++) {
+          redis.incr("count");
+        }
       }
     }
   }

@@ -70,10 +70,6 @@ public final class LockstepServer implements Closeable {
       return state == Report.Kind.WAITS_TO_SEND;
     }
 
-    public boolean waitsForSockets() {
-      return state == Report.Kind.WAITS || waitsToSend();
-    }
-
     private boolean waitsForDisk() {
       return state == Report.Kind.WRITES_WAL || state == Report.Kind.SYNCS;
     }
@@ -212,7 +208,7 @@ public final class LockstepServer implements Closeable {
             members.values().stream()
                 .filter(other -> !other.equals(member) && other.state == Report.Kind.WAITS_FOR_POST)
                 .forEach(this::wake);
-        case WAITS, WAITS_TO_SEND, SLEEPS, WAITS_FOR_POST -> {
+        case WAITS, WAITS_TO_SEND, WAITS_FOR_POST -> {
           member.state = report.kind();
           member.deadline = report.value();
           return forks;

@@ -9,12 +9,9 @@ record Report(Kind kind, long value) {
     FORKED,
     SIGNALLED,
     POSTED,
-    /** It waits for its sockets. */
     WAITS,
-    /** The same, and one has no room for its output. */
+    /** It waits, and a socket has no room for its output. */
     WAITS_TO_SEND,
-    /** It waits for a time or a child. */
-    SLEEPS,
     /** It waits for a semaphore or a condition variable. */
     WAITS_FOR_POST,
     WRITES_WAL,

@@ -106,10 +106,7 @@ final class PostgresProcess extends ServerProcess {
   protected boolean advanceSetUp() throws IOException {
     SetUpSession session = setUp.element();
     if (!isSessionRunning) {
-      isSessionRunning = wal.folder().isReady();
-      if (isSessionRunning) {
-        connect(session);
-      }
+      isSessionRunning = wal.folder().isReady() && connect(session);
       return isSessionRunning;
     }
     if (!session.hasEnded()) {

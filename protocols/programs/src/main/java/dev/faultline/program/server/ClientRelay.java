@@ -25,12 +25,13 @@ final class ClientRelay {
   private long turnsWhenDrained = -1;
 
   ClientRelay(
-      TcpListener.Stream client, LockstepServer server, SocketChannel socket, List<Member> backends)
-      throws IOException {
+      TcpListener.Stream client,
+      LockstepServer server,
+      SocketChannel socket,
+      List<Member> backends) {
     this.client = client;
     this.server = server;
     this.socket = socket;
-    socket.configureBlocking(false);
     this.backends = backends;
   }
 

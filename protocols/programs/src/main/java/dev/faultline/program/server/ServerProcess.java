@@ -14,6 +14,8 @@ import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.WorkerRequest;
 import dev.faultline.program.wire.WorkerResponse;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -38,6 +40,9 @@ public abstract class ServerProcess {
   private final List<ClientRelay> relays = new ArrayList<>();
   private boolean isStopping;
   private @Nullable TcpListener listener;
+
+  /** The next client, until the real socket has room for it. */
+  private TcpListener.@Nullable Stream unconnected;
 
   protected ServerProcess(
       WorkerRequest request, ProcessInputEvent.Start start, ServerLaunch launch, Runnable heartbeat)
@@ -140,19 +145,28 @@ public abstract class ServerProcess {
     if (listener == null && Files.exists(launch.socket())) {
       listener = new TcpListener(kernel, network, port, launch.keepalive());
     }
-    // Otherwise the real socket's backlog would fill, and block the worker.
-    boolean canAccept = server.parent().waitsForSockets();
-    Optional<TcpListener.Stream> client =
-        listener != null && canAccept ? listener.accept() : Optional.empty();
-    if (client.isPresent()) {
-      connect(client.get());
+    if (unconnected == null && listener != null) {
+      unconnected = listener.accept().orElse(null);
     }
-    return client.isPresent();
+    if (unconnected == null || !connect(unconnected)) {
+      return false;
+    }
+    unconnected = null;
+    return true;
   }
 
-  protected final void connect(TcpListener.Stream client) throws IOException {
-    SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(launch.socket()));
+  /** Returns false if the real socket's backlog is full, as while the server waits for its disk. */
+  protected final boolean connect(TcpListener.Stream client) throws IOException {
+    SocketChannel socket = SocketChannel.open(StandardProtocolFamily.UNIX);
+    try {
+      socket.configureBlocking(false);
+      socket.connect(UnixDomainSocketAddress.of(launch.socket()));
+    } catch (SocketException isFull) {
+      socket.close();
+      return false;
+    }
     relays.add(new ClientRelay(client, server, socket, accept()));
+    return true;
   }
 
   protected final void discardLog() throws IOException {

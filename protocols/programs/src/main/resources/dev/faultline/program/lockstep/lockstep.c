@@ -43,7 +43,7 @@
 
 enum report {
   STARTED, FORKED, SIGNALLED, POSTED,
-  WAITS, WAITS_TO_SEND, SLEEPS, WAITS_FOR_POST, WRITES_WAL, SYNCS
+  WAITS, WAITS_TO_SEND, WAITS_FOR_POST, WRITES_WAL, SYNCS
 };
 
 static struct {
@@ -129,7 +129,8 @@ static int enlist(pid_t id, pid_t real_pid) {
   return channel;
 }
 
-static void join(pid_t real_pid) {
+/* Signals must be blocked; the first turn restores the mask. */
+static void join(pid_t real_pid, const sigset_t *mask) {
   /* Only the driver can write to standard input. When it dies, Linux kills even a busy process. */
   static int input = -1;
   if (input >= 0) close(input);
@@ -137,9 +138,8 @@ static void join(pid_t real_pid) {
   if (fcntl(input, F_SETOWN, real_pid) || fcntl(input, F_SETSIG, SIGKILL) ||
       fcntl(input, F_SETFL, O_ASYNC))
     fail("cannot watch standard input");
-  sigset_t mask = end_turn();
   control = enlist(self, real_pid);
-  await_turn(&mask);
+  await_turn(mask);
 }
 
 static pid_t real_self(void) {
@@ -161,7 +161,8 @@ __attribute__((constructor)) static void start(void) {
   pids = mmap(NULL, sizeof *pids, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   self = pids->last = FIRST_PID;
   pids->real[self] = real_self();
-  join(real_self());
+  sigset_t mask = end_turn();
+  join(real_self(), &mask);
 }
 
 /* Randomness: SplitMix64 */
@@ -239,7 +240,9 @@ pid_t fork(void) {
   if (pids->last + 1 == MAX_PID) return errno = EAGAIN, -1;
   pid_t child = ++pids->last;
   uint64_t seed = next_random();
+  sigset_t mask = end_turn();
   pid_t real_child = real();
+  if (real_child) sigprocmask(SIG_SETMASK, &mask, NULL);
   if (real_child < 0) return -1;
   if (real_child > 0) {
     pids->real[child] = real_child;
@@ -248,7 +251,7 @@ pid_t fork(void) {
   }
   self = child, random_state = seed, alarm_at = NEVER;
   close(control);
-  join(real_self());
+  join(real_self(), &mask);
   return 0;
 }
 
@@ -287,7 +290,7 @@ pid_t waitpid(pid_t pid, int *status, int options) {
   REPLACES(waitpid, pid, status, options);
   pid_t ended;
   while (!(ended = real(pid, status, options | WNOHANG)) && !(options & WNOHANG))
-    block(SLEEPS, NEVER);
+    block(WAITS, NEVER);
   for (pid_t each = pids->last; ended > 0 && each > FIRST_PID; each--)
     if (pids->real[each] == ended) return pids->real[each] = 0, each;
   return ended;
@@ -364,7 +367,7 @@ int nanosleep(const struct timespec *time, struct timespec *left) {
   int64_t deadline = grant.monotonic + time->tv_sec * SECOND + time->tv_nsec;
   if (left) *left = (struct timespec){0};
   while (grant.monotonic < deadline)
-    if (block(SLEEPS, deadline)) return -1;
+    if (block(WAITS, deadline)) return -1;
   return 0;
 }
 

@@ -110,7 +110,7 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
       endTransaction();
       return "committed";
     } else if (tag.equals("ROLLBACK")) {
-      savepoint()
+      savepoint(tag)
           .ifPresentOrElse(
               this::rollBackTo,
               () -> {
@@ -119,18 +119,18 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
               });
       return "rolled back";
     } else if (tag.equals("SAVEPOINT")) {
-      savepoints.push(new Savepoint(savepoint().orElse(""), transaction.part()));
+      savepoints.push(new Savepoint(savepoint(tag).orElse(""), transaction.part()));
     } else if (tag.equals("RELEASE")) {
-      savepoint().ifPresent(this::release);
+      savepoint(tag).ifPresent(this::release);
     } else if (expected.peek() instanceof Request request) {
       request.exchange().joins(savepoints.isEmpty() ? transaction : savepoints.element().part());
     }
     return count.matches() ? NumberFormats.count(Long.parseLong(count.group(1)), "row") : "ok";
   }
 
-  private Optional<String> savepoint() {
+  private Optional<String> savepoint(String command) {
     return expected.peek() instanceof Request request
-        ? request.statement().savepoint()
+        ? request.statement().savepoint(command)
         : Optional.empty();
   }
 

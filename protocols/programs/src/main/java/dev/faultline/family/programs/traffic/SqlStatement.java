@@ -41,7 +41,7 @@ record SqlStatement(String name, String template, boolean isSecret) {
 
   private static final Pattern SAVEPOINT =
       Pattern.compile(
-          "(?i)\\b(?:(?:rollback (?:\\w+ )?to|release)(?: savepoint)?|savepoint) ([^ ;]+)");
+          "(?i)(?:^|; ?)((?:rollback (?:\\w+ )?to|release)(?: savepoint)?|savepoint) ([^ ;]+)");
 
   static final SqlStatement UNKNOWN = of("EXECUTE of an unknown statement");
 
@@ -97,12 +97,13 @@ record SqlStatement(String name, String template, boolean isSecret) {
     return template.isEmpty() || List.of("BEGIN", "START", "SET", "SHOW").contains(name);
   }
 
-  /** Returns the savepoint that it sets, releases or rolls back to. */
-  Optional<String> savepoint() {
+  /** Returns the savepoint of its command SAVEPOINT, RELEASE or ROLLBACK. */
+  Optional<String> savepoint(String command) {
     return SAVEPOINT
         .matcher(template)
         .results()
-        .map(found -> found.group(1).toLowerCase(Locale.ROOT))
+        .filter(found -> found.group(1).toUpperCase(Locale.ROOT).startsWith(command))
+        .map(found -> found.group(2).toLowerCase(Locale.ROOT))
         .findFirst();
   }
 }
