@@ -31,7 +31,7 @@ class StoriesTest {
   @CsvSource({
     "raft/flaw-r01-commit-by-counting, 10",
     "raft/flaw-r04-forgotten-vote, 8",
-    "two-phase-commit/flaw-t02-told-early, 9",
+    "two-phase-commit/flaw-t02-told-early, 10",
     "two-phase-commit/flaw-t04-abandoned, 13",
     "paxos/flaw-p02-own-value, 8",
     "generals/signed-two-traitors-of-four, 11"
