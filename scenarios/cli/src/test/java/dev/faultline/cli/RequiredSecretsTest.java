@@ -193,6 +193,7 @@ class RequiredSecretsTest {
           env.DB_PASSWORD | hunter2 | ENV_DB_PASSWORD
           env | { USER: me, API_TOKEN: hunter2 } | ENV_API_TOKEN
           roles.db.properties.ssl.key.password | hunter2 | ROLES_DB_PROPERTIES_SSL_KEY_PASSWORD
+          roles.db.redis.settings.requirepass | hunter2 | ROLES_DB_REDIS_SETTINGS_REQUIREPASS
           client.args | [--password, hunter2] | CLIENT_ARGS_1
           args[0] | --password=hunter2 | ARGS_0
           env.URL | jdbc:x://me:hunter2@n1/db | ENV_URL

@@ -8,7 +8,7 @@ public final class TrafficSecrets {
   public static final String MASK = "***";
 
   private static final String PASSWORD =
-      "passw(?:or)?d|passphrase|pwd|secret|credential|(?:access|api|private)[_-]?key";
+      "passw(?:or)?d|passphrase|pwd|secret|credential|(?:access|api|auth|private|refresh)[_-]?(?:key|token)";
 
   /** These further names are harmless in SQL, which has fencing tokens and authors. */
   private static final String PARAMETER =

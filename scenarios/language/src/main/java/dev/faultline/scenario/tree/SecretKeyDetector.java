@@ -15,7 +15,7 @@ public final class SecretKeyDetector {
 
   private static final String NAME =
       "(?i:pas+w(?:or)?d|secret|credential|jaas\\.config|keystore\\.key|user\\.info"
-          + "|(?:access|account|api|private)[._-]?key)[\\w.-]{0,200}";
+          + "|requirepass|(?:master|primary)auth|(?:access|account|api|private)[._-]?key)[\\w.-]{0,200}";
 
   /** These further endings name a secret only if its value is text: a token can be a number. */
   private static final String TEXT_NAME =

@@ -232,6 +232,12 @@ class PostgresDecodingTest {
   }
 
   @Test
+  void aTokenIsASecretOnlyIfItGrantsAccess() {
+    assertThat(connection.client(query("UPDATE t SET api_token = 'a1'"))).doesNotContain("a1");
+    assertThat(connection.client(query("UPDATE t SET fencing_token = 'f1'"))).contains("f1");
+  }
+
+  @Test
   @Timeout(20)
   void largeTrafficIsCut() {
     String sql = "SELECT " + "'a', /**/ $x$$x$, ".repeat(30_000) + "1 FROM t WHERE id = $1";
