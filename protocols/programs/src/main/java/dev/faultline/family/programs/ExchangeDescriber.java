@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 final class ExchangeDescriber {
   private static final int MAX_PROBLEMS = 3;
   private static final int MAX_FREQUENT = 2;
+  private static final int MAX_WRITES = 5;
   private static final long LONG_WAIT = TimeUnit.SECONDS.toNanos(1);
 
   private final ExplanationSentenceSelector builder;
@@ -146,6 +147,16 @@ final class ExchangeDescriber {
         groups(each -> each.exchange().sent() >= from && !each.exchange().isRoutine()).stream()
             .sorted(bySize.thenComparingLong(group -> group.getLast().event()).reversed())
             .toList());
+  }
+
+  /** Describes the last statements that changed rows, and returns whether there are any. */
+  boolean describeLastWrites() {
+    List<List<Occurrence>> writes =
+        groups(each -> each.exchange().hasChangedRows()).stream()
+            .sorted(Comparator.comparingLong(group -> -group.getLast().event()))
+            .toList();
+    describeFirst(MAX_WRITES, writes);
+    return !writes.isEmpty();
   }
 
   /** Several clients usually see the same consequence of one cause, and one of them suffices. */

@@ -3,6 +3,7 @@ package dev.faultline.family.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.family.programs.traffic.FakeConnection;
+import dev.faultline.family.programs.traffic.PostgresMessages;
 import dev.faultline.reports.story.ExplanationSentenceSelector;
 import dev.faultline.reports.story.Story;
 import java.util.List;
@@ -46,6 +47,23 @@ class ExchangeDescriberTest {
             "n1 to n2: GET /poll/1 -> 200 (and 1 more like it until 2.000 s)",
             "n1 to n2: GET /last -> 200",
             "n1 to n2: GET /lost -> no answer");
+  }
+
+  @Test
+  void theLastWritesAreThoseThatChangedRows() {
+    connection.client(PostgresMessages.START_UP);
+    connection.server(PostgresMessages.IDLE);
+    statement("UPDATE stock SET n = 1", "UPDATE 1");
+    statement("UPDATE outbox SET n = 1", "UPDATE 0");
+    statement("SELECT 1", "SELECT 1");
+
+    assertThat(sentences(ExchangeDescriber::describeLastWrites))
+        .containsExactly("n1 to n2: UPDATE stock SET n = 1 -> 1 row");
+  }
+
+  private void statement(String sql, String tag) {
+    connection.client(PostgresMessages.query(sql));
+    connection.server(PostgresMessages.complete(tag), PostgresMessages.IDLE);
   }
 
   private void exchange(String request, long millis, String status, String body) {

@@ -89,6 +89,12 @@ public final class Exchange {
     return name.startsWith("SELECT");
   }
 
+  public boolean hasChangedRows() {
+    return name.matches("(INSERT|UPDATE|DELETE|MERGE)\\b.*")
+        && !isError
+        && answerName.matches("[1-9].*");
+  }
+
   public boolean hasFailed() {
     return isError;
   }

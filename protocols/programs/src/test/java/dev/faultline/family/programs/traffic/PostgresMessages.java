@@ -6,12 +6,13 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 
 /** Builds messages of PostgreSQL's protocol. */
-final class PostgresMessages {
+public final class PostgresMessages {
   static final String SSL_REQUEST = int32(8) + int32(80877103);
-  static final String START_UP = message("", int32(3 << 16), "user\0app\0database\0shop\0\0");
+  public static final String START_UP =
+      message("", int32(3 << 16), "user\0app\0database\0shop\0\0");
   static final String EXECUTE = message("E", "\0", int32(0));
   static final String SYNC = message("S");
-  static final String IDLE = message("Z", "I");
+  public static final String IDLE = message("Z", "I");
   static final String IN_TRANSACTION = message("Z", "T");
 
   private PostgresMessages() {}
@@ -21,7 +22,7 @@ final class PostgresMessages {
     return type + int32(body.length() + 4) + body;
   }
 
-  static String query(String sql) {
+  public static String query(String sql) {
     return message("Q", sql, "\0");
   }
 
@@ -44,7 +45,7 @@ final class PostgresMessages {
         "B", "\0", name, "\0", int16(1), int16(format), int16(values.length), all, int16(0));
   }
 
-  static String complete(String tag) {
+  public static String complete(String tag) {
     return message("C", tag, "\0");
   }
 
