@@ -174,6 +174,16 @@ class RealRedisTest {
   }
 
   @Test
+  void aSyncPolicyNeedsTheLogThatItSyncs() {
+    assertThat(warnings("{appendfsync: always}")).contains("appendfsync has no effect");
+    assertThat(warnings("{appendfsync: always, appendonly: 'yes'}")).doesNotContain("no effect");
+  }
+
+  private static String warnings(String settings) {
+    return Scenarios.settingWarnings(scenario(SETTINGS + settings)).toString();
+  }
+
+  @Test
   void aDirectiveHasTheWordsOfItsValue() {
     Scenarios.runPassing(
         scenario(

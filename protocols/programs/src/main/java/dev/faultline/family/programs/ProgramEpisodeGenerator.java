@@ -47,7 +47,9 @@ final class ProgramEpisodeGenerator {
     LATE_RETRY(0.15),
     RESETS(0.15),
     /** A real server commits only after its clients have given up. */
-    SLOW_COMMITS(0.3);
+    SLOW_COMMITS(0.3),
+    /** A crash or kill of a real server, which has no call sites. */
+    REAL_SERVER_RESTART(0.45);
 
     /** The share of the seeds that have it. */
     private final double share;
@@ -186,6 +188,8 @@ final class ProgramEpisodeGenerator {
       case CRASH_AFTER_KILL -> plan.allows(FaultKind.KILL) && isPossible(Kind.CRASH_IN_STALL);
       case LATE_RETRY -> plan.allows(FaultKind.CLOG) && !plan.scene().clients().isEmpty();
       case RESETS -> plan.allows(FaultKind.RESET);
+      case REAL_SERVER_RESTART ->
+          plan.allowsRestarts() && !restarts.stoppableRealServers().isEmpty();
       case SLOW_COMMITS -> plan.allows(FaultKind.DISK) && !plan.realServers().isEmpty();
     };
   }
@@ -213,6 +217,7 @@ final class ProgramEpisodeGenerator {
         case CRASH_AFTER_KILL -> disks.crashAfterKill(period, own);
         case LATE_RETRY -> retries.lateRetry(period, own);
         case RESETS -> retries.resets(period, own);
+        case REAL_SERVER_RESTART -> restarts.realServerRestart(period, own);
         case SLOW_COMMITS -> retries.slowCommits(period, own);
       }
     }

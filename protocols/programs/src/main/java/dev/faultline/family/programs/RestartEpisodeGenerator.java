@@ -62,6 +62,19 @@ record RestartEpisodeGenerator(FaultPlan plan) {
     }
   }
 
+  List<NodeId> stoppableRealServers() {
+    return plan.realServers().stream().filter(plan.downtime().limits()::mayStop).toList();
+  }
+
+  /** Most are brief, so that a retry or a lease from before finds what the server has lost. */
+  void realServerRestart(FaultPeriod period, SeededRandom random) {
+    Target server = new Target.Named(List.of(random.at("server").pick(stoppableRealServers())));
+    Effect effect = plan.restartEffect(server, random).orElseThrow();
+    double length = random.at("for").logUniform(0.002, 0.3);
+    double from = random.at("at").uniform() * (1 - length);
+    plan.add(period.once(plan.id(effect.kind()), from, length, effect), random);
+  }
+
   void recovery(Site site, FaultPeriod period, SeededRandom random) {
     NodeId server = random.at("server").pick(plan.stoppable(site));
     boolean hitsAll = !plan.isLimited() && random.at("all").chance(0.3);

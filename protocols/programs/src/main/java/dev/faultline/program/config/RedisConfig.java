@@ -5,6 +5,7 @@ import static dev.faultline.program.config.ConfigValidator.require;
 import dev.faultline.program.redis.RedisInstallation;
 import dev.faultline.program.redis.RedisSettings;
 import dev.faultline.program.wire.RedisSpec;
+import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** A real Redis or Valkey server. */
 public record RedisConfig(
@@ -53,5 +55,13 @@ public record RedisConfig(
   @Override
   public RedisSpec spec() {
     return new RedisSpec(absoluteBinaries(), settings);
+  }
+
+  /** Returns the settings that have no effect, given the path of this section. */
+  public Stream<InactiveSetting> inactiveSettings(String path) {
+    return InactiveSetting.unless(
+        settings.getOrDefault("appendonly", "no").equalsIgnoreCase("yes"),
+        "appendonly: \"yes\"",
+        path + ".settings.appendfsync");
   }
 }

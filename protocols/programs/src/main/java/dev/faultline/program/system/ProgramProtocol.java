@@ -153,6 +153,11 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
   public List<InactiveSetting> inactiveSettings(ProgramConfig config, RunSettings run) {
     return Stream.of(
             UnusedStartupSettings.of(config, run.nodes()),
+            config.roles().entrySet().stream()
+                .flatMap(role ->
+                    role.getValue().redis().stream()
+                        .flatMap(
+                            redis -> redis.inactiveSettings("roles." + role.getKey() + ".redis"))),
             InactiveSetting.unless(
                 run.workload().isPresent() || config.finalCheck().isPresent(),
                 "a workload",

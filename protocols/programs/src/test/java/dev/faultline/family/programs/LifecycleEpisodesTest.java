@@ -134,6 +134,20 @@ class LifecycleEpisodesTest {
   }
 
   @Test
+  @Tag("system")
+  void aRealServerRestartsAloneInManySeeds() {
+    assertThat(drawn("system.config.roles.db.redis={}"))
+        .filteredOn(seed ->
+            seed.faults().stream()
+                .anyMatch(fault ->
+                    fault instanceof Fault.Once
+                        && (fault.effect() instanceof Effect.Crash
+                            || fault.effect() instanceof Effect.Kill)
+                        && fault.effect().named().equals(List.of(DATABASE))))
+        .hasSizeGreaterThan(20);
+  }
+
+  @Test
   void shutdownsRespectWhatTheUserAllows() {
     assertThat(withOnlyStops("fuzz.faults=[crash]")).isEmpty();
     assertThat(drawn("system.config.maxDown=0", "fuzz.faults=[stop, clog]"))
