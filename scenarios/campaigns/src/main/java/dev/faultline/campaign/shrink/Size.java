@@ -39,6 +39,6 @@ public record Size(
         sample.operations(),
         scenario.system().firstTier().size(),
         Collections.unmodifiableSequencedMap(others),
-        Duration.ofNanos(Math.min(sample.shows(), scenario.duration().toNanos())));
+        Duration.ofNanos(sample.violation().time()));
   }
 }

@@ -28,8 +28,7 @@ public final class ShrinkSummary {
             FailureSummary.answer(minimal.violation(), failure.names()));
     failure.addTo(layout);
     layout.evidence(rows -> {
-      rows.row("shrunk from", size(minimal.before(), minimal))
-          .row("to", size(minimal.after(), minimal));
+      rows.row("shrunk from", size(minimal.before())).row("to", size(minimal.after()));
       if (minimal.hasOnlyFewerFaults()) {
         rows.row("", "only faults can be removed, because the gate is on the whole load");
       }
@@ -59,8 +58,8 @@ public final class ShrinkSummary {
     rows.line(0, ink.strong(minimal.violation().check()));
     Rows.wrap(minimal.violation().headline(), WIDTH).forEach(line -> rows.line(2, line));
     rows.gap();
-    rows.row("before", size(minimal.before(), minimal));
-    rows.row("after", size(minimal.after(), minimal));
+    rows.row("before", size(minimal.before()));
+    rows.row("after", size(minimal.after()));
     rows.row("steps", steps(minimal));
     rows.row("runs", NumberFormats.count(minimal.runs()));
     cutShort(rows, minimal, interrupted);
@@ -105,15 +104,14 @@ public final class ShrinkSummary {
     return text.toString();
   }
 
-  /** A size has no time in the recovery phase, but the end of the faults. */
-  private static String size(Size size, Minimal minimal) {
+  private static String size(Size size) {
     return NumberFormats.count(size.faults(), "fault")
         + " · "
         + NumberFormats.count(size.operations(), "operation")
         + " · "
         + NumberFormats.count(size.servers(), "server")
         + otherTiers(size)
-        + (minimal.violation().needsRecovery() ? " · fails after " : " · fails at ")
+        + " · fails at "
         + NumberFormats.moment(size.shows().toNanos());
   }
 
