@@ -149,14 +149,14 @@ final class ExchangeDescriber {
             .toList());
   }
 
-  /** Describes the last statements that changed rows, and returns whether there are any. */
-  boolean describeLastWrites() {
-    List<List<Occurrence>> writes =
+  /** Describes the last statement of each kind that changed rows, the latest kinds first. */
+  void describeLastWrites() {
+    describeFirst(
+        MAX_WRITES,
         groups(each -> each.exchange().hasChangedRows()).stream()
-            .sorted(Comparator.comparingLong(group -> -group.getLast().event()))
-            .toList();
-    describeFirst(MAX_WRITES, writes);
-    return !writes.isEmpty();
+            .map(List::reversed)
+            .sorted(Comparator.comparingLong(group -> -group.getFirst().event()))
+            .toList());
   }
 
   /** Several clients usually see the same consequence of one cause, and one of them suffices. */
@@ -194,7 +194,9 @@ final class ExchangeDescriber {
             ? ""
             : " (and "
                 + NumberFormats.count(group.size() - 1)
-                + " more like it until "
+                + (group.getLast().event() < first.event()
+                    ? " like it since "
+                    : " more like it until ")
                 + NumberFormats.moment(group.getLast().exchange().sent())
                 + ")";
     builder.add(

@@ -30,7 +30,8 @@ record FinalCheckExplainer(Account account, Violation violation) {
     named.forEach(operation -> sentences.describe(operation, Priority.SUBJECT));
     long from = named.isEmpty() ? 0 : named.getFirst().invoked();
     sentences.exchanges().describeProblems(from);
-    if (named.isEmpty() && !sentences.exchanges().describeLastWrites()) {
+    if (named.isEmpty()) {
+      sentences.exchanges().describeLastWrites();
       sentences.exchanges().describeFrequent(from);
     }
     builder.add(

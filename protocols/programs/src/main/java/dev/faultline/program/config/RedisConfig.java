@@ -60,7 +60,10 @@ public record RedisConfig(
   /** Returns the settings that have no effect, given the path of this section. */
   public Stream<InactiveSetting> inactiveSettings(String path) {
     return InactiveSetting.unless(
-        settings.getOrDefault("appendonly", "no").equalsIgnoreCase("yes"),
+        settings.entrySet().stream()
+            .anyMatch(each ->
+                each.getKey().equalsIgnoreCase("appendonly")
+                    && each.getValue().equalsIgnoreCase("yes")),
         "appendonly: \"yes\"",
         path + ".settings.appendfsync");
   }

@@ -53,12 +53,14 @@ class ExchangeDescriberTest {
   void theLastWritesAreThoseThatChangedRows() {
     connection.client(PostgresMessages.START_UP);
     connection.server(PostgresMessages.IDLE);
+    statement("UPDATE stock SET n = 2", "UPDATE 1");
+    connection.passMillis(1_000);
     statement("UPDATE stock SET n = 1", "UPDATE 1");
     statement("UPDATE outbox SET n = 1", "UPDATE 0");
     statement("SELECT 1", "SELECT 1");
 
     assertThat(sentences(ExchangeDescriber::describeLastWrites))
-        .containsExactly("n1 to n2: UPDATE stock SET n = 1 -> 1 row");
+        .containsExactly("n1 to n2: UPDATE stock SET n = 1 -> 1 row (and 1 like it since 0.000 s)");
   }
 
   private void statement(String sql, String tag) {

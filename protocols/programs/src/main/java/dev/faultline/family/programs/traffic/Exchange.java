@@ -89,10 +89,12 @@ public final class Exchange {
     return name.startsWith("SELECT");
   }
 
+  /** Returns false if the change is known to be rolled back. */
   public boolean hasChangedRows() {
     return name.matches("(INSERT|UPDATE|DELETE|MERGE)\\b.*")
         && !isError
-        && answerName.matches("[1-9].*");
+        && answerName.matches("[1-9].*")
+        && (transaction == null || !transaction.isUndone());
   }
 
   public boolean hasFailed() {

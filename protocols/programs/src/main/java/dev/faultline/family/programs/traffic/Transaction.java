@@ -40,6 +40,10 @@ final class Transaction {
     return state == State.UNDONE ? state : whole.state;
   }
 
+  boolean isUndone() {
+    return state() == State.ROLLED_BACK || state() == State.UNDONE;
+  }
+
   /** Returns what follows the result of one of its statements. */
   String clause() {
     return switch (state()) {
