@@ -28,10 +28,14 @@ class OverloadLawTest {
   /** The last batches of an overload share their segment with the pause that follows. */
   private static final long PAUSE_AFTER_BATCHES = 74_001_524;
 
+  /** A mild overload of slow batches loses nothing for 40 s by chance. */
+  private static final long ROOM_BETWEEN_BATCHES = 78_000_861;
+
   @Test
   void eachOverloadIsOneDip() {
     List<String> broken =
-        LongStream.concat(CoreScenario.seeds(60), LongStream.of(PAUSE_AFTER_BATCHES))
+        LongStream.concat(
+                CoreScenario.seeds(60), LongStream.of(PAUSE_AFTER_BATCHES, ROOM_BETWEEN_BATCHES))
             .mapToObj(LoadCurve::new)
             .flatMap(curve -> curve.mismatch().stream())
             .toList();

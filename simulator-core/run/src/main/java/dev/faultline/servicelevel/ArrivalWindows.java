@@ -30,6 +30,9 @@ final class ArrivalWindows {
 
   private static final int MAX_ERROR = 4;
 
+  /** Among so many pairs, the changes of the load hardly raise the median. */
+  private static final int MANY_PAIRS = 100;
+
   /** The time before each position, and before the end. */
   private final long[] elapsed;
 
@@ -41,7 +44,7 @@ final class ArrivalWindows {
 
   private final double dispersion;
 
-  private ArrivalWindows(long[] times, long window) {
+  private ArrivalWindows(long[] times, long window, double leastDispersion) {
     this.elapsed = times.clone();
     this.starts = spread(window);
     this.gains =
@@ -55,7 +58,9 @@ final class ArrivalWindows {
     long windows = Arrays.stream(starts).skip(1).filter(end -> !pausesBefore(end)).count();
     double meanSize = (times.length - 1) / (double) Math.max(1, windows);
     double median = gains.length == 0 ? 0 : gains[gains.length / 2];
-    this.dispersion = Math.clamp(Math.min(median / MEDIAN_GAIN, meanSize), 1, MAX_DISPERSION);
+    this.dispersion =
+        Math.clamp(
+            Math.min(Math.max(median / MEDIAN_GAIN, leastDispersion), meanSize), 1, MAX_DISPERSION);
   }
 
   /**
@@ -64,8 +69,11 @@ final class ArrivalWindows {
    * @param elapsed the time before each position, and before the end
    */
   static ArrivalWindows of(long[] elapsed) {
-    ArrivalWindows fine = new ArrivalWindows(elapsed, SHORT_NANOS);
-    ArrivalWindows coarse = new ArrivalWindows(elapsed, LONG_NANOS);
+    ArrivalWindows coarse = new ArrivalWindows(elapsed, LONG_NANOS, 1);
+    // Windows with about one batch vary less than their arrivals, because none is very short.
+    ArrivalWindows fine =
+        new ArrivalWindows(
+            elapsed, SHORT_NANOS, coarse.gains.length >= MANY_PAIRS ? coarse.dispersion : 1);
     double change = Significance.CONCLUSIVE * coarse.dispersion();
     long changes = Arrays.stream(fine.gains).filter(gain -> gain > change).count();
     boolean isSteadier =
