@@ -199,6 +199,7 @@ class RealRedisTest {
           apendonly: 'yes'   | settings.apendonly:
           appendfsync: never | must be one of
           replicaof: n2 6379 | cannot be changed
+          dbfilename: temp-1 | does not begin with temp-
           """)
   void aSettingThatCannotWorkIsRefused(String setting, String message) {
     assertThatThrownBy(() -> scenario(SETTINGS + "{" + setting + "}"))

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MirroredFiles implements Closeable {
   /** Redis overwrites what a crash has left under such a name, and never reads it. */
-  private static final String TEMPORARY_PREFIX = "temp-";
+  static final String TEMPORARY_PREFIX = "temp-";
 
   private final Path root;
   private final int parentOfRoot;

@@ -54,6 +54,10 @@ public final class RedisSettings {
     if (value.indexOf(0) >= 0 || words(value).anyMatch(word -> word.startsWith("--"))) {
       return Optional.of("expected a value without NUL, or a word that begins with --");
     }
+    if (name.matches("dbfilename|append(file|dir)name")
+        && words(value).anyMatch(word -> word.startsWith(MirroredFiles.TEMPORARY_PREFIX))) {
+      return Optional.of("expected a name that does not begin with temp-, as temporary files do");
+    }
     return name.equals(KEEPALIVE) && !value.matches("\\d{1,5}")
         ? Optional.of("expected 0 to 99999 seconds, got '" + value + "'")
         : Optional.empty();
