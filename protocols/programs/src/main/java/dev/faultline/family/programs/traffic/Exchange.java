@@ -15,11 +15,6 @@ public final class Exchange {
   /** Matches a word with a digit, such as an id or a part of a time. */
   private static final Pattern VARYING = Pattern.compile("\\b[a-zA-Z_]*+\\d[\\w.]*+");
 
-  /** Matches the statements that take locks which others can hold. */
-  private static final Pattern LOCKING =
-      Pattern.compile(
-          "(?i)^(?:insert|update|delete|merge|lock|alter|create|drop|truncate)\\b|\\bfor (?:no key |key )?(?:update|share)\\b|pg_advisory_");
-
   private final NodeId client;
   private final NodeId server;
   private final long sent;
@@ -31,7 +26,6 @@ public final class Exchange {
   private String answerName = "";
   private boolean isError;
   private long waited;
-  private boolean mayWaitOnlyForLocks;
   private @Nullable Transaction transaction;
 
   /**
@@ -59,12 +53,6 @@ public final class Exchange {
     answer = text;
     isError = failed;
     waited = Math.max(0, time - Math.max(arrived, previousAnswer));
-    // Statements take no time, and only the end of a transaction waits for the disk.
-    mayWaitOnlyForLocks =
-        transaction != null
-            && transaction.state() == Transaction.State.OPEN
-            && LOCKING.matcher(request).find()
-            && !request.contains("pg_sleep");
   }
 
   void joins(Transaction current) {
@@ -132,12 +120,11 @@ public final class Exchange {
         transaction == null ? Transaction.State.IMPLICIT : transaction.state());
   }
 
+  /** The stream does not say what a server waited for, so this names no lock. */
   String outcome() {
-    if (answer == null) {
-      return "no answer";
-    }
-    String after = mayWaitOnlyForLocks ? " after a lock wait of " : " after ";
-    return answer + (waited < MIN_WAIT ? "" : after + NumberFormats.duration(waited));
+    return answer == null
+        ? "no answer"
+        : answer + (waited < MIN_WAIT ? "" : " after " + NumberFormats.duration(waited));
   }
 
   /** Returns the request and all that became of it, short enough for a sentence. */

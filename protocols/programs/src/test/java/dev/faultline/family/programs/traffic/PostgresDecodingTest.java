@@ -184,22 +184,6 @@ class PostgresDecodingTest {
     assertThat(connection.server(complete("ROLLBACK"), IDLE)).isEqualTo("COMMIT -> rolled back");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "DELETE FROM t, DELETE 1, 1 row after a lock wait of 2 s",
-    "SELECT * FROM t FOR UPDATE, SELECT 1, 1 row after a lock wait of 2 s",
-    "SELECT * FROM t, SELECT 1, 1 row after 2 s",
-    "COMMIT, COMMIT, committed after 2 s"
-  })
-  void insideATransactionAStatementThatLocksWaitsOnlyForLocks(String sql, String tag, String end) {
-    connection.client(query("BEGIN"));
-    connection.server(complete("BEGIN"), IN_TRANSACTION);
-    connection.client(query(sql));
-    connection.passMillis(2000);
-
-    assertThat(connection.server(complete(tag), IN_TRANSACTION)).endsWith(end);
-  }
-
   @Test
   void aWaitLeavesOutTheNetwork() {
     connection.setLatencyMillis(500);
