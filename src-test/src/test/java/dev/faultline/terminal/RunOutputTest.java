@@ -69,6 +69,23 @@ class RunOutputTest {
   }
 
   @Test
+  void separatePeriodsOfLeaderChurnAreListedSeparately() {
+    String yaml =
+        """
+        duration: 28s
+        system: { protocol: multi-paxos, nodes: 3 }
+        workload: { clients: 1, rate: 1/s }
+        faults:
+          - { at: 1500ms, for: 6s, partition: { links: [[leader, follower]] } }
+          - { at: 20s, for: 6s, partition: { links: [[leader, follower]] } }
+        """;
+
+    assertThat(terminal.run(yaml).text().replaceAll("\\s+", " "))
+        .containsPattern(
+            "times at [\\d.]+–[67][\\d.]* s, \\d+ times at 2[\\d.]+–2[\\d.]+ s, among");
+  }
+
+  @Test
   void aFailoverForEachFaultIsNoLeaderChurn() {
     String crashes =
         IntStream.rangeClosed(1, 7)

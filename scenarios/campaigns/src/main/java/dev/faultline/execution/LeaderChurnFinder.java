@@ -8,6 +8,7 @@ import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
@@ -20,16 +21,18 @@ import java.util.TreeSet;
 /** Finds leadership that keeps changing, as opposed to one failover for each fault. */
 final class LeaderChurnFinder {
   private static final int MIN_CHANGES = 5;
+  private static final int SHOWN_PERIODS = 3;
 
   private LeaderChurnFinder() {}
 
   static Optional<Diagnostic> find(CompletedRun run) {
-    List<LeaderSpan> churn = churn(run.result().leaders(), run.result().faults());
-    if (churn.isEmpty()) {
+    List<List<LeaderSpan>> periods = churn(run.result().leaders(), run.result().faults());
+    if (periods.isEmpty()) {
       return Optional.empty();
     }
     String leaders =
-        churn.stream()
+        periods.stream()
+            .flatMap(List::stream)
             .map(LeaderSpan::node)
             .distinct()
             .sorted()
@@ -38,15 +41,19 @@ final class LeaderChurnFinder {
     return Optional.of(
         CommonDiagnostics.LEADER_CHURN.of(
             "leadership kept changing: "
-                + NumberFormats.count(churn.size(), "time")
-                + " at "
-                + NumberFormats.stretch(churn.getFirst().from(), churn.getLast().from())
+                + AbbreviatedLists.inLine(periods, SHOWN_PERIODS, LeaderChurnFinder::describe)
                 + ", among "
                 + run.names().in(leaders)));
   }
 
+  private static String describe(List<LeaderSpan> changes) {
+    return NumberFormats.count(changes.size(), "time")
+        + " at "
+        + NumberFormats.stretch(changes.getFirst().from(), changes.getLast().from());
+  }
+
   /** Returns the changes of each period that has many, and in which no fault began or ended. */
-  static List<LeaderSpan> churn(List<LeaderSpan> spans, List<FaultSpan> faults) {
+  static List<List<LeaderSpan>> churn(List<LeaderSpan> spans, List<FaultSpan> faults) {
     NavigableSet<Long> boundaries = new TreeSet<>(List.of(0L));
     faults.stream()
         .filter(fault -> fault.skipped().isEmpty())
@@ -58,7 +65,6 @@ final class LeaderChurnFinder {
         .values()
         .stream()
         .filter(changes -> changes.size() >= MIN_CHANGES)
-        .flatMap(List::stream)
         .toList();
   }
 
@@ -81,6 +87,7 @@ final class LeaderChurnFinder {
       }
     }
     // Leaders of different groups or keys do not replace each other, and many repeat a term.
+    // LeaderTracker discards such spans only in a run that has many.
     return outOfOrder * 3 < spans.size() ? changes : List.of();
   }
 }

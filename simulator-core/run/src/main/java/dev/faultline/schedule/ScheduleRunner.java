@@ -14,6 +14,7 @@ import dev.faultline.node.Node;
 import dev.faultline.node.UnsupportedContextException;
 import dev.faultline.node.World;
 import dev.faultline.random.ScheduledRandom;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.PlannedOperation;
@@ -258,12 +259,7 @@ public final class ScheduleRunner {
     if (others.isEmpty()) {
       return "";
     }
-    int more = others.size() - MAX_LISTED;
-    return "; "
-        + state
-        + ": "
-        + String.join(", ", others.stream().limit(MAX_LISTED).toList())
-        + (more > 0 ? " and " + more + " more" : "");
+    return "; " + state + ": " + AbbreviatedLists.inLine(others, MAX_LISTED, String::valueOf);
   }
 
   private void crash(Machine<?> machine, CrashOutcome outcome) {

@@ -9,9 +9,9 @@ import dev.faultline.check.ViolationMessage;
 import dev.faultline.check.ViolationMessageTimeEditor;
 import dev.faultline.random.RandomValues;
 import dev.faultline.service.DefaultTimeout;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -140,7 +140,7 @@ final class ProbeWriteRecoveryCheck {
               names(stalled),
               time(bound),
               afterFaults(),
-              abbreviated(stalled));
+              AbbreviatedLists.inLine(stalled, MAX_NAMED, NodeId::name));
       return LivenessResult.violated(
           OverloadDiagnosis.addTo(message, simulation, OverloadDiagnosis.backlog(simulation))
               .withDetails(words.isEmpty() ? "" : ": " + words)
@@ -191,13 +191,6 @@ final class ProbeWriteRecoveryCheck {
 
   private static String names(List<NodeId> nodes) {
     return nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
-  }
-
-  private static String abbreviated(List<NodeId> clients) {
-    int others = clients.size() - MAX_NAMED;
-    return others <= 0
-        ? names(clients)
-        : names(clients.subList(0, MAX_NAMED)) + " and " + NumberFormats.count(others) + " more";
   }
 
   /** Rounds down, because nothing is known about the time after a limit. */

@@ -1,8 +1,8 @@
 package dev.faultline.cli.fuzz;
 
 import dev.faultline.campaign.publish.Finding;
-import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.values.AbbreviatedLists;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.GateLimit;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.comparison.RankedFigure;
@@ -15,6 +14,7 @@ import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Series;
 import dev.faultline.sweep.SweepResult;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import dev.faultline.values.Share;

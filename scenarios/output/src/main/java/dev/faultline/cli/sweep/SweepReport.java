@@ -1,6 +1,5 @@
 package dev.faultline.cli.sweep;
 
-import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.DiagnosticPrinter;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostics;
@@ -21,6 +20,7 @@ import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepDiagnostics;
 import dev.faultline.sweep.SweepResult;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;

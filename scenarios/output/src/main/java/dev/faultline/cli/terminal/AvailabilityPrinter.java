@@ -13,6 +13,7 @@ import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.SubjectOutage;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.util.ArrayList;
@@ -54,8 +55,9 @@ final class AvailabilityPrinter {
     }
     List<String> items = new ArrayList<>(List.of(texts.availability()));
     slow().ifPresent(items::add);
-    totalOutages().ifPresent(items::add);
-    resolution().ifPresent(items::add);
+    Optional<String> resolution = resolution();
+    totalOutages(/* isCertain= */ resolution.isEmpty()).ifPresent(items::add);
+    resolution.ifPresent(items::add);
     rows.row("availability", String.join(" · ", items));
     writeLosses(partialOutages(), /* listsAll= */ false);
   }
@@ -122,13 +124,12 @@ final class AvailabilityPrinter {
     return Optional.of((slow == 0 ? "none" : NumberFormats.count(slow)) + " " + texts.slowLabel());
   }
 
-  private Optional<String> totalOutages() {
+  private Optional<String> totalOutages(boolean isCertain) {
     if (!levels.measuresOutages()) {
       return Optional.of("outages are not measured for long operations");
     }
     if (outages.all().isEmpty()) {
-      return Optional.of("no outage")
-          .filter(any -> availability.succeeded() > 0 && resolution().isEmpty());
+      return Optional.of("no outage").filter(any -> availability.succeeded() > 0 && isCertain);
     }
     List<SubjectOutage> total = outages.total();
     if (total.size() > SHOWN_OUTAGES) {

@@ -9,6 +9,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.metrics.StatedLimit;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.AbbreviatedLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -13,6 +13,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblemFinder;
+import dev.faultline.values.AbbreviatedLists;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package dev.faultline.cli.terminal;
 
 import dev.faultline.comparison.Side;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.List;

@@ -5,6 +5,7 @@ import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.values.AbbreviatedLists;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,6 +4,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.network.Placement;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.form.Roster;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.workload.WorkloadSettings;

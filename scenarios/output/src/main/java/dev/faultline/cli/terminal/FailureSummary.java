@@ -9,6 +9,7 @@ import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.NodeLogExcerpt;
 import dev.faultline.reports.story.Story;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.Comparator;

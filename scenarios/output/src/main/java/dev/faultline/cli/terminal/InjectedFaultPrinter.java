@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;

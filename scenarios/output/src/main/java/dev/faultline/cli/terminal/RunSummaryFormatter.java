@@ -20,6 +20,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.schedule.ScheduleProgress;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Semantics;
 import java.util.ArrayList;

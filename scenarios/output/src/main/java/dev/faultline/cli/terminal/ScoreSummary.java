@@ -10,6 +10,7 @@ import dev.faultline.campaign.score.Score;
 import dev.faultline.campaign.score.Tally;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.simulation.Flaw;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.List;

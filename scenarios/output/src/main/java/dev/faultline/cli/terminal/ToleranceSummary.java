@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.campaign.tolerance.Cell;
 import dev.faultline.campaign.tolerance.Row;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.List;

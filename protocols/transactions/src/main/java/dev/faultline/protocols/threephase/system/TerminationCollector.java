@@ -33,15 +33,15 @@ final class TerminationCollector implements DiagnosticCollector {
   private final long durationNanos;
 
   // No result depends on their order.
-  private final Map<Branch, Long> votedAt = new HashMap<>();
-  private final Set<Branch> takenOver = new HashSet<>();
+  private final Map<Participation, Long> votedAt = new HashMap<>();
+  private final Set<Participation> takenOver = new HashSet<>();
   private final Set<Txid> committed = new HashSet<>();
   private final Set<Txid> aborted = new HashSet<>();
 
   private long decisions;
   private long longestNanos;
 
-  private record Branch(Txid id, NodeId participant) {}
+  private record Participation(Txid id, NodeId participant) {}
 
   TerminationCollector(long durationNanos) {
     this.durationNanos = durationNanos;
@@ -56,18 +56,18 @@ final class TerminationCollector implements DiagnosticCollector {
   public void on(Fact fact, NodeId node, long time) {
     switch (fact) {
       case VotedYes(Txid id) when time < durationNanos ->
-          votedAt.putIfAbsent(new Branch(id, node), time);
-      case TookOver(Txid id) -> takenOver.add(new Branch(id, node));
+          votedAt.putIfAbsent(new Participation(id, node), time);
+      case TookOver(Txid id) -> takenOver.add(new Participation(id, node));
       case Decided decided -> {
-        Branch branch = new Branch(decided.id(), node);
-        Long voted = votedAt.get(branch);
-        if (takenOver.remove(branch) && voted != null) {
+        Participation participation = new Participation(decided.id(), node);
+        Long voted = votedAt.get(participation);
+        if (takenOver.remove(participation) && voted != null) {
           (decided.commit() ? committed : aborted).add(decided.id());
           decisions++;
           longestNanos = Math.max(longestNanos, time - voted);
         }
       }
-      case Finished finished -> votedAt.remove(new Branch(finished.id(), node));
+      case Finished finished -> votedAt.remove(new Participation(finished.id(), node));
       default -> {}
     }
   }

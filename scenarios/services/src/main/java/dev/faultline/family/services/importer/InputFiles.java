@@ -1,8 +1,8 @@
 package dev.faultline.family.services.importer;
 
-import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
+import dev.faultline.values.AbbreviatedLists;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

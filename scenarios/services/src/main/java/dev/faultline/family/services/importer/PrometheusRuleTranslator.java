@@ -1,10 +1,10 @@
 package dev.faultline.family.services.importer;
 
 import dev.faultline.callgraph.CallGraph;
-import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.family.services.importer.accounting.Omission;
 import dev.faultline.family.services.importer.traces.AsciiNames;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.Durations;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package dev.faultline.family.services.output;
 
 import dev.faultline.callgraph.Alert;
-import dev.faultline.cli.terminal.AbbreviatedLists;
 import dev.faultline.cli.terminal.FaultImpactTable;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.MetricTable;
@@ -9,6 +8,7 @@ import dev.faultline.cli.terminal.Rows;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.TimeTo;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.util.Comparator;

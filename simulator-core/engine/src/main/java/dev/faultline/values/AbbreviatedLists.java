@@ -1,6 +1,5 @@
-package dev.faultline.cli.terminal;
+package dev.faultline.values;
 
-import dev.faultline.values.NumberFormats;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
