@@ -127,8 +127,9 @@ public record ConciseCampaignSummary(
     if (finding.seeds().isEmpty()) {
       return "a stored failure still fails; " + seeds;
     }
+    // The run that is shown may be that of a later seed.
     return (finding.kind() == Finding.Kind.FAILURE ? seeds + "; " : "")
-        + "found at seed "
+        + (finding.count() > 1 ? "first found at seed " : "found at seed ")
         + finding.seeds().getFirst();
   }
 
