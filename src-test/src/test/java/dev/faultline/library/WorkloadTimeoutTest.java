@@ -163,6 +163,13 @@ class WorkloadTimeoutTest {
         .contains("never started", "set workload.open to unlimited")
         .doesNotContain("Raise it");
     assertThat(run(load(text, "workload.open=unlimited")).timeoutWarning()).isEmpty();
+    assertThat(
+            run(load(text, "duration=60s", "bounds.events=500"))
+                .timeoutWarning()
+                .orElseThrow()
+                .text())
+        .as("a run that is undecided for another reason")
+        .doesNotContain("Raise it", "busy");
   }
 
   @Test

@@ -69,7 +69,7 @@ class RunOutputTest {
   }
 
   @Test
-  void separatePeriodsOfLeaderChurnAreListedSeparately() {
+  void separatePeriodsOfLeaderChurnAreCounted() {
     String yaml =
         """
         duration: 28s
@@ -81,8 +81,7 @@ class RunOutputTest {
         """;
 
     assertThat(terminal.run(yaml).text().replaceAll("\\s+", " "))
-        .containsPattern(
-            "times at [\\d.]+–[67][\\d.]* s, \\d+ times at 2[\\d.]+–2[\\d.]+ s, among");
+        .containsPattern("\\d+ times in 2 periods within [12][\\d.]*–2[56][\\d.]* s, among");
   }
 
   @Test

@@ -131,7 +131,7 @@ class StandaloneChartsTest {
             text -> text.matches("case: availability .*, outages of up to .* s not measurable"))
         .noneMatch(text -> text.contains("no outage"));
     assertThat(terminal.type("run", terminal.write(scenario), "--no-files").text())
-        .containsPattern("no new operation succeeded for .* s, but the closed loop");
+        .containsPattern("no new operation succeeded for .* s, which in a closed loop");
   }
 
   @Test

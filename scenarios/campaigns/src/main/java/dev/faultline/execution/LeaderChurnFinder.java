@@ -8,7 +8,6 @@ import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
-import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.TreeSet;
 /** Finds leadership that keeps changing, as opposed to one failover for each fault. */
 final class LeaderChurnFinder {
   private static final int MIN_CHANGES = 5;
-  private static final int SHOWN_PERIODS = 3;
 
   private LeaderChurnFinder() {}
 
@@ -30,9 +28,9 @@ final class LeaderChurnFinder {
     if (periods.isEmpty()) {
       return Optional.empty();
     }
+    List<LeaderSpan> changes = periods.stream().flatMap(List::stream).toList();
     String leaders =
-        periods.stream()
-            .flatMap(List::stream)
+        changes.stream()
             .map(LeaderSpan::node)
             .distinct()
             .sorted()
@@ -41,15 +39,11 @@ final class LeaderChurnFinder {
     return Optional.of(
         CommonDiagnostics.LEADER_CHURN.of(
             "leadership kept changing: "
-                + AbbreviatedLists.inLine(periods, SHOWN_PERIODS, LeaderChurnFinder::describe)
+                + NumberFormats.count(changes.size(), "time")
+                + (periods.size() == 1 ? " at " : " in " + periods.size() + " periods within ")
+                + NumberFormats.stretch(changes.getFirst().from(), changes.getLast().from())
                 + ", among "
                 + run.names().in(leaders)));
-  }
-
-  private static String describe(List<LeaderSpan> changes) {
-    return NumberFormats.count(changes.size(), "time")
-        + " at "
-        + NumberFormats.stretch(changes.getFirst().from(), changes.getLast().from());
   }
 
   /** Returns the changes of each period that has many, and in which no fault began or ended. */

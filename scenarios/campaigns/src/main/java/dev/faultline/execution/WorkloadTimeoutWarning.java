@@ -76,20 +76,14 @@ final class WorkloadTimeoutWarning {
             + Durations.words(timeout);
     String advice =
         longer.isEmpty()
-            ? "Raise it if operations may take longer"
-            : "Raise it to see what the system would do";
+            ? ". Raise it if operations may take longer"
+            : ". Raise it to see what the system would do";
     long queued = measured.counts().of(OperationClass.NEVER_STARTED);
     // Waiting for a client also takes up the timeout, and a longer one blocks clients for longer.
-    // An undecided run names its own cause, such as clients that waited for their servers.
     if ((noneSucceeded || longer.isEmpty())
-        && result.undecided().stream().allMatch(RunResult.NOTHING_SUCCEEDED::equals)
         && queued > SHARE_OF_LOSSES * (double) lost
         && ClientLoadDiagnostics.sessionLimit(result).isEmpty()) {
-      advice =
-          "Another "
-              + NumberFormats.count(queued)
-              + " never started, because their clients were busy: set workload.open to unlimited"
-              + " before you change the timeout";
+      advice = adviceOnQueued(queued, result);
     }
     return Optional.of(
         CommonDiagnostics.LOAD_TIMEOUT.of(
@@ -97,8 +91,17 @@ final class WorkloadTimeoutWarning {
                 + (longer.isEmpty()
                     ? ""
                     : ", which does not exceed the system's own " + names(longer, system))
-                + ". "
                 + advice));
+  }
+
+  /** An undecided run gets none, because its clients may have waited for servers to start. */
+  private static String adviceOnQueued(long queued, RunResult result) {
+    return result.undecided().stream().allMatch(RunResult.NOTHING_SUCCEEDED::equals)
+        ? ". Another "
+            + NumberFormats.count(queued)
+            + " never started, because their clients were busy: set workload.open to unlimited"
+            + " before you change the timeout"
+        : "";
   }
 
   private static List<Timeout> atLeast(Duration limit, Deployment<?> system) {

@@ -138,7 +138,7 @@ class OverviewPageTest {
             "fuzz commit --set=system.flaw=T02 --seeds=5..7 --jobs=1"
                 + " --no-shrink --no-likelihood --no-canary");
 
-    assertThat(answer.out()).contains("3 of 3 seeds failed; first found at seed 5");
+    assertThat(answer.out()).contains("3 of 3 seeds failed; this failure first at seed 5");
     assertThat(cells(overview(answer).at("/tables/0/rows/0")))
         .endsWith("two-phase-commit/recorded-first", "3", "5");
   }

@@ -129,7 +129,7 @@ public record ConciseCampaignSummary(
     }
     // The run that is shown may be that of a later seed.
     return (finding.kind() == Finding.Kind.FAILURE ? seeds + "; " : "")
-        + (finding.count() > 1 ? "first found at seed " : "found at seed ")
+        + (finding.count() > 1 ? "this failure first at seed " : "found at seed ")
         + finding.seeds().getFirst();
   }
 

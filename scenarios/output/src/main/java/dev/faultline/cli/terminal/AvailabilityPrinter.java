@@ -157,7 +157,7 @@ final class AvailabilityPrinter {
             isClosedLoop && outages.all().isEmpty()
                 ? "no new operation succeeded for "
                     + length
-                    + ", but the closed loop sent too little to prove an outage"
+                    + ", which in a closed loop does not prove an outage"
                 : (outages.all().isEmpty() ? "outages" : "other outages")
                     + " of up to "
                     + length
