@@ -94,7 +94,7 @@ final class WorkloadTimeoutWarning {
                 + advice));
   }
 
-  /** An undecided run gets none, because its clients may have waited for servers to start. */
+  /** Gives none in a run that is undecided for another reason, such as servers that never start. */
   private static String adviceOnQueued(long queued, RunResult result) {
     return result.undecided().stream().allMatch(RunResult.NOTHING_SUCCEEDED::equals)
         ? ". Another "
