@@ -74,10 +74,11 @@ final class WorkloadTimeoutWarning {
             + (noneSucceeded ? " and none succeeded" : "")
             + ": workload.timeout is "
             + Durations.words(timeout);
-    String advice =
-        longer.isEmpty()
-            ? ". Raise it if operations may take longer"
-            : ". Raise it to see what the system would do";
+    Optional<String> advice =
+        Optional.of(
+            longer.isEmpty()
+                ? "Raise it if operations may take longer"
+                : "Raise it to see what the system would do");
     long queued = measured.counts().of(OperationClass.NEVER_STARTED);
     // Waiting for a client also takes up the timeout, and a longer one blocks clients for longer.
     if ((noneSucceeded || longer.isEmpty())
@@ -91,17 +92,18 @@ final class WorkloadTimeoutWarning {
                 + (longer.isEmpty()
                     ? ""
                     : ", which does not exceed the system's own " + names(longer, system))
-                + advice));
+                + advice.map(sentence -> ". " + sentence).orElse("")));
   }
 
   /** Gives none in a run that is undecided for another reason, such as servers that never start. */
-  private static String adviceOnQueued(long queued, RunResult result) {
+  private static Optional<String> adviceOnQueued(long queued, RunResult result) {
     return result.undecided().stream().allMatch(RunResult.NOTHING_SUCCEEDED::equals)
-        ? ". Another "
-            + NumberFormats.count(queued)
-            + " never started, because their clients were busy: set workload.open to unlimited"
-            + " before you change the timeout"
-        : "";
+        ? Optional.of(
+            "Another "
+                + NumberFormats.count(queued)
+                + " never started, because their clients were busy: set workload.open to unlimited"
+                + " before you change the timeout")
+        : Optional.empty();
   }
 
   private static List<Timeout> atLeast(Duration limit, Deployment<?> system) {

@@ -19,17 +19,16 @@ class LeaderChurnFinderTest {
     "two groups, 1 1 2 2 3 3 4 4, 0"
   })
   void twoNodesTakeTurns(String name, String terms, int changes) {
-    assertThat(LeaderChurnFinder.churn(takingTurns(terms), List.of()))
+    String[] each = terms.split(" ");
+    List<LeaderSpan> leaders =
+        IntStream.range(0, each.length)
+            .mapToObj(i ->
+                new LeaderSpan(NodeId.of("n" + (1 + i % 2)), Long.parseLong(each[i]), i, i + 1L))
+            .toList();
+
+    assertThat(LeaderChurnFinder.churn(leaders, List.of()))
         .as(name)
         .flatMap(period -> period)
         .hasSize(changes);
-  }
-
-  private static List<LeaderSpan> takingTurns(String terms) {
-    String[] each = terms.split(" ");
-    return IntStream.range(0, each.length)
-        .mapToObj(
-            i -> new LeaderSpan(NodeId.of("n" + (1 + i % 2)), Long.parseLong(each[i]), i, i + 1L))
-        .toList();
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.services;
 
+import dev.faultline.values.AbbreviatedLists;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Lists pods, hosts or edges in a sentence. */
 public final class NameLists {
@@ -11,7 +11,6 @@ public final class NameLists {
 
   /** Returns the first few, and the number of the others. */
   public static String inLine(List<?> names) {
-    return names.stream().limit(MAX_NAMES).map(Object::toString).collect(Collectors.joining(", "))
-        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+    return AbbreviatedLists.inLine(names, MAX_NAMES, Object::toString);
   }
 }

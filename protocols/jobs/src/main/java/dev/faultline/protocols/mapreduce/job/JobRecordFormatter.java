@@ -1,7 +1,7 @@
 package dev.faultline.protocols.mapreduce.job;
 
+import dev.faultline.values.AbbreviatedLists;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Formats a job's records for messages of one line. */
 public final class JobRecordFormatter {
@@ -11,11 +11,7 @@ public final class JobRecordFormatter {
 
   /** Lists the first items, shortened and without control characters, and counts the others. */
   public static String abbreviate(List<?> items, int shown) {
-    String others = items.size() > shown ? " and " + (items.size() - shown) + " more" : "";
-    return items.stream()
-        .limit(shown)
-        .map(JobRecordFormatter::abbreviate)
-        .collect(Collectors.joining(", ", "[", others + "]"));
+    return "[" + AbbreviatedLists.inLine(items, shown, JobRecordFormatter::abbreviate) + "]";
   }
 
   public static String abbreviate(Object item) {

@@ -2,6 +2,7 @@ package dev.faultline.family.services.importer;
 
 import dev.faultline.family.services.importer.traces.SpanAccounting;
 import dev.faultline.protocols.services.config.ServicesConfig;
+import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +109,6 @@ record GraphCoverage(
 
   /** Lists the first few names, and counts the rest. */
   static String names(List<String> services) {
-    return String.join(", ", services.stream().limit(MAX_NAMES).toList())
-        + (services.size() > MAX_NAMES ? " and " + (services.size() - MAX_NAMES) + " more" : "");
+    return AbbreviatedLists.inLine(services, MAX_NAMES, name -> name);
   }
 }
