@@ -78,6 +78,20 @@ final class BaselineRate {
     return end - first < MARGIN / 10 ? around : Math.max(around, rate(first, end));
   }
 
+  /** Returns whether the rate is significantly below the overall one on a side of a period. */
+  boolean isBelowBackground(long from, long to) {
+    int first = table.rowAt(from);
+    int end = table.rowAt(to + 1);
+    return lacksErrors(Math.max(0, first - MARGIN), end)
+        || lacksErrors(first, Math.min(table.size(), end + MARGIN));
+  }
+
+  private boolean lacksErrors(int first, int end) {
+    long expected = Math.round(overall * (allBefore[end] - allBefore[first]));
+    return Significance.exceedsNoise(
+        expected - Math.round(badBefore[end] - badBefore[first]), expected);
+  }
+
   private boolean exceedsBackground(int first, int end) {
     return Significance.exceeds(
         Math.round(badBefore[end] - badBefore[first]),

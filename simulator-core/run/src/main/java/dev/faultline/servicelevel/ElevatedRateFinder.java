@@ -99,7 +99,8 @@ final class ElevatedRateFinder {
     List<Dip> dips = new ArrayList<>();
     long lastEnd = 0;
     for (int first = 0; first < bad.length; ) {
-      Period period = cutAtNextFault(mostLikely(first, extend(first)), lastEnd);
+      Period period =
+          cutAtOnset(cutAtNextFault(mostLikely(first, extend(first)), lastEnd), lastEnd);
       if (isSignificant(period, lastEnd)) {
         long from = time(first);
         long previous = Math.max(lastEnd, Objects.requireNonNull(ends.floor(from)));
@@ -129,14 +130,38 @@ final class ElevatedRateFinder {
     return healed > time(period.last) && table.succeeded(healed, faults.until()) > 0;
   }
 
-  /** Cuts a period at the start of a fault, unless its part before is significant and not over. */
   private Period cutAtNextFault(Period period, long lastEnd) {
     long fault = faults.startAfter(time(period.first));
     if (fault > time(period.last)) {
       return period;
     }
-    int firstAfter = BinarySearch.countWhile(period.last, i -> time(i) < fault);
-    Period before = mostLikely(period.first, firstAfter - 1);
+    return cut(period, BinarySearch.countWhile(period.last, i -> time(i) < fault), lastEnd);
+  }
+
+  /**
+   * Cuts a period where the rate most likely rose, because the search may have begun at a normal
+   * error or an earlier burst.
+   */
+  private Period cutAtOnset(Period period, long lastEnd) {
+    double normal = normalRate(period);
+    Period best = period;
+    double most = netEvidence(period, normal, lastEnd);
+    for (int first = period.first + 1; first <= period.last; first++) {
+      Period shorter = new Period(first, period.last);
+      double net = netEvidence(shorter, normal, lastEnd);
+      if (net > most) {
+        best = shorter;
+        most = net;
+      }
+    }
+    return best.first > period.first && isSignificant(best, lastEnd)
+        ? cut(period, best.first, lastEnd)
+        : period;
+  }
+
+  /** Returns the part before a bad operation, unless that part is significant and not over. */
+  private Period cut(Period period, int firstAfter, long lastEnd) {
+    Period before = cutAtOnset(mostLikely(period.first, firstAfter - 1), lastEnd);
     return isSignificant(before, lastEnd) && !improves(before, firstAfter) ? period : before;
   }
 
@@ -209,10 +234,13 @@ final class ElevatedRateFinder {
     return best;
   }
 
-  /** Allows for rare errors that the baseline happens to lack at this time. */
+  /** Allows for errors that the baseline happens to lack at this time. */
   private double normalRate(Period period) {
-    double least = Math.clamp(baseline.overall(), leastRate, rule.minExcess());
-    return ofRows(Math.max(least, baseline.around(time(period.first), time(period.last))));
+    long from = time(period.first);
+    long to = time(period.last);
+    double most = baseline.isBelowBackground(from, to) ? rule.minExcess() : 1;
+    double least = Math.clamp(baseline.overall(), leastRate, most);
+    return ofRows(Math.max(least, baseline.around(from, to)));
   }
 
   private double evidence(Period period, double normal) {
@@ -221,19 +249,22 @@ final class ElevatedRateFinder {
         : Significance.logLikelihoodRatio(count(period), good(period), normal);
   }
 
-  /**
-   * Tests the Chernoff bound on the binomial tail, for each place since the last cause. That
-   * assumes independent errors, so a burst must also exceed what the baseline has at that very
-   * time.
-   */
-  private boolean isSignificant(Period period, long lastEnd) {
+  /** Corrects the evidence for the places since the last cause where the period could begin. */
+  private double netEvidence(Period period, double normal, long lastEnd) {
     long from = time(period.first);
     long places = 1 + table.succeeded(Math.max(lastEnd, faults.changeUpTo(from)), from);
+    return evidence(period, normal) - StrictMath.log((double) places);
+  }
+
+  /**
+   * Tests the Chernoff bound on the binomial tail. That assumes independent errors, so a burst must
+   * also exceed what the baseline has at that very time.
+   */
+  private boolean isSignificant(Period period, long lastEnd) {
     long operations = Math.round(count(period) * badWeight * table.successWeight());
     return count(period) >= rule.minOperations()
-        && evidence(period, normalRate(period))
-            > StrictMath.log((double) places / Significance.LEVEL)
-        && Significance.exceeds(operations, baseline.count(from, time(period.last)));
+        && netEvidence(period, normalRate(period), lastEnd) > -StrictMath.log(Significance.LEVEL)
+        && Significance.exceeds(operations, baseline.count(time(period.first), time(period.last)));
   }
 
   private double rate(Period period) {
