@@ -2,11 +2,15 @@ package dev.faultline.servicelevel;
 
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** The share of bad operations in the baseline over time, without its start-up. */
 final class BaselineRate {
   /** The rate in a period is measured on this many more operations. */
   private static final int MARGIN = 500;
+
+  /** The rate can change after every block of this many rows. */
+  private static final int BLOCK = 50;
 
   private final OperationTable table;
 
@@ -16,6 +20,7 @@ final class BaselineRate {
   private final double[] allBefore;
 
   private final double overall;
+  private final double lowest;
 
   /** None, unless this is the rate of a rerun. */
   private final FaultTimeline faults;
@@ -29,14 +34,16 @@ final class BaselineRate {
       allBefore[row + 1] = allBefore[row] + table.weight(row);
     }
     this.overall = rate(0, table.size());
+    this.lowest = lowestSteadyRate(isBad);
     this.faults = new FaultTimeline(List.of(), 0);
   }
 
-  private BaselineRate(BaselineRate rerun, double overall, FaultTimeline faults) {
+  private BaselineRate(BaselineRate rerun, BaselineRate faultFree, FaultTimeline faults) {
     this.table = rerun.table;
     this.badBefore = rerun.badBefore;
     this.allBefore = rerun.allBefore;
-    this.overall = overall;
+    this.overall = faultFree.overall;
+    this.lowest = Math.min(rerun.lowest, faultFree.lowest);
     this.faults = faults;
   }
 
@@ -55,9 +62,29 @@ final class BaselineRate {
     return overall;
   }
 
+  /** Returns the lowest rate between two change points, which no burst inflates. */
+  double lowest() {
+    return lowest;
+  }
+
+  private double lowestSteadyRate(IntPredicate isBad) {
+    int blocks = table.size() / BLOCK;
+    int[] badRows = new int[blocks + 1];
+    for (int block = 0; block < blocks; block++) {
+      long bad = IntStream.range(block * BLOCK, (block + 1) * BLOCK).filter(isBad).count();
+      badRows[block + 1] = badRows[block] + (int) bad;
+    }
+    ChangePoints.Model model =
+        (first, end) -> ChangePoints.binomial(badRows[end] - badRows[first], (end - first) * BLOCK);
+    return ChangePoints.segments(blocks, model, Significance.CONCLUSIVE).stream()
+        .mapToDouble(segment -> rate(segment.first() * BLOCK, segment.end() * BLOCK))
+        .min()
+        .orElse(0);
+  }
+
   /** The losses that a rerun's faults cause at other times are no background errors. */
   BaselineRate ofRerun(BaselineRate faultFree, FaultTimeline faults) {
-    return new BaselineRate(this, faultFree.overall, faults);
+    return new BaselineRate(this, faultFree, faults);
   }
 
   /** Returns the rate in and around a period. The load may have changed on one side of it. */
@@ -76,20 +103,6 @@ final class BaselineRate {
       }
     }
     return end - first < MARGIN / 10 ? around : Math.max(around, rate(first, end));
-  }
-
-  /** Returns whether the rate is significantly below the overall one on a side of a period. */
-  boolean isBelowBackground(long from, long to) {
-    int first = table.rowAt(from);
-    int end = table.rowAt(to + 1);
-    return lacksErrors(Math.max(0, first - MARGIN), end)
-        || lacksErrors(first, Math.min(table.size(), end + MARGIN));
-  }
-
-  private boolean lacksErrors(int first, int end) {
-    long expected = Math.round(overall * (allBefore[end] - allBefore[first]));
-    return Significance.exceedsNoise(
-        expected - Math.round(badBefore[end] - badBefore[first]), expected);
   }
 
   private boolean exceedsBackground(int first, int end) {

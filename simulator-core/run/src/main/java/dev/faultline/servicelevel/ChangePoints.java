@@ -92,6 +92,11 @@ final class ChangePoints {
         - model.logLikelihood(first, end);
   }
 
+  /** Returns the log-likelihood of a count of bad elements among all, at their own rate. */
+  static double binomial(int bad, int all) {
+    return countTimesLog(bad, all) + countTimesLog(all - bad, all);
+  }
+
   /** Returns the term that a count contributes to the log-likelihood of its own rate. */
   static double countTimesLog(int count, long total) {
     return count == 0 ? 0 : count * StrictMath.log(count / (double) total);

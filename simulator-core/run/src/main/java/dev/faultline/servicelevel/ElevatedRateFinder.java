@@ -140,7 +140,7 @@ final class ElevatedRateFinder {
 
   /**
    * Cuts a period where the rate most likely rose, because the search may have begun at a normal
-   * error or an earlier burst.
+   * error or an earlier burst. The next search finds the rest.
    */
   private Period cutAtOnset(Period period, long lastEnd) {
     double normal = normalRate(period);
@@ -159,7 +159,7 @@ final class ElevatedRateFinder {
         : period;
   }
 
-  /** Returns the part before a bad operation, unless that part is significant and not over. */
+  /** Returns the first period before a cut, or the whole if that is significant and not over. */
   private Period cut(Period period, int firstAfter, long lastEnd) {
     Period before = cutAtOnset(mostLikely(period.first, firstAfter - 1), lastEnd);
     return isSignificant(before, lastEnd) && !improves(before, firstAfter) ? period : before;
@@ -236,11 +236,9 @@ final class ElevatedRateFinder {
 
   /** Allows for errors that the baseline happens to lack at this time. */
   private double normalRate(Period period) {
-    long from = time(period.first);
-    long to = time(period.last);
-    double most = baseline.isBelowBackground(from, to) ? rule.minExcess() : 1;
-    double least = Math.clamp(baseline.overall(), leastRate, most);
-    return ofRows(Math.max(least, baseline.around(from, to)));
+    double rare = Math.clamp(baseline.overall(), leastRate, rule.minExcess());
+    double least = Math.max(rare, baseline.lowest());
+    return ofRows(Math.max(least, baseline.around(time(period.first), time(period.last))));
   }
 
   private double evidence(Period period, double normal) {

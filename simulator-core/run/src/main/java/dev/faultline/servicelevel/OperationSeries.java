@@ -1,7 +1,5 @@
 package dev.faultline.servicelevel;
 
-import static dev.faultline.servicelevel.ChangePoints.countTimesLog;
-
 import dev.faultline.servicelevel.ChangePoints.Segment;
 import java.util.Arrays;
 import java.util.List;
@@ -61,9 +59,7 @@ final class OperationSeries {
   }
 
   private double logLikelihoodOfOutcomes(int first, int end) {
-    int all = end - first;
-    int count = badBefore[end] - badBefore[first];
-    return (countTimesLog(count, all) + countTimesLog(all - count, all)) / DISPERSION;
+    return ChangePoints.binomial(badBefore[end] - badBefore[first], end - first) / DISPERSION;
   }
 
   int bad(Segment segment) {

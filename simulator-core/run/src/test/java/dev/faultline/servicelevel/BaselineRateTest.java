@@ -20,6 +20,18 @@ class BaselineRateTest {
     assertThat(rate.count(ms(115), ms(145))).isEqualTo(4);
   }
 
+  @Test
+  void theLowestRateLeavesOutABurstAndIsTheLowerOneOfARerun() {
+    BaselineRate faultFree =
+        rate(steady(1, 4000).every(50, 25, 4000, error(1)).every(2, 3000, 3100, error(1)));
+    RecordedRun better = steady(1, 4000).every(50, 25, 2000, error(1));
+    RecordedRun worse = steady(1, 4000).every(25, 10, 4000, error(1));
+
+    assertThat(faultFree.lowest()).isEqualTo(0.02);
+    assertThat(rate(better).ofRerun(faultFree, better.levels().faults()).lowest()).isZero();
+    assertThat(rate(worse).ofRerun(faultFree, worse.levels().faults()).lowest()).isEqualTo(0.02);
+  }
+
   /** A tenth is lost from 1 s to 2 s. The rate is the lower one with 500 more on either side. */
   @ParameterizedTest
   @CsvSource({

@@ -14,6 +14,8 @@ import java.util.SplittableRandom;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run of 40 s with 100 operations a second, and a fault from 2 s to 35 s. */
 class ElevatedRateFinderTest {
@@ -87,13 +89,14 @@ class ElevatedRateFinderTest {
         .containsExactly(period(3000, 6010));
   }
 
-  @Test
-  void aBurstOfTheBaselineDoesNotHideAMildDipAtAnotherTime() {
-    RecordedRun baseline = steady(10, 40_000).every(20, 30_000, 38_000, error(5));
-    RecordedRun run = steady(10, 40_000).every(20, 30_000, 38_000, error(5));
+  @ParameterizedTest
+  @ValueSource(longs = {1200, 8000})
+  void aBurstOfTheBaselineDoesNotHideAMildDipAtAnotherTime(long length) {
+    RecordedRun baseline = steady(10, 40_000).every(20, 30_000, 30_000 + length, error(5));
+    RecordedRun run = steady(10, 40_000).every(20, 30_000, 30_000 + length, error(5));
 
-    assertThat(run.comparedWith(baseline).fault(2000, 8000).every(200, 2000, 8000, error(5)).dips())
-        .containsExactly(period(2000, 7800));
+    assertThat(run.comparedWith(baseline).fault(5000, 5500).every(90, 5000, 5500, error(5)).dips())
+        .containsExactly(period(5000, 5450));
   }
 
   @Test
