@@ -148,6 +148,31 @@ class RunOutputTest {
         .containsPattern("kill s2 \\d+ lost, until the fault ended");
   }
 
+  /** With this seed, the cold start after the restart loses requests for as long as the fault. */
+  @Test
+  void errorsAfterTheirFaultAreARecoveryEvenIfTheyLastAsLong() {
+    String balancer =
+        """
+        seed: 9
+        duration: 40s
+        system:
+          protocol: balancer
+          nodes: { servers: 3, balancers: 1 }
+          config:
+            policy: round-robin
+            workers: 2
+            queue: 3
+            coldStart: 8s
+            coldSpeed: 5%
+            errors: { s1..s3: 2% }
+            health: { check: true }
+        workload: { clients: 10, open: unlimited, timeout: 1s, work: 20ms, rate: 185/s }
+        faults: [{ at: 15s, for: 5s, kill: { target: s1 } }]
+        """;
+
+    assertThat(terminal.run(balancer).text()).containsPattern("recovered after 5\\.0\\d s");
+  }
+
   @Test
   void figuresThatSeveralFaultsShareAreMarked() {
     String faults =

@@ -179,7 +179,10 @@ final class FaultEffectFormatter {
   private boolean lastedAsLong(FaultImpact impact) {
     long length = impact.fault().to() - impact.fault().from();
     long tolerance = Math.min(length / SAME_LENGTH_ONE_IN, levels.objective().nanos());
-    return Math.abs(impact.recover().nanos() - length) <= tolerance;
+    // A dip after the fault's end is timed from there, and can last as long by chance.
+    return Math.abs(impact.recover().nanos() - length) <= tolerance
+        && levels.dips().stream()
+            .noneMatch(dip -> impact.fault().to() <= dip.from() && dip.from() < impact.until());
   }
 
   private Optional<String> recovery(FaultImpact impact) {
