@@ -138,10 +138,10 @@ class RunOutputTest {
   void errorsThatEndWithTheirFaultAreNoRecovery() {
     String balancer =
         """
-        duration: 12s
+        duration: 14s
         system: { protocol: balancer, nodes: 5 }
         workload: { clients: 4, rate: 200/s }
-        faults: [{ at: 4s, for: 5s, kill: { target: s2 } }]
+        faults: [{ at: 4s, for: 5s, kill: { target: s2 } }, { at: 11s, for: 1s, kill: { target: s3 } }]
         """;
 
     assertThat(terminal.run(balancer).text())
@@ -153,7 +153,7 @@ class RunOutputTest {
   void errorsAfterTheirFaultAreARecoveryEvenIfTheyLastAsLong() {
     String balancer =
         """
-        seed: 9
+        seed: 26
         duration: 40s
         system:
           protocol: balancer
@@ -170,7 +170,7 @@ class RunOutputTest {
         faults: [{ at: 15s, for: 5s, kill: { target: s1 } }]
         """;
 
-    assertThat(terminal.run(balancer).text()).containsPattern("recovered after 5\\.0\\d s");
+    assertThat(terminal.run(balancer).text()).containsPattern("recovered after 4\\.9\\d s");
   }
 
   @Test

@@ -62,22 +62,26 @@ final class BaselineRate {
     return overall;
   }
 
-  /** Returns the lowest rate between two change points, which no burst inflates. */
+  /** Returns the lowest rate between two change points, which leaves out significant bursts. */
   double lowest() {
     return lowest;
   }
 
   private double lowestSteadyRate(IntPredicate isBad) {
-    int blocks = table.size() / BLOCK;
+    int start = table.rowAt(table.firstSuccess());
+    int blocks = (table.size() - start) / BLOCK;
     int[] badRows = new int[blocks + 1];
     for (int block = 0; block < blocks; block++) {
-      long bad = IntStream.range(block * BLOCK, (block + 1) * BLOCK).filter(isBad).count();
-      badRows[block + 1] = badRows[block] + (int) bad;
+      int first = start + block * BLOCK;
+      badRows[block + 1] =
+          badRows[block] + (int) IntStream.range(first, first + BLOCK).filter(isBad).count();
     }
     ChangePoints.Model model =
         (first, end) -> ChangePoints.binomial(badRows[end] - badRows[first], (end - first) * BLOCK);
-    return ChangePoints.segments(blocks, model, Significance.CONCLUSIVE).stream()
-        .mapToDouble(segment -> rate(segment.first() * BLOCK, segment.end() * BLOCK))
+    double penalty = StrictMath.log((1 + blocks) / Significance.LEVEL);
+    return ChangePoints.segments(blocks, model, penalty).stream()
+        .mapToDouble(
+            segment -> rate(start + segment.first() * BLOCK, start + segment.end() * BLOCK))
         .min()
         .orElse(0);
   }

@@ -237,8 +237,9 @@ final class ElevatedRateFinder {
   /** Allows for errors that the baseline happens to lack at this time. */
   private double normalRate(Period period) {
     double rare = Math.clamp(baseline.overall(), leastRate, rule.minExcess());
-    double least = Math.max(rare, baseline.lowest());
-    return ofRows(Math.max(least, baseline.around(time(period.first), time(period.last))));
+    double around = baseline.around(time(period.first), time(period.last));
+    // A stretch without errors can be too short for a change point.
+    return ofRows(around == 0 ? rare : Math.max(Math.max(rare, baseline.lowest()), around));
   }
 
   private double evidence(Period period, double normal) {

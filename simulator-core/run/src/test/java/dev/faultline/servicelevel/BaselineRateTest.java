@@ -32,6 +32,21 @@ class BaselineRateTest {
     assertThat(rate(worse).ofRerun(faultFree, worse.levels().faults()).lowest()).isEqualTo(0.02);
   }
 
+  @Test
+  void theStartUpIsNoPeriodWithoutErrors() {
+    RecordedRun run = steady(1, 4000).every(1, 0, 1000, error(1)).every(25, 1010, 4000, error(1));
+
+    assertThat(rate(run).lowest()).isEqualTo(0.04);
+  }
+
+  /** At a rate of 2 %, 500 successes in a row can occur somewhere by chance, but not 1 000. */
+  @Test
+  void aLuckyPeriodOfALongRunIsNoLowerRate() {
+    assertThat(rate(steady(1, 20_000).every(50, 525, 20_000, error(1))).lowest())
+        .isGreaterThan(0.019);
+    assertThat(rate(steady(1, 20_000).every(50, 1025, 20_000, error(1))).lowest()).isZero();
+  }
+
   /** A tenth is lost from 1 s to 2 s. The rate is the lower one with 500 more on either side. */
   @ParameterizedTest
   @CsvSource({

@@ -100,6 +100,15 @@ class ElevatedRateFinderTest {
   }
 
   @Test
+  void laterErrorsOfTheBaselineDoNotHideAMildDip() {
+    RecordedRun baseline = steady(10, 40_000).every(1000, 7000, 40_000, error(5));
+    RecordedRun run = steady(10, 40_000).every(1000, 7000, 40_000, error(5));
+
+    assertThat(run.comparedWith(baseline).fault(1000, 2000).every(200, 1000, 2000, error(5)).dips())
+        .containsExactly(period(1000, 1800));
+  }
+
+  @Test
   void theBoundsOfABurstAreFoundAmongRandomErrors() {
     for (long seed = 1; seed <= 30; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
