@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ class NodeProcessLifetimeTest extends RunningCommandFixture {
 
   @Test
   void afterAHang() throws Exception {
-    startUntilTheNodeLoops("1s");
+    startUntilTheNodeLoops("2s");
 
     assertThat(exitCode()).as(output()).isEqualTo(1);
     assertThat(output()).contains("VIOLATION", "maelstrom/hang", "seed 1");
@@ -64,11 +65,14 @@ class NodeProcessLifetimeTest extends RunningCommandFixture {
             + hangAfter;
     command = here.start(List.of(line.split(" ")), folder.resolve("output"));
 
+    // A hang ends the loop at any moment, so a second look could miss it.
+    AtomicBoolean loops = new AtomicBoolean();
     await(() -> {
       descendants = command.descendants().toList();
-      return hasDescendantWith(LOOP) || !command.isAlive();
+      loops.set(hasDescendantWith(LOOP) && hasDescendantWith(SLEEP));
+      return loops.get() || !command.isAlive();
     });
-    assertThat(hasDescendantWith(LOOP) && hasDescendantWith(SLEEP)).as(output()).isTrue();
+    assertThat(loops).as(output()).isTrue();
   }
 
   private boolean hasDescendantWith(String argument) {
