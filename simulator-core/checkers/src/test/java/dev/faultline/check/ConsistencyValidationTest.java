@@ -60,6 +60,17 @@ class ConsistencyValidationTest {
         .containsExactly(tuple(UNDECIDED, 0L), tuple(UNDECIDED, 1L), tuple(UNDECIDED, 1L));
   }
 
+  @Test
+  void aHistoryWithoutAnyResultIsUndecided() {
+    Story story =
+        new Story()
+            .failed("c1", new KvOperation.Put("x", "1"), 0, 1)
+            .unknown("c2", new KvOperation.Put("x", "2"), 2);
+
+    assertThat(judge(new LinearizabilityChecker(new KvModel()), LINEARIZABLE, story).verdict())
+        .isEqualTo(UNDECIDED);
+  }
+
   private static Validation.Judgement judge(
       HistoryChecker checker, ConsistencyModel model, Story story) {
     return new ConsistencyValidation(checker, model).judge(new Ending(story.list(), 0, 0, 0, 0));

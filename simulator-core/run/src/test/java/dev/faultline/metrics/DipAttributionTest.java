@@ -1,7 +1,11 @@
 package dev.faultline.metrics;
 
 import static dev.faultline.metrics.Behaviour.failing;
+import static dev.faultline.metrics.Behaviour.serving;
+import static dev.faultline.metrics.Behaviour.stalling;
+import static dev.faultline.metrics.Behaviour.taking;
 import static dev.faultline.metrics.Behaviour.timingOut;
+import static dev.faultline.metrics.Gates.took;
 import static dev.faultline.metrics.Histories.millis;
 import static dev.faultline.metrics.ScriptedRun.run;
 import static dev.faultline.metrics.ScriptedRun.span;
@@ -115,6 +119,18 @@ class DipAttributionTest {
                     .crash(6000, 6500, failing(6000, 7000))
                     .crash(6500, 8000, failing(6500, 8000))))
         .containsExactly(List.of(1000L, 2000L, 2200L), List.of(5000L), List.of(6000L, 6500L));
+  }
+
+  /** Among so many slow operations, only the rerun shows that the first six were an outage. */
+  @Test
+  void aBriefOutageIsADipAlthoughALaterFaultMakesMostOperationsSlow() {
+    Behaviour slow = taking(2060, 6000, 400).where(time -> time % 30 != 0);
+    ScriptedRun run =
+        run()
+            .fault("pause", 2000, 2400, stalling(2000, 2400))
+            .fault("slow", 2060, 6000, serving(2060, 6000), slow);
+
+    assertThat(run.impacts()).map(FaultImpact::recover).containsExactly(took(60), TimeTo.NO_DIP);
   }
 
   @Test

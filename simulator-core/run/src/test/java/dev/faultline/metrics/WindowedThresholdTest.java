@@ -176,6 +176,14 @@ class WindowedThresholdTest {
   }
 
   @Test
+  void operationsThatEndedBeforeAFaultDoNotDiluteThatWarning() {
+    Ending ending =
+        run(taking(8000, 8010, 1500)).crash(2000, 3000, timingOut(1950, 2000, 50)).ending();
+
+    assertThat(warning(duringFaults(availability("96%")), ending)).contains("open at", "of 105");
+  }
+
+  @Test
   void theHealthyRestOfAFaultThatLastsToTheEndCausesAWarning() {
     WindowedThreshold gate = duringFaults(availability("80%"));
 

@@ -129,6 +129,18 @@ class BacklogTest {
   }
 
   @Test
+  void anEarlierSlowPeriodDoesNotHideAGrowingQueue() {
+    RecordedRun run =
+        steady(10, 60_000)
+            .closedLoop()
+            .fault(2000, 60_000)
+            .every(10, 2000, 40_000, ok(200))
+            .every(10, 42_000, 60_000, time -> ok(5 + (long) (0.11 * (time - 42_000))));
+
+    assertThat(backlog(run).growths(0, List.of(), List.of())).hasSize(1);
+  }
+
+  @Test
   void aSmallQueueWhoseWaitsLevelOffIsNoDip() {
     RecordedRun run =
         run()
@@ -170,6 +182,18 @@ class BacklogTest {
                 .getFirst()
                 .peak())
         .isBetween(ms(13_900), ms(14_100));
+  }
+
+  @Test
+  void noiseOnAPlateauIsNoPeak() {
+    RecordedRun run =
+        run()
+            .fault(2000, 20_000)
+            .every(10, 2000, 20_000, time -> ok(5 + Math.min(3000, (time - 2000) / 2)))
+            .every(10, 9000, 9100, ok(3200));
+
+    assertThat(backlog(run).growths(0, List.of(), List.of()).getFirst().peak())
+        .isGreaterThan(ms(19_900));
   }
 
   /** The baseline's queue grows with a slope of 0.2, to about 290 operations. */

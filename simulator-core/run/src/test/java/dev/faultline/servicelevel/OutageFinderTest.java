@@ -107,6 +107,21 @@ class OutageFinderTest {
     assertThat(outages(run)).containsExactly("all operations: 3000-3125");
   }
 
+  /** Operations take 300 ms, so those that the fault at 4 s hits began under the earlier one. */
+  @Test
+  void aStreakOfInterruptedOperationsBelongsToTheFaultThatInterruptsThem() {
+    RecordedRun run =
+        steady(10, 6000)
+            .every(10, 0, 6000, ok(300))
+            .comparedWith(steady(10, 6000).every(10, 0, 6000, ok(300)))
+            .fault(100, 3900)
+            .every(20, 100, 3900, timeout(600))
+            .fault(4000, 5000)
+            .every(10, 3800, 4000, timeout(600));
+
+    assertThat(outages(run)).containsExactly("all operations: 4090-4300");
+  }
+
   @Test
   void aLongOutageDoesNotHideAShortOneBesideIt() {
     RecordedRun run =
@@ -216,6 +231,21 @@ class OutageFinderTest {
     assertThat(run.levels().outages())
         .map(outage -> outage.subject().name())
         .containsExactly(subject);
+  }
+
+  @Test
+  void anOperationThatWasNeverSentDoesNotMakeSuchAGapATotalOutage() {
+    RecordedRun run =
+        steady(10, 4000)
+            .shards(2)
+            .fault(500, 3000)
+            .idle(1000, 2000)
+            .every(20, 1000, 2060, error(5))
+            .at(1505, unsent(50));
+
+    assertThat(run.levels().outages())
+        .map(outage -> outage.subject().name())
+        .containsExactly("shard 0");
   }
 
   @Test

@@ -254,6 +254,20 @@ class VerdictTest {
   }
 
   @Test
+  @DisplayName("a check that passes does not make up for a workload without one success")
+  void noSuccessDespiteAValidation() {
+    stage.serving((context, operation, done) -> done.accept(new Outcome.Failed<>("no")));
+    Options options =
+        Options.DEFAULT.checking(
+            Optional.empty(), List.of(new Answering(Verdict.PASS, Optional.empty())));
+    Runs runs =
+        new Runs().lasting(Duration.ofSeconds(1)).workload(Runs.kv(2, Optional.of(new Rate(50))));
+
+    assertThat(stage.play(runs, options).run().undecided())
+        .containsExactly("no operation succeeded");
+  }
+
+  @Test
   @DisplayName("the stack of a handler that threw names the program's frames, not the engine's")
   void stack() {
     stage.reacting((context, from, message) -> {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
 import dev.faultline.protocols.raft.RaftFact.SnapshotTaken;
@@ -164,6 +165,9 @@ class SnapshotFlawStoriesTest {
     void withTheFlawALaggingFollowerGetsNoSnapshot() {
       RaftStory story = play(RaftStory.of(3).flaw("R23"));
       assertThat(story.facts("n2", BecameLeader.class)).isNotEmpty();
+      assertThat(story.facts("n2", LeftBehind.class))
+          .map(LeftBehind::follower)
+          .containsOnly(NodeId.of("n3"));
       assertThat(story.results()).hasSize(3);
     }
   }
