@@ -6,6 +6,7 @@ import dev.faultline.distribution.Installation.Done;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +92,8 @@ class LauncherTest {
     Installation first = Installation.in(folder.resolve("first one"));
     // Unpacking a release over another leaves the jars of both.
     Path otherRelease = Files.writeString(first.home().resolve("lib/picocli-9.jar"), "unused");
+    // Written in the clock tick in which training begins, it would count as replaced meanwhile.
+    Files.setLastModifiedTime(otherRelease, FileTime.fromMillis(0));
     Done trained =
         first.script(
             """
