@@ -1,5 +1,6 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.values.BinarySearch;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -65,6 +66,15 @@ final class BaselineRate {
   /** Returns the lowest rate between two change points, which leaves out significant bursts. */
   double lowest() {
     return lowest;
+  }
+
+  /** Returns whether a period is part of {@link #MARGIN} or more good operations in a row. */
+  boolean isErrorFreeAround(long from, long to) {
+    double bad = badBefore[table.rowAt(from)];
+    int first = BinarySearch.countWhile(table.size(), row -> badBefore[row] < bad);
+    int end = BinarySearch.countWhile(table.size(), row -> badBefore[row + 1] <= bad);
+    return end >= table.rowAt(to + 1)
+        && end - Math.max(first, table.rowAt(table.firstSuccess())) >= MARGIN;
   }
 
   private double lowestSteadyRate(IntPredicate isBad) {

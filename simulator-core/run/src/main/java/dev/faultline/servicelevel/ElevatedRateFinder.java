@@ -236,10 +236,12 @@ final class ElevatedRateFinder {
 
   /** Allows for errors that the baseline happens to lack at this time. */
   private double normalRate(Period period) {
+    long from = time(period.first);
+    long to = time(period.last);
     double rare = Math.clamp(baseline.overall(), leastRate, rule.minExcess());
-    double around = baseline.around(time(period.first), time(period.last));
     // A stretch without errors can be too short for a change point.
-    return ofRows(around == 0 ? rare : Math.max(Math.max(rare, baseline.lowest()), around));
+    double least = baseline.isErrorFreeAround(from, to) ? rare : Math.max(rare, baseline.lowest());
+    return ofRows(Math.max(least, baseline.around(from, to)));
   }
 
   private double evidence(Period period, double normal) {

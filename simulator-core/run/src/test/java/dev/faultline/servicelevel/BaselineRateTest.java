@@ -47,6 +47,26 @@ class BaselineRateTest {
     assertThat(rate(steady(1, 20_000).every(50, 1025, 20_000, error(1))).lowest()).isZero();
   }
 
+  /** After a start-up of 1 s, 499, 500, 499 and 498 successes have an error between them. */
+  @ParameterizedTest
+  @CsvSource({
+    "1000, 1010, false",
+    "1500, 1999, true",
+    "1499, 1999, false",
+    "1500, 2000, false",
+    "2100, 2110, false",
+    "2990, 2998, false"
+  })
+  void onlyFiveHundredSuccessesInARowAreErrorFree(long from, long to, boolean isErrorFree) {
+    RecordedRun run =
+        steady(1, 2999)
+            .every(1, 0, 1000, error(1))
+            .at(1499, error(1))
+            .every(500, 2000, 2999, error(1));
+
+    assertThat(rate(run).isErrorFreeAround(ms(from), ms(to))).isEqualTo(isErrorFree);
+  }
+
   /** A tenth is lost from 1 s to 2 s. The rate is the lower one with 500 more on either side. */
   @ParameterizedTest
   @CsvSource({

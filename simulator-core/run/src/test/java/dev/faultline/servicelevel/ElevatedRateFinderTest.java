@@ -109,6 +109,27 @@ class ElevatedRateFinderTest {
   }
 
   @Test
+  void steadyErrorsAreNoDipAfterTheLastErrorOfTheBaseline() {
+    Supplier<RecordedRun> usual = () -> steady(10, 40_000).every(100, 50, 39_900, error(5));
+    RecordedRun run = usual.get().every(10, 39_950, 39_980, error(5));
+
+    assertThat(run.comparedWith(usual.get()).fault(2000, 35_000).dips()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 6000})
+  void steadyErrorsAreNoDipBeforeTheFirstErrorOfTheBaseline(long startUp) {
+    Supplier<RecordedRun> usual =
+        () ->
+            steady(10, 40_000)
+                .every(10, 0, startUp, error(5))
+                .every(100, startUp + 150, 40_000, error(5));
+    RecordedRun run = usual.get().at(startUp + 20, error(5)).at(startUp + 40, error(5));
+
+    assertThat(run.comparedWith(usual.get()).fault(startUp, 35_000).dips()).isEmpty();
+  }
+
+  @Test
   void theBoundsOfABurstAreFoundAmongRandomErrors() {
     for (long seed = 1; seed <= 30; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
