@@ -1,6 +1,7 @@
 package dev.faultline.servicelevel;
 
 import dev.faultline.values.BinarySearch;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -10,8 +11,10 @@ final class BaselineRate {
   /** The rate in a period is measured on this many more operations. */
   private static final int MARGIN = 500;
 
-  /** The rate can change after every block of this many rows. */
-  private static final int BLOCK = 50;
+  /** The rate can change after every block of rows. Larger blocks only save time in long runs. */
+  private static final int MAX_BLOCK = 50;
+
+  private static final int MIN_BLOCKS = 400;
 
   private final OperationTable table;
 
@@ -79,19 +82,23 @@ final class BaselineRate {
 
   private double lowestSteadyRate(IntPredicate isBad) {
     int start = table.rowAt(table.firstSuccess());
-    int blocks = (table.size() - start) / BLOCK;
+    int rows = table.size() - start;
+    int size = Math.clamp(rows / MIN_BLOCKS, 1, MAX_BLOCK);
+    int blocks = Math.ceilDiv(rows, size);
+    int[] bounds = new int[blocks + 1];
+    Arrays.setAll(bounds, block -> start + Math.min(block * size, rows));
     int[] badRows = new int[blocks + 1];
     for (int block = 0; block < blocks; block++) {
-      int first = start + block * BLOCK;
       badRows[block + 1] =
-          badRows[block] + (int) IntStream.range(first, first + BLOCK).filter(isBad).count();
+          badRows[block]
+              + (int) IntStream.range(bounds[block], bounds[block + 1]).filter(isBad).count();
     }
     ChangePoints.Model model =
-        (first, end) -> ChangePoints.binomial(badRows[end] - badRows[first], (end - first) * BLOCK);
+        (first, end) ->
+            ChangePoints.binomial(badRows[end] - badRows[first], bounds[end] - bounds[first]);
     double penalty = StrictMath.log((1 + blocks) / Significance.LEVEL);
     return ChangePoints.segments(blocks, model, penalty).stream()
-        .mapToDouble(
-            segment -> rate(start + segment.first() * BLOCK, start + segment.end() * BLOCK))
+        .mapToDouble(segment -> rate(bounds[segment.first()], bounds[segment.end()]))
         .min()
         .orElse(0);
   }

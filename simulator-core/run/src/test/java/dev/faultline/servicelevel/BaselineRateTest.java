@@ -23,7 +23,7 @@ class BaselineRateTest {
   @Test
   void theLowestRateLeavesOutABurstAndIsTheLowerOneOfARerun() {
     BaselineRate faultFree =
-        rate(steady(1, 4000).every(50, 25, 4000, error(1)).every(2, 3000, 3100, error(1)));
+        rate(steady(1, 4001).every(50, 25, 4000, error(1)).every(2, 3000, 3100, error(1)));
     RecordedRun better = steady(1, 4000).every(50, 25, 2000, error(1));
     RecordedRun worse = steady(1, 4000).every(25, 10, 4000, error(1));
 
@@ -34,7 +34,7 @@ class BaselineRateTest {
 
   @Test
   void theStartUpIsNoPeriodWithoutErrors() {
-    RecordedRun run = steady(1, 4000).every(1, 0, 1000, error(1)).every(25, 1010, 4000, error(1));
+    RecordedRun run = steady(1, 4005).every(1, 0, 1000, error(1)).every(25, 1010, 4000, error(1));
 
     assertThat(rate(run).lowest()).isEqualTo(0.04);
   }
@@ -45,6 +45,12 @@ class BaselineRateTest {
     assertThat(rate(steady(1, 20_000).every(50, 525, 20_000, error(1))).lowest())
         .isGreaterThan(0.019);
     assertThat(rate(steady(1, 20_000).every(50, 1025, 20_000, error(1))).lowest()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1000, 1045", "1, 30000, 30045", "45, 4000, 4000"})
+  void aShortCleanStartOrEndIsALowerRateIfHalfIsLostOtherwise(long from, long to, long length) {
+    assertThat(rate(steady(1, length).every(2, from, to, error(1))).lowest()).isZero();
   }
 
   /** After a start-up of 1 s, 499, 500, 499 and 498 successes have an error between them. */

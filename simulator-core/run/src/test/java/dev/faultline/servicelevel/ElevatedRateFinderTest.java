@@ -129,6 +129,16 @@ class ElevatedRateFinderTest {
     assertThat(run.comparedWith(usual.get()).fault(startUp, 35_000).dips()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {900, 1010, 1400})
+  void anEarlyBurstOfAShortBaselineDoesNotHideADip(long length) {
+    Supplier<RecordedRun> usual = () -> steady(10, length).every(20, 20, 220, error(5));
+    RecordedRun run = usual.get().every(30, 600, 780, error(5));
+
+    assertThat(run.comparedWith(usual.get()).fault(600, 800).dips())
+        .containsExactly(period(600, 750));
+  }
+
   @Test
   void theBoundsOfABurstAreFoundAmongRandomErrors() {
     for (long seed = 1; seed <= 30; seed++) {
