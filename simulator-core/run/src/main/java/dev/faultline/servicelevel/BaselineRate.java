@@ -18,6 +18,9 @@ final class BaselineRate {
 
   private final OperationTable table;
 
+  /** The first row after the start-up. */
+  private final int start;
+
   /** For each row, and for the end, the bad operations and all operations before it. */
   private final double[] badBefore;
 
@@ -31,6 +34,7 @@ final class BaselineRate {
 
   private BaselineRate(OperationTable table, IntPredicate isBad) {
     this.table = table;
+    this.start = table.rowAt(table.firstSuccess());
     this.badBefore = new double[table.size() + 1];
     this.allBefore = new double[table.size() + 1];
     for (int row = 0; row < table.size(); row++) {
@@ -44,6 +48,7 @@ final class BaselineRate {
 
   private BaselineRate(BaselineRate rerun, BaselineRate faultFree, FaultTimeline faults) {
     this.table = rerun.table;
+    this.start = rerun.start;
     this.badBefore = rerun.badBefore;
     this.allBefore = rerun.allBefore;
     this.overall = faultFree.overall;
@@ -76,12 +81,10 @@ final class BaselineRate {
     double bad = badBefore[table.rowAt(from)];
     int first = BinarySearch.countWhile(table.size(), row -> badBefore[row] < bad);
     int end = BinarySearch.countWhile(table.size(), row -> badBefore[row + 1] <= bad);
-    return end >= table.rowAt(to + 1)
-        && end - Math.max(first, table.rowAt(table.firstSuccess())) >= MARGIN;
+    return end >= table.rowAt(to + 1) && end - Math.max(first, start) >= MARGIN;
   }
 
   private double lowestSteadyRate(IntPredicate isBad) {
-    int start = table.rowAt(table.firstSuccess());
     int rows = table.size() - start;
     int size = Math.clamp(rows / MIN_BLOCKS, 1, MAX_BLOCK);
     int blocks = Math.ceilDiv(rows, size);
