@@ -80,6 +80,11 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
     return applies(decides(run, id), id, true);
   }
 
+  /** The coordinator gives up before any participant has prepared. */
+  private static AllInvariantsHarness aborts(AllInvariantsHarness run, Txid id) {
+    return run.sees("n1", new Attempted(C1, 1, id), new Decided(id, false, BOTH));
+  }
+
   @Override
   protected List<Case> cases() {
     return List.of(
@@ -131,6 +136,15 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
             "reported as failed, but took effect as T1.1",
             run -> commits(run, ID).sees("c1", new Answered(C1, 1, false))),
         new Case(
+            "once-per-request",
+            "reported as successful, but T1.2 was rolled back",
+            run -> aborts(aborts(run, ID), RETRY).sees("c1", new Answered(C1, 1, true))),
+        // After a crash, a coordinator presumes the abort and reports no decision.
+        new Case(
+            "once-per-request",
+            "reported as successful, but T1.1 was rolled back",
+            run -> applies(votes(run, ID).sees("c1", new Answered(C1, 1, true)), ID, false)),
+        new Case(
             "recorded-first",
             "n1 announced the commit of T1.1",
             run ->
@@ -158,6 +172,25 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
     run.sees("c1", new Answered(C1, 1, true));
 
     assertThat(run.violationsAtRest()).isEmpty();
+  }
+
+  @Test
+  void aSuccessNeedsOnlyOneAttemptThatWasNotAborted() {
+    AllInvariantsHarness readOnly = aborts(new AllInvariantsHarness(invariants()), ID);
+    readOnly.sees("n1", new Attempted(C1, 1, RETRY)).sees("n2", new Finished(ID, false, 0));
+    readOnly.sees("c1", new Answered(C1, 1, true));
+    AllInvariantsHarness duplicate = decides(new AllInvariantsHarness(invariants()), ID);
+    applies(aborts(duplicate, RETRY).sees("c1", new Answered(C1, 1, true)), ID, true);
+
+    assertThat(readOnly.violationsAtRest()).isEmpty();
+    assertThat(duplicate.violationsAtRest()).isEmpty();
+  }
+
+  @Test
+  void anAbortMayBeReportedAsAFailure() {
+    AllInvariantsHarness run = aborts(new AllInvariantsHarness(invariants()), ID);
+
+    assertThat(run.sees("c1", new Answered(C1, 1, false)).violationsAtRest()).isEmpty();
   }
 
   @ParameterizedTest
@@ -209,7 +242,8 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
         arguments("money-conserved", new Finished(ID, true, 0), "T1.1", "0"),
         arguments("money-conserved", new Finished(ID, true, -30), "T1.1", "-30"),
         arguments("money-conserved", new Finished(ID, false, 30), "T1.1", "abort"),
-        arguments("once-per-request", new Finished(ID, true, 0), "T1.1", "effect"));
+        arguments("once-per-request", new Finished(ID, true, 0), "T1.1", "effect"),
+        arguments("once-per-request", new Decided(ID, false, BOTH), "T1.1", "no effect"));
   }
 
   @ParameterizedTest
