@@ -64,6 +64,10 @@ class GateSoleViolationTest {
               "1%",
               "100%"),
           new Limit("latency", "latency.p50", "{ p50: '< ?' }", "1s", "1ms"),
+          // Most operations of these periods time out, so only a minimum can be known to hold.
+          new Limit("latency", "latency.p50.window", "{ p50: '?', window: 1s }", "> 1ms", "< 1ms"),
+          new Limit(
+              "latency", "latency.p50.faults", "{ p50: '?', during: faults }", "> 1ms", "< 1ms"),
           new Limit("outcomes", "outcomes.succeeded", "{ succeeded: '>= ?' }", "10%", "100%"),
           below("messagesPerOperation", "500", "2"),
           below("timeToRecover", "5s", "50ms"),
@@ -77,6 +81,14 @@ class GateSoleViolationTest {
           replicatedLog("raft", "RequestVote"),
           replicatedLog("multi-paxos", "Prepare"),
           new Case(
+              "paxos",
+              """
+              system: { protocol: paxos, nodes: 3 }
+              workload: { rate: 50/s, open: unlimited, timeout: 100ms, keys: { count: 5000 } }
+              faults: [{ at: 700ms, for: 500ms, crash: { target: [n2, n3] } }]
+              """,
+              List.of(count("facts", "Promised"), count("messages", "Prepare"))),
+          new Case(
               "two-phase-commit",
               """
               system: { protocol: two-phase-commit, nodes: 3 }
@@ -88,23 +100,15 @@ class GateSoleViolationTest {
                   count("messages", "Prepare"),
                   gauge("inDoubt"),
                   new Limit(
+                      "gauge", "level.inDoubt.lasts", "{ inDoubt: { lasts: '< ?' } }", "9s", "1ms"),
+                  new Limit(
                       "figure",
                       "figure.longestInDoubt",
                       "{ longestInDoubt: '< ?' }",
                       "9s",
                       "1ms"))),
-          new Case(
-              "saga",
-              """
-              system: { protocol: saga, nodes: 5 }
-              workload: { service: orders, rate: 50/s, open: unlimited, timeout: 100ms }
-              faults: [{ at: 700ms, for: 500ms, crash: { target: stock } }]
-              """,
-              List.of(
-                  count("facts", "CarriedOut"),
-                  count("messages", "Do"),
-                  gauge("completing"),
-                  new Limit("figure", "figure.halfDone", "{ halfDone: '?' }", ">= 0", ">= 99"))),
+          saga("saga", "Do", "completing"),
+          saga("saga-by-events", "Publish", "halfDone"),
           new Case(
               "balancer",
               """
@@ -137,10 +141,28 @@ class GateSoleViolationTest {
             """,
         List.of(
             DETECTION,
+            new Limit("availability", "availability.put", "{ atLeast: ?, of: put }", "10%", "100%"),
             count("facts", "BecameLeader"),
             count("messages", electionMessage),
             new Limit("writesLost", "writesLost", "'?'", "<= 0", "> 0"),
             new Limit("staleness", "staleness.share", "{ share: '?' }", "<= 0%", "> 0%")));
+  }
+
+  private static Case saga(String protocol, String message, String gauge) {
+    return new Case(
+        protocol,
+        "system: { protocol: "
+            + protocol
+            + ", nodes: 5 }\n"
+            + """
+            workload: { service: orders, rate: 50/s, open: unlimited, timeout: 100ms }
+            faults: [{ at: 700ms, for: 500ms, crash: { target: stock } }]
+            """,
+        List.of(
+            count("facts", "CarriedOut"),
+            count("messages", message),
+            gauge(gauge),
+            new Limit("figure", "figure.halfDone", "{ halfDone: '?' }", ">= 0", ">= 99")));
   }
 
   private static Limit below(String key, String met, String missed) {

@@ -14,19 +14,23 @@ import dev.faultline.protocols.paxos.PaxosFact.Proposed;
 import dev.faultline.protocols.paxos.PaxosFact.Started;
 import dev.faultline.protocols.paxos.Proposal;
 import dev.faultline.protocols.paxos.system.PaxosProtocol;
+import dev.faultline.protocols.quorum.Members;
+import dev.faultline.protocols.quorum.Phase;
+import dev.faultline.protocols.quorum.QuorumSystem;
 import dev.faultline.testkit.AllInvariantsHarness;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The invariants of three servers with majority quorums. Paxos Made Simple derives agreement from
- * P2b, and P2b from P2c and intersecting quorums, so these three cannot fail alone.
+ * P2b, and P2b from P2c and intersecting quorums, so these three fail alone only if a premise does.
  */
 class PaxosSoleViolationTest extends NearMissContract {
   private static final List<NodeId> SERVERS = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();
@@ -161,6 +165,24 @@ class PaxosSoleViolationTest extends NearMissContract {
                     2,
                     bad ? "b" : "a"),
             "highest-accepted"),
+        // An acceptor reports the right ballot, but another value.
+        pair(
+            "chosen-stays",
+            "but b in ballot 2.n1 was proposed",
+            (run, bad) -> {
+              String value = bad ? "b" : "a";
+              choosesA(run).sees("n2", promise(2, 1, value)).sees("n3", promise(2));
+              issues(run, 2, value);
+            }),
+        // Acceptors accept a proposal that no proposer has issued.
+        pair(
+            "agreement",
+            "is a, but n3 learned that it is b",
+            (run, bad) -> {
+              String value = bad ? "b" : "a";
+              ProposalAccepted accepted = new ProposalAccepted("k", proposal(2, value));
+              choosesA(run).sees("n2", told(1, "a"), accepted).sees("n3", accepted, told(2, value));
+            }),
         pair(
             "agreement",
             "is a, but n3 learned that it is b",
@@ -174,6 +196,36 @@ class PaxosSoleViolationTest extends NearMissContract {
                 issues(prepares(run), 1, "a", "n3", bad ? "n3" : "n2")
                     .sees("n3", new Learned("k", proposal(1, "a"), true)),
             "chosen-by-quorum"));
+  }
+
+  /** A faulty quorum system, in which a single member is a quorum. */
+  private record AnyMember(Members members) implements QuorumSystem {
+    @Override
+    public boolean isQuorum(Phase phase, long voters) {
+      return voters != 0;
+    }
+
+    @Override
+    public int leastSize(Phase phase) {
+      return 1;
+    }
+
+    @Override
+    public int survives() {
+      return members.size() - 1;
+    }
+  }
+
+  @Test
+  void onlyQuorumsIntersectDoesNotTrustTheQuorumSystem() {
+    assertSoleViolation(
+        PaxosInvariants.of(protocol(), new AnyMember(new Members(SERVERS))),
+        new Case(
+            "quorums-intersect",
+            "n1 and n3 used disjoint quorums for k",
+            run ->
+                issues(prepares(run), 1, "a", "n3")
+                    .sees("n3", new Learned("k", proposal(1, "a"), true))));
   }
 
   List<Arguments> claims() {
