@@ -213,11 +213,11 @@ public final class Glossary {
 
   /**
    * Returns the values to try for one setting in order to discover more invariants: enum constants,
-   * the opposite boolean, or the variants of a section.
+   * the opposite boolean, 1 for a count that is 0, or the variants of a section.
    */
   private static List<?> alternatives(
       RecordShape shape, Record config, int setting, List<NodeId> servers) {
-    Object value = shape.read(config, setting);
+    Object value = shape.readAsDeclared(config, setting);
     if (value instanceof Optional<?>
         && shape.sectionDefaults(setting).orElse(null) instanceof Varied section) {
       return ConfigContracts.variants(section, servers).stream().map(Optional::of).toList();
@@ -225,6 +225,7 @@ public final class Glossary {
     return switch (value) {
       case Enum<?> mode -> List.of((Object[]) mode.getDeclaringClass().getEnumConstants());
       case Boolean on -> List.of(!on);
+      case Integer count when count == 0 -> List.of(1);
       case Varied varied -> ConfigContracts.variants(varied, servers);
       case null, default -> List.of();
     };

@@ -362,5 +362,7 @@ class CampaignDrawsTest {
   void rulesOfOtherSettingsAreListed() {
     assertThat(Glossary.rules(PROTOCOLS.guarded("balancer")))
         .contains("balancer/health-respected", "balancer/ejections-capped");
+    assertThat(Glossary.rules(PROTOCOLS.guarded("raft")))
+        .contains("raft/snapshots-agree", "raft/members-from-log");
   }
 }
