@@ -2,6 +2,7 @@ package dev.faultline.comparison;
 
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.execution.FirstRun;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.simulation.RunResult;
@@ -12,14 +13,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds a fault that hits another role in a what-if replay. A recording names nodes, so the crash
- * of a leader becomes that of a follower if the changed setting lets another node lead.
+ * Finds a fault that hits another role in a variant of a recorded run. A recording names nodes, so
+ * the crash of a leader becomes that of a follower if the changed setting lets another node lead.
  */
 public final class LeaderDifferenceFinder {
   private LeaderDifferenceFinder() {}
 
-  /** Returns a warning about the first such fault. */
-  public static Optional<Diagnostic> between(RunResult recorded, RunResult modified) {
+  /** Returns the modified run, with a warning about the first such fault. */
+  public static FirstRun diagnose(RunResult recorded, FirstRun modified) {
+    return between(recorded, modified.run().result()).map(modified::with).orElse(modified);
+  }
+
+  private static Optional<Diagnostic> between(RunResult recorded, RunResult modified) {
     for (FaultSpan fault : modified.faults()) {
       Optional<NodeId> before = leaderAt(fault.from(), recorded.leaders());
       Optional<NodeId> now = leaderAt(fault.from(), modified.leaders());
@@ -36,7 +41,8 @@ public final class LeaderDifferenceFinder {
                         + " led instead of "
                         + before.get().name()
                         + ", so the fault may have another effect")
-                .withRemedy("compare --with resolves roles such as leader in each run"));
+                .withRemedy(
+                    "use compare --with on the original scenario, which resolves roles such as leader in each run"));
       }
     }
     return Optional.empty();

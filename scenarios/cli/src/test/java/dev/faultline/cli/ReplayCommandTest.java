@@ -322,6 +322,14 @@ class ReplayCommandTest {
 
     assertThat(larger.out()).contains("faults/other-leader", "began at 12 s");
     assertThat(sameLeaders.out()).contains("modified").doesNotContain("faults/other-leader");
+    assertThat(shell.run("compare", run, "--with", "system.nodes=7", "--no-files").out())
+        .contains("faults/other-leader", "began at 12 s");
+    assertThat(
+            shell
+                .run("compare", scenario.toString(), "--with", "system.nodes=7", "--no-files")
+                .out())
+        .contains("nodes=7")
+        .doesNotContain("faults/other-leader");
   }
 
   /** The crash treats the old and the new leader alike, but the cut links need not. */

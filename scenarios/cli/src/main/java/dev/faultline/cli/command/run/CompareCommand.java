@@ -25,6 +25,7 @@ import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.comparison.ComparedScenarios.Loaded;
 import dev.faultline.comparison.ComparisonAsSweep;
+import dev.faultline.comparison.LeaderDifferenceFinder;
 import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.RankedFigure;
 import dev.faultline.comparison.SharedComparisonConditions;
@@ -275,25 +276,28 @@ public final class CompareCommand implements Callable<Integer> {
     List<Side> sides = new ArrayList<>();
     for (Map.Entry<String, Loaded> entry : compared.entrySet()) {
       String name = entry.getKey();
-      Optional<CompletedRun> run = run(name, entry.getValue(), protocols);
-      if (run.isEmpty()) {
+      Optional<FirstRun> finished = run(name, entry.getValue(), protocols);
+      if (finished.isEmpty()) {
         if (sides.isEmpty()) {
           break;
         }
         notes.add(name + ": not run; interrupted");
         continue;
       }
-      CompletedRun first = sides.isEmpty() ? run.get() : sides.getFirst().run();
-      sides.add(
-          new Side(name, run.get(), Measures.of(run.get(), protocols))
-              .comparedWith(first, protocols));
+      CompletedRun first = sides.isEmpty() ? finished.get().run() : sides.getFirst().run();
+      firstRuns.add(
+          first.scenario().recorded().isPresent()
+              ? LeaderDifferenceFinder.diagnose(first.result(), finished.get())
+              : finished.get());
+      CompletedRun run = firstRuns.getLast().run();
+      sides.add(new Side(name, run, Measures.of(run, protocols)).comparedWith(first, protocols));
       ownSections(sides.getFirst(), sides.getLast()).ifPresent(notes::add);
     }
     return sides;
   }
 
   /** Runs one scenario; returns empty if the user interrupted it. */
-  private Optional<CompletedRun> run(String name, Loaded loaded, Protocols protocols) {
+  private Optional<FirstRun> run(String name, Loaded loaded, Protocols protocols) {
     Scenario scenario = loaded.scenario();
     Diagnostics known =
         ScenarioDiagnostics.of(scenario, protocols, loaded.diagnostics())
@@ -304,10 +308,7 @@ public final class CompareCommand implements Callable<Integer> {
         new CancellableTasks(
             environment::isCancelled, 1, hangTimeout.duration(), CancellableTasks.SHORT_GRACE);
     try (DelayedProgressBar bar = environment.startTask("running " + name)) {
-      Optional<FirstRun> first =
-          tasks.one(listener -> runner.run(execution.withListener(listener), bar));
-      first.ifPresent(firstRuns::add);
-      return first.map(FirstRun::run);
+      return tasks.one(listener -> runner.run(execution.withListener(listener), bar));
     }
   }
 

@@ -83,10 +83,7 @@ record WhatIfReplay(
     FirstRun replayed =
         new ForegroundRunner(environment)
             .run("replaying with the change", execution, hangTimeout, whatIf.runner());
-    FirstRun withChange =
-        LeaderDifferenceFinder.between(recorded.result(), replayed.run().result())
-            .map(replayed::with)
-            .orElse(replayed);
+    FirstRun withChange = LeaderDifferenceFinder.diagnose(recorded.result(), replayed);
     CompletedRun modified = withChange.run();
     Optional<FirstDifference> firstDifference = firstDifference(recorded, changed);
     List<Side> sides =
