@@ -7,6 +7,8 @@ import dev.faultline.cli.support.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,6 +128,20 @@ class ConciseSweepTest {
         .startsWith("DONE  All checks hold with rate up to 100/s (one seed)")
         .containsPattern("\n  limit +< 200 ms\n")
         .containsPattern("\n  600/s .* ✗ p99");
+  }
+
+  /** About 300 operations arrive, and each of them misses the limit on latency. */
+  @Test
+  void aCheckThatFewerSeedsMissHasItsOwnCount() {
+    String options = "--no-files --seeds 8 --vary network.latency=60ms,70ms --set";
+    String count = "{ facts: { Executed: '>= 300' } }";
+    Matcher alone =
+        Pattern.compile("✗ ([1-7]/8) seeds: facts.Executed\n")
+            .matcher(sweep(options, "checks=[" + count + "]").out());
+
+    assertThat(alone.find()).isTrue();
+    assertThat(sweep(options, "checks=[{ latency: { p99: '< 200ms' } }, " + count + "]").out())
+        .containsPattern("✗ 8/8 seeds: (p99, )?facts.Executed \\(" + alone.group(1) + "\\)\n");
   }
 
   @Test

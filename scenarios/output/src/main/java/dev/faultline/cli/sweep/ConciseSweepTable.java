@@ -286,7 +286,14 @@ final class ConciseSweepTable {
     return "✗"
         + seeds
         + (names.isEmpty() ? "" : seeds.isEmpty() ? " " : ": ")
-        + AbbreviatedLists.inLine(names, 2, check -> check.replaceFirst("^latency\\.", ""));
+        + AbbreviatedLists.inLine(names, 2, check -> label(check, failing, point));
+  }
+
+  /** A check that only some of the failing seeds missed has its own count. */
+  private static String label(String check, List<RunSummary> failing, PointResult point) {
+    long missed = failing.stream().filter(run -> run.failed().contains(check)).count();
+    return check.replaceFirst("^latency\\.", "")
+        + (missed == failing.size() ? "" : " (" + missed + "/" + point.runs().size() + ")");
   }
 
   private Column latency(int percent) {
