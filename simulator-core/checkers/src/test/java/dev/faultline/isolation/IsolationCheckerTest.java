@@ -56,6 +56,7 @@ class IsolationCheckerTest {
         "x=1; x?1,1 | Duplicate elements | read-uncommitted",
         "x=1; x?7,1 | Garbage read | read-uncommitted",
         "x?1 x=1 | Future read | read-uncommitted",
+        "x=2; x?1,2 x=1 | Future read | read-uncommitted",
         "x=1 x? | Missed own write (internal) | read-uncommitted"
       })
   void namesEachAnomalyAndTheWeakestLevelsThatItRulesOut(

@@ -65,6 +65,14 @@ class BalancerInvariantsTest {
   }
 
   @Test
+  void anExemptCopyDoesNotHideTheExecutionBeforeIt() {
+    new InvariantHarness(new AtMostOnceInvariant(new RecentExecutionIndex()))
+        .sees("s1", FIRST, executed(1, 1, 0))
+        .sees("s2", executed(1, 0, 7))
+        .finds("c1#1 was executed by s1 and again by s2", FIRST, executed(1, 0, 7));
+  }
+
+  @Test
   void eachLifeOfEachBalancerHasCyclesOfItsOwn() {
     Route route =
         new Route(

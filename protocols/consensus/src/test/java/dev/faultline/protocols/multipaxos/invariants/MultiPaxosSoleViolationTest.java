@@ -201,6 +201,15 @@ class MultiPaxosSoleViolationTest extends NearMissContract {
               chooses(run, PAIR, NO_OP).sees("n3", new Promised(0, THIRD));
               proposes(elects(run, THIRD, 3, bad ? "n3" : "n2"), 3, THIRD, A);
             }),
+        // A leader that keeps its ballot needs the promises of a quorum of the new voters.
+        pair(
+            "highest-accepted",
+            "which only [n2, n1] promised",
+            (run, bad) -> {
+              chooses(run, Configuration.initial(List.of(N1, N3)), NO_OP)
+                  .sees(bad ? "n2" : "n3", new Promised(0, FIRST));
+              proposes(run, 3, FIRST, A);
+            }),
         pair(
             "accepted-kept",
             "n2 had accepted a value for slot 2, but recovered only the slots up to 1",

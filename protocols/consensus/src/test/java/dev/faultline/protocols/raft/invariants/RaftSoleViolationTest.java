@@ -445,6 +445,13 @@ class RaftSoleViolationTest extends NearMissContract {
             "stored-by-majority",
             "n2 was counted as a replica of entry 2, but its last index after a restart is 1",
             (run, bad) -> commits(run, NO_OP, WRITE).sees("n2", recovered(1, bad ? 1 : 2, 1))),
+        // The entries must survive every restart, not only the first.
+        pair(
+            "stored-by-majority",
+            "n2 was counted as a replica of entry 2, but its last index after a restart is 1",
+            (run, bad) ->
+                commits(run, NO_OP, WRITE)
+                    .sees("n2", recovered(1, 2, 1), recovered(1, bad ? 1 : 2, 1))),
         // A leader need not sync an entry that a majority of followers has.
         pair(
             "stored-by-majority",

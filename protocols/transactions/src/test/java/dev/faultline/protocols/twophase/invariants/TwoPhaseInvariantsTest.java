@@ -135,6 +135,12 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
             "once-per-request",
             "reported as failed, but took effect as T1.1",
             run -> commits(run, ID).sees("c1", new Answered(C1, 1, false))),
+        // Every answer must match the outcome, not only the first.
+        new Case(
+            "once-per-request",
+            "reported as failed, but took effect as T1.1",
+            run ->
+                commits(run, ID).sees("c1", new Answered(C1, 1, true), new Answered(C1, 1, false))),
         new Case(
             "once-per-request",
             "reported as successful, but T1.2 was rolled back",
