@@ -23,7 +23,10 @@ public enum TransactionsCorrection implements Correction {
       Semantics.V8, "A saga's orchestrator does not resend a pivot that has timed out."),
   REUSED_IDS_ARE_A_VIOLATION(
       Semantics.V8,
-      "A coordinator or orchestrator that reuses ids after a `wipe` violates `unique-ids`.");
+      "A coordinator or orchestrator that reuses ids after a `wipe` violates `unique-ids`."),
+  ACKNOWLEDGED_ABORT_IS_A_VIOLATION(
+      Semantics.V8,
+      "In two-phase and three-phase commit, a success whose attempts were all aborted violates `no-acknowledged-abort`.");
 
   private final Semantics since;
   private final String description;

@@ -7,7 +7,6 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
 import dev.faultline.protocols.transactions.invariants.RequestIdempotencyInvariant.Progress;
 import dev.faultline.protocols.transactions.invariants.RequestIdempotencyInvariant.Stage;
-import dev.faultline.trace.Fact;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,22 +48,17 @@ public class AtomicCommitInvariants {
         new NoLeakedLocksInvariant(protocol),
         new MoneyConservationInvariant(protocol),
         oncePerRequest(protocol),
+        new NoAcknowledgedAbortInvariant(protocol),
         new UniqueIdsInvariant(protocol));
   }
 
   private static Invariant oncePerRequest(String protocol) {
     return new RequestIdempotencyInvariant(
-        protocol, List.of(Decided.class, Finished.class), AtomicCommitInvariants::progress);
-  }
-
-  /** A commit takes effect when a participant applies it, but an abort may reach none. */
-  private static Optional<Progress> progress(Fact fact) {
-    return switch (fact) {
-      case Finished finished ->
-          Optional.of(new Progress(finished.id(), finished.commit() ? Stage.DONE : Stage.UNDONE));
-      case Decided decided when !decided.commit() ->
-          Optional.of(new Progress(decided.id(), Stage.UNDONE));
-      default -> Optional.empty();
-    };
+        protocol,
+        List.of(Finished.class),
+        fact ->
+            fact instanceof Finished finished && finished.commit()
+                ? Optional.of(new Progress(finished.id(), Stage.DONE))
+                : Optional.empty());
   }
 }

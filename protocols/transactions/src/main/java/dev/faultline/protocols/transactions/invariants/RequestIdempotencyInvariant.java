@@ -12,7 +12,6 @@ import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client's request takes effect at most once, however often it is retried, and the response
  * matches the outcome. Attempts without effect may be repeated.
- *
- * <p>A success needs no commit, which a read-only transaction may lack, but an attempt that was not
- * aborted.
  */
 public final class RequestIdempotencyInvariant extends RootCauseInvariant {
   private final Function<Fact, Optional<Progress>> progress;
@@ -57,27 +53,19 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
     }
   }
 
-  private record End(Txid id, boolean done, Sighting sighting) {}
-
   private static final class Request {
     private final Key key;
-    private final List<Txid> notAborted = new ArrayList<>(1);
-    private @Nullable End lastAbort;
 
     /** The attempt that takes effect; {@code begun} and {@code ended} are its facts. */
     private @Nullable Txid id;
 
     private @Nullable Sighting begun;
-    private @Nullable End ended;
+    private @Nullable Sighting ended;
+    private boolean done;
     private @Nullable Sighting answer;
 
     Request(Key key) {
       this.key = key;
-    }
-
-    /** Returns null while an attempt may still take effect. */
-    @Nullable End outcome() {
-      return id == null && notAborted.isEmpty() ? lastAbort : ended;
     }
   }
 
@@ -106,11 +94,7 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
     switch (fact) {
-      case Attempted attempt -> {
-        Request request = request(attempt);
-        request.notAborted.add(attempt.id());
-        attempts.put(attempt.id(), request);
-      }
+      case Attempted attempt -> attempts.put(attempt.id(), request(attempt));
       case Answered answer -> {
         Request request = request(answer);
         request.answer = verdicts.sighting();
@@ -126,14 +110,7 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
 
   private void advance(Progress now, Verdicts verdicts) {
     Request request = attempts.get(now.id());
-    if (request == null) {
-      return;
-    }
-    if (now.stage() == Stage.UNDONE && !now.id().equals(request.id)) {
-      if (request.id == null && request.notAborted.remove(now.id())) {
-        request.lastAbort = new End(now.id(), /* done= */ false, verdicts.sighting());
-        compare(request, verdicts);
-      }
+    if (request == null || (now.stage() == Stage.UNDONE && !now.id().equals(request.id))) {
       return;
     }
     if (request.id == null || request.begun == null) {
@@ -148,27 +125,28 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
       return;
     }
     if (now.stage() != Stage.BEGUN && request.ended == null) {
-      request.ended = new End(now.id(), now.stage() == Stage.DONE, verdicts.sighting());
+      request.ended = verdicts.sighting();
+      request.done = now.stage() == Stage.DONE;
       compare(request, verdicts);
     }
   }
 
   private static void compare(Request request, Verdicts verdicts) {
-    End outcome = request.outcome();
     if (request.answer != null
-        && outcome != null
-        && ((Answered) request.answer.fact()).tookEffect() != outcome.done()) {
+        && request.ended != null
+        && request.id != null
+        && ((Answered) request.answer.fact()).tookEffect() != request.done) {
       verdicts.violated(
-          inOrder(request.answer, outcome.sighting()),
-          outcome.done()
+          inOrder(request.answer, request.ended),
+          request.done
               ? ViolationMessage.withSignature(
                   "%s was answered as failed, but took effect as %s",
-                  "%s was reported as failed, but took effect as %s", request.key, outcome.id())
+                  "%s was reported as failed, but took effect as %s", request.key, request.id)
               : ViolationMessage.withSignature(
                   "%s was answered as done, but %s was undone",
                   "%s was reported as successful, but %s was rolled back",
                   request.key,
-                  outcome.id()));
+                  request.id));
     }
   }
 }

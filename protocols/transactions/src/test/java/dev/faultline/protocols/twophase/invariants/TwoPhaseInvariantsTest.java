@@ -95,7 +95,7 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
         new Case(
             "one-outcome",
             "T1.1 was committed on n1, but aborted on n2",
-            run -> applies(decides(run, ID), ID, false)),
+            run -> applies(decides(run, ID).sees("c1", new Answered(C1, 1, true)), ID, false)),
         new Case(
             "one-outcome",
             "T1.1 was aborted on n1, but committed on n2",
@@ -142,13 +142,13 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
             run ->
                 commits(run, ID).sees("c1", new Answered(C1, 1, true), new Answered(C1, 1, false))),
         new Case(
-            "once-per-request",
-            "reported as successful, but T1.2 was rolled back",
+            "no-acknowledged-abort",
+            "request 1 of c1 was reported as successful, but T1.2 was aborted",
             run -> aborts(aborts(run, ID), RETRY).sees("c1", new Answered(C1, 1, true))),
         // After a crash, a coordinator presumes the abort and reports no decision.
         new Case(
-            "once-per-request",
-            "reported as successful, but T1.1 was rolled back",
+            "no-acknowledged-abort",
+            "reported as successful, but T1.1 was aborted",
             run -> applies(votes(run, ID).sees("c1", new Answered(C1, 1, true)), ID, false)),
         new Case(
             "recorded-first",
@@ -232,7 +232,8 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
     assertThat(those(Invariant::judgesRest))
         .containsOnly("nobody-in-doubt", "nothing-locked", "money-conserved");
     assertThat(those(Invariant::seesCause))
-        .containsOnly("once-per-request", "recorded-first", "durable-first");
+        .containsOnly(
+            "once-per-request", "no-acknowledged-abort", "recorded-first", "durable-first");
   }
 
   List<Arguments> claims() {
@@ -249,7 +250,7 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
         arguments("money-conserved", new Finished(ID, true, -30), "T1.1", "-30"),
         arguments("money-conserved", new Finished(ID, false, 30), "T1.1", "abort"),
         arguments("once-per-request", new Finished(ID, true, 0), "T1.1", "effect"),
-        arguments("once-per-request", new Decided(ID, false, BOTH), "T1.1", "no effect"));
+        arguments("no-acknowledged-abort", new Decided(ID, false, BOTH), "T1.1", "abort"));
   }
 
   @ParameterizedTest
