@@ -25,6 +25,9 @@ public final class LeaderDifferenceFinder {
   }
 
   private static Optional<Diagnostic> between(RunResult recorded, RunResult modified) {
+    if (modified.leaders().isEmpty()) {
+      return Optional.empty();
+    }
     for (FaultSpan fault : modified.faults()) {
       Optional<NodeId> before = leaderAt(fault.from(), recorded.leaders());
       Optional<NodeId> now = leaderAt(fault.from(), modified.leaders());

@@ -332,6 +332,28 @@ class ReplayCommandTest {
         .doesNotContain("faults/other-leader");
   }
 
+  @Test
+  void aVariantWithoutALeaderHasNoOtherLeader() throws IOException {
+    Path scenario =
+        Files.writeString(
+            folder.resolve("commit.yaml"),
+            """
+            duration: 3s
+            system: { protocol: two-phase-commit, nodes: 3 }
+            workload: { rate: 5/s }
+            faults: [{ at: 1s, for: 1s, crash: { target: leader } }]
+            """);
+    shell.run("run", scenario.toString(), "--out", folder.toString());
+    String run = folder.resolve("commit/seed-1").toString();
+
+    Answer answer =
+        shell.run("compare", run, "--with", "system.protocol=three-phase-commit", "--no-files");
+
+    assertThat(answer.out())
+        .contains("protocol=three-phase-commit")
+        .doesNotContain("faults/other-leader");
+  }
+
   /** The crash treats the old and the new leader alike, but the cut links need not. */
   @ParameterizedTest
   @CsvSource({
