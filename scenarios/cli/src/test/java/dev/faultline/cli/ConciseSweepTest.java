@@ -136,12 +136,13 @@ class ConciseSweepTest {
     String options = "--no-files --seeds 8 --vary network.latency=60ms,70ms --set";
     String count = "{ facts: { Executed: '>= 300' } }";
     Matcher alone =
-        Pattern.compile("✗ ([1-7]/8) seeds: facts.Executed\n")
+        Pattern.compile("✗ ([1-7])/8 seeds: facts.Executed\n")
             .matcher(sweep(options, "checks=[" + count + "]").out());
 
     assertThat(alone.find()).isTrue();
     assertThat(sweep(options, "checks=[{ latency: { p99: '< 200ms' } }, " + count + "]").out())
-        .containsPattern("✗ 8/8 seeds: (p99, )?facts.Executed \\(" + alone.group(1) + "\\)\n");
+        .containsPattern(
+            "✗ 8/8 seeds: (p99, )?facts.Executed \\(" + alone.group(1) + " seeds?\\)\n");
   }
 
   @Test

@@ -286,14 +286,14 @@ final class ConciseSweepTable {
     return "✗"
         + seeds
         + (names.isEmpty() ? "" : seeds.isEmpty() ? " " : ": ")
-        + AbbreviatedLists.inLine(names, 2, check -> label(check, failing, point));
+        + AbbreviatedLists.inLine(names, 2, check -> label(check, failing));
   }
 
   /** A check that only some of the failing seeds missed has its own count. */
-  private static String label(String check, List<RunSummary> failing, PointResult point) {
+  private static String label(String check, List<RunSummary> failing) {
     long missed = failing.stream().filter(run -> run.failed().contains(check)).count();
     return check.replaceFirst("^latency\\.", "")
-        + (missed == failing.size() ? "" : " (" + missed + "/" + point.runs().size() + ")");
+        + (missed == failing.size() ? "" : " (" + NumberFormats.count(missed, "seed") + ")");
   }
 
   private Column latency(int percent) {
