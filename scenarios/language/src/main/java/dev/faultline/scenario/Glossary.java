@@ -217,7 +217,7 @@ public final class Glossary {
    */
   private static List<?> alternatives(
       RecordShape shape, Record config, int setting, List<NodeId> servers) {
-    Object value = shape.readAsDeclared(config, setting);
+    Object value = shape.read(config, setting);
     if (value instanceof Optional<?>
         && shape.sectionDefaults(setting).orElse(null) instanceof Varied section) {
       return ConfigContracts.variants(section, servers).stream().map(Optional::of).toList();
@@ -225,7 +225,7 @@ public final class Glossary {
     return switch (value) {
       case Enum<?> mode -> List.of((Object[]) mode.getDeclaringClass().getEnumConstants());
       case Boolean on -> List.of(!on);
-      case Integer count when count == 0 -> List.of(1);
+      case Long count when count == 0 -> List.of(1L);
       case Varied varied -> ConfigContracts.variants(varied, servers);
       case null, default -> List.of();
     };
