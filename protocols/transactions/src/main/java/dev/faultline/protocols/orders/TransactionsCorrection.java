@@ -26,7 +26,7 @@ public enum TransactionsCorrection implements Correction {
       "A coordinator or orchestrator that reuses ids after a `wipe` violates `unique-ids`."),
   ACKNOWLEDGED_ABORT_IS_A_VIOLATION(
       Semantics.V8,
-      "In two-phase and three-phase commit, a success whose attempts were all aborted violates `no-acknowledged-abort`.");
+      "In two-phase and three-phase commit, a success after a decision to abort each of its attempts violates `no-acknowledged-abort`.");
 
   private final Semantics since;
   private final String description;

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * A client is not told of a success if every attempt of its request was aborted.
  *
  * <p>A read-only transaction can succeed without a decision. So an attempt without one excuses any
- * success, even if it timed out in its read phase or was lost in a crash. An attempt with
- * conflicting outcomes is left to {@link DecisionAgreementInvariant}.
+ * success, even if it timed out in its read phase or was lost in a crash. Once an attempt has
+ * committed anywhere, conflicts are left to {@link DecisionAgreementInvariant}.
  */
 final class NoAcknowledgedAbortInvariant extends RootCauseInvariant {
   // Never iterated.

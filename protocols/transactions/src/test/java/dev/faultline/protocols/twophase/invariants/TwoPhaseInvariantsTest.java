@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.faultline.check.Invariant;
+import dev.faultline.check.Violation;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
@@ -145,6 +146,10 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
             "no-acknowledged-abort",
             "request 1 of c1 was reported as successful, but T1.2 was aborted",
             run -> aborts(aborts(run, ID), RETRY).sees("c1", new Answered(C1, 1, true))),
+        new Case(
+            "no-acknowledged-abort",
+            "but T1.2 was aborted",
+            run -> aborts(aborts(run, RETRY), ID).sees("c1", new Answered(C1, 1, true))),
         // After a crash, a coordinator presumes the abort and reports no decision.
         new Case(
             "no-acknowledged-abort",
@@ -190,6 +195,19 @@ class TwoPhaseInvariantsTest extends SoleViolationContract {
 
     assertThat(readOnly.violationsAtRest()).isEmpty();
     assertThat(duplicate.violationsAtRest()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, 2", "8, 1"})
+  void theCommitOfAnotherRequestDoesNotExcuseAnAcknowledgedAbort(long incarnation, long number) {
+    Session session = new Session(C1.client(), incarnation);
+    AllInvariantsHarness run = commits(new AllInvariantsHarness(invariants()), ID);
+    run.sees("n1", new Attempted(session, number, RETRY))
+        .sees("c1", new Answered(session, number, true));
+
+    assertThat(applies(run, RETRY, false).violationsAtRest())
+        .map(Violation::check)
+        .containsExactly("two-phase-commit/no-acknowledged-abort");
   }
 
   @Test
