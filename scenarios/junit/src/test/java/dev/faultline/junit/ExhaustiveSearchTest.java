@@ -104,7 +104,12 @@ class ExhaustiveSearchTest {
   @Test
   void itCanStartAfterAnEventOfTheRun() {
     assertThatThrownBy(ExhaustiveSearch.of(TOLD_EARLY).afterEvent(8)::check)
-        .hasMessageContainingAll("VIOLATION", "of 14 steps");
+        .hasMessageContainingAll("VIOLATION", "(two-phase-commit/recorded-first)");
+
+    // Not the number of steps, which differs between counterexamples of the same depth.
+    ExhaustiveSearch search = ExhaustiveSearch.of(TOLD_EARLY).with("expect=violation");
+    long fromStart = search.check().states();
+    assertThat(search.afterEvent(8).check().states()).isLessThan(fromStart);
   }
 
   @Test
