@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -330,6 +331,46 @@ class ReplayCommandTest {
                 .out())
         .contains("nodes=7")
         .doesNotContain("faults/other-leader");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "raft, '{ at: 1s, for: 1s, crash: { target: leader } }', true",
+    "raft, '', false",
+    "balancer, '{ at: 1s, for: 1s, crash: { target: s1 } }', false"
+  })
+  void aRecordingUnderOtherSeedsWarnsIfItsFaultsCanMissTheLeader(
+      String protocol, String fault, boolean warns) throws IOException {
+    String scenario =
+        Files.writeString(
+                folder.resolve("crash.yaml"),
+                """
+                duration: 3s
+                system: { protocol: %s, nodes: 3 }
+                workload: { rate: 5/s }
+                faults: [%s]
+                """
+                    .formatted(protocol, fault))
+            .toString();
+    shell.run("run", scenario, "--out", folder.toString());
+    String run = folder.resolve("crash/seed-1").toString();
+    String variant = "disk.sync=1ms";
+
+    assertThat(warnsOfOtherLeader("sweep", run, "--seeds", "2")).isEqualTo(warns);
+    assertThat(warnsOfOtherLeader("compare", run, "--with", variant, "--seed", "2"))
+        .isEqualTo(warns);
+    assertThat(warnsOfOtherLeader("compare", run, "--with", variant, "--set", "system.nodes=5"))
+        .isEqualTo(warns);
+    assertThat(warnsOfOtherLeader("compare", run, "--with", variant, "--seed", "1")).isFalse();
+    assertThat(warnsOfOtherLeader("sweep", scenario, "--seeds", "2")).isFalse();
+  }
+
+  private boolean warnsOfOtherLeader(String... command) {
+    Answer answer =
+        shell.run(
+            Stream.concat(Stream.of(command), Stream.of("--no-files")).toArray(String[]::new));
+    assertThat(answer.out()).as(answer.err()).contains("available");
+    return (answer.out() + answer.err()).contains("faults/other-leader");
   }
 
   @Test
