@@ -2,7 +2,6 @@ package dev.faultline.comparison;
 
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.ForeignSections;
 import dev.faultline.scenario.ProtocolSwitchOverrides;
 import dev.faultline.scenario.Protocols;
@@ -80,9 +79,6 @@ public final class ComparedScenarios {
     boolean distinct = loaded.stream().map(Scenario::name).distinct().count() == loaded.size();
     List<String> labels = distinct ? loaded.stream().map(Scenario::name).toList() : names;
     Scenario first = loaded.getFirst();
-    if (!settings.isEmpty() || seed.orElse(first.seed()) != first.seed()) {
-      ScenarioDiagnostics.ofChangedRecording(first, protocols).ifPresent(ofFiles.getFirst()::add);
-    }
     SequencedMap<String, Loaded> scenarios = new LinkedHashMap<>();
     put(labels.getFirst(), seeded.apply(first), ofFiles.getFirst(), scenarios);
     for (int i = 1; i < loaded.size(); i++) {

@@ -1,6 +1,5 @@
 package dev.faultline.execution;
 
-import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.Diagnostics;
@@ -20,7 +19,6 @@ import dev.faultline.scenario.budget.TimeoutPrecheck;
 import dev.faultline.simulation.PlacedReplicaSets;
 import dev.faultline.values.NodeId;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -70,23 +68,6 @@ public final class ScenarioDiagnostics {
   /** Returns warnings about overrides of the load that a stored scenario replays unchanged. */
   public static List<Diagnostic> ofOverrides(Scenario scenario, List<String> overrides) {
     return WorkloadDiagnostics.ofOverrides(scenario, overrides).toList();
-  }
-
-  /** Returns the warning for a recording that runs with other seeds or settings. */
-  public static Optional<Diagnostic> ofChangedRecording(Scenario scenario, Protocols protocols) {
-    if (scenario.recorded().isEmpty() || scenario.faults().isEmpty()) {
-      return Optional.empty();
-    }
-    PreparedRun run = scenario.prepare(protocols);
-    return run.settings().nodes().stream().anyMatch(run.deployment()::mayLead)
-        ? Optional.of(
-            CommonDiagnostics.OTHER_LEADER
-                .of(
-                    "a recording's faults name nodes, so with another seed or setting a fault that"
-                        + " hit the leader may miss it")
-                .withRemedy(
-                    "use the original scenario, which resolves roles such as leader in each run"))
-        : Optional.empty();
   }
 
   private static Stream<Diagnostic> ofFaults(

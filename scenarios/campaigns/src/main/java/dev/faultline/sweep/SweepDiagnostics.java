@@ -34,8 +34,6 @@ public final class SweepDiagnostics {
     List<Diagnostic> all = new ArrayList<>(ofInput);
     all.addAll(ofScenarios(sweep.points(), sweep, protocols));
     differentServices(sweep).ifPresent(all::add);
-    ScenarioDiagnostics.ofChangedRecording(sweep.points().getFirst().scenario(), protocols)
-        .ifPresent(all::add);
     return redacted(all, sweep, protocols).except(CommonDiagnostics.BEYOND_BUDGET::matches);
   }
 
