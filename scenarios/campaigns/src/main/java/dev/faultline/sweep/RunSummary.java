@@ -5,7 +5,6 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.StoredDiagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FaultTime;
-import dev.faultline.execution.RecordingDiagnostics;
 import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -265,10 +263,7 @@ public record RunSummary(
             .map(OutageExtent::share),
         ErrorBudget.of(result.ending()).flatMap(ErrorBudget::worst),
         FaultTime.of(result),
-        Stream.concat(
-                RunDiagnosticFinder.all(run).stream(), RecordingDiagnostics.ofChanged(run).stream())
-            .map(StoredDiagnostic::of)
-            .toList());
+        RunDiagnosticFinder.all(run).stream().map(StoredDiagnostic::of).toList());
   }
 
   /** Returns the diagnostics. The journals of earlier versions have only the notes on figures. */

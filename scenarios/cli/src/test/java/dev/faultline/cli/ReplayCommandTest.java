@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -331,67 +330,6 @@ class ReplayCommandTest {
                 .out())
         .contains("nodes=7")
         .doesNotContain("faults/other-leader");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "raft, '{ at: 1s, for: 1s, crash: { target: leader } }', true",
-    "raft, '', false",
-    "three-phase-commit, '{ at: 1s, for: 1s, crash: { target: n2 } }', false"
-  })
-  void aRecordingUnderOtherSeedsWarnsIfItsFaultsCanMissTheLeader(
-      String protocol, String fault, boolean warns) throws IOException {
-    String scenario =
-        Files.writeString(
-                folder.resolve("crash.yaml"),
-                """
-                duration: 3s
-                system: { protocol: %s, nodes: 3 }
-                workload: { rate: 5/s }
-                faults: [%s]
-                """
-                    .formatted(protocol, fault))
-            .toString();
-    shell.run("run", scenario, "--out", folder.toString());
-    String run = folder.resolve("crash/seed-1").toString();
-    String variant = "disk.sync=1ms";
-
-    assertThat(warnsOfOtherLeader("sweep", run, "--seeds", "2")).isEqualTo(warns);
-    assertThat(warnsOfOtherLeader("compare", run, "--with", variant, "--seed", "2"))
-        .isEqualTo(warns);
-    assertThat(warnsOfOtherLeader("compare", run, "--with", variant, "--set", "system.nodes=5"))
-        .isEqualTo(warns);
-    String gate = "checks=[{ availability: { atLeast: 10% } }]";
-    assertThat(warnsOfOtherLeader("compare", run, "--with", variant, "--set", gate)).isFalse();
-    assertThat(warnsOfOtherLeader("sweep", run, "--seeds", "1")).isFalse();
-    assertThat(warnsOfOtherLeader("sweep", scenario, "--seeds", "2")).isFalse();
-  }
-
-  @Test
-  void aComparisonThatOnlyOutlastsARecordedViolationDoesNotWarn() throws IOException {
-    Path scenario =
-        Files.writeString(
-            folder.resolve("flawed.yaml"),
-            """
-            duration: 20s
-            system: { protocol: raft, nodes: 5, flaw: R01, config: { entriesPerAppend: 1 } }
-            network: { latency: 1ms..40ms, loss: 5% }
-            workload: { service: kv, clients: 4, rate: 40/s }
-            faults: [{ every: 1s, from: 1s, for: 500ms, crash: { target: leader } }]
-            """);
-    assertThat(shell.run("run", scenario.toString(), "--out", folder.toString()).out())
-        .contains("raft/commit-own-term");
-    String run = folder.resolve("flawed/seed-1").toString();
-
-    assertThat(warnsOfOtherLeader("compare", run, "--with", "checks=[raft]")).isFalse();
-  }
-
-  private boolean warnsOfOtherLeader(String... command) {
-    Answer answer =
-        shell.run(
-            Stream.concat(Stream.of(command), Stream.of("--no-files")).toArray(String[]::new));
-    assertThat(answer.out()).as(answer.err()).isNotBlank();
-    return (answer.out() + answer.err()).contains("faults/other-leader");
   }
 
   @Test

@@ -34,7 +34,6 @@ import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
-import dev.faultline.execution.RecordingDiagnostics;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.page.ReportPage;
@@ -286,14 +285,10 @@ public final class CompareCommand implements Callable<Integer> {
         continue;
       }
       CompletedRun first = sides.isEmpty() ? finished.get().run() : sides.getFirst().run();
-      if (first.scenario().recorded().isEmpty()) {
-        firstRuns.add(finished.get());
-      } else if (sides.isEmpty()) {
-        firstRuns.add(
-            RecordingDiagnostics.ofChanged(first).map(finished.get()::with).orElse(finished.get()));
-      } else {
-        firstRuns.add(LeaderDifferenceFinder.diagnose(first.result(), finished.get()));
-      }
+      firstRuns.add(
+          first.scenario().recorded().isPresent()
+              ? LeaderDifferenceFinder.diagnose(first.result(), finished.get())
+              : finished.get());
       CompletedRun run = firstRuns.getLast().run();
       sides.add(new Side(name, run, Measures.of(run, protocols)).comparedWith(first, protocols));
       ownSections(sides.getFirst(), sides.getLast()).ifPresent(notes::add);
