@@ -5,6 +5,7 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.StoredDiagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FaultTime;
+import dev.faultline.execution.LeaderAtFault;
 import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
@@ -51,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param errorBudget what the worst fault used of it, if that was measured
  * @param faultTimes the worst of each time that the system's family adds
  * @param diagnostics those that the result showed; the others follow from the scenario
+ * @param leaders those at the faults of a stored scenario, whose faults name nodes
  */
 public record RunSummary(
     long seed,
@@ -79,7 +81,8 @@ public record RunSummary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Double> outageShare,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ErrorBudget.Usage> errorBudget,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultTime> faultTimes,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StoredDiagnostic> diagnostics) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StoredDiagnostic> diagnostics,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LeaderAtFault> leaders) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -129,6 +132,7 @@ public record RunSummary(
     errorBudget = Objects.requireNonNullElse(errorBudget, Optional.empty());
     faultTimes = List.copyOf(Objects.requireNonNullElse(faultTimes, List.of()));
     diagnostics = List.copyOf(Objects.requireNonNullElse(diagnostics, List.of()));
+    leaders = List.copyOf(Objects.requireNonNullElse(leaders, List.of()));
     log = sorted(log);
     staleness = sorted(staleness);
   }
@@ -182,6 +186,7 @@ public record RunSummary(
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        List.of(),
         List.of(),
         List.of());
   }
@@ -263,7 +268,8 @@ public record RunSummary(
             .map(OutageExtent::share),
         ErrorBudget.of(result.ending()).flatMap(ErrorBudget::worst),
         FaultTime.of(result),
-        RunDiagnosticFinder.all(run).stream().map(StoredDiagnostic::of).toList());
+        RunDiagnosticFinder.all(run).stream().map(StoredDiagnostic::of).toList(),
+        run.scenario().isStored() ? LeaderAtFault.of(result) : List.of());
   }
 
   /** Returns the diagnostics. The journals of earlier versions have only the notes on figures. */

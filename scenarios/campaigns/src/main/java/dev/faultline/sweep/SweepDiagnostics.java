@@ -7,6 +7,7 @@ import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.DiagnosticRelevance;
+import dev.faultline.execution.LeaderDifferenceFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
@@ -38,9 +39,21 @@ public final class SweepDiagnostics {
   }
 
   /** Returns all that the result shows. */
-  public static Diagnostics afterRuns(SweepResult result, Protocols protocols) {
+  public static Diagnostics afterRuns(
+      SweepResult result, Protocols protocols, LeaderDifferenceFinder leaders) {
     return redacted(exceededBudgets(result, protocols), result.sweep(), protocols)
+        .and(otherLeaders(result, leaders))
         .and(ofRuns(result).all());
+  }
+
+  private static List<Diagnostic> otherLeaders(SweepResult result, LeaderDifferenceFinder leaders) {
+    DiagnosticCounter counter = new DiagnosticCounter();
+    for (PointResult point : result.points().toList()) {
+      for (RunSummary run : point.runs()) {
+        counter.add(leaders.find(point.point().scenario(), run.leaders()).stream().toList());
+      }
+    }
+    return counter.merged();
   }
 
   /** Returns the diagnostics of the runs with their numbers, and those of their verdicts. */

@@ -78,7 +78,7 @@ public final class CommonDiagnostics {
       new DiagnosticType(
           "faults/other-leader",
           Kind.WEAK_EVIDENCE,
-          "In a what-if replay or a comparison, a recorded fault hits another role, because another node leads.");
+          "Under another seed or setting, a recorded fault hits another role, because another node leads.");
   public static final DiagnosticType LEADER_CHURN =
       new DiagnosticType(
           "figures/leader-churn",

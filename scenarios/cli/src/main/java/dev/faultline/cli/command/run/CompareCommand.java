@@ -25,7 +25,6 @@ import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.comparison.ComparedScenarios.Loaded;
 import dev.faultline.comparison.ComparisonAsSweep;
-import dev.faultline.comparison.LeaderDifferenceFinder;
 import dev.faultline.comparison.Measures;
 import dev.faultline.comparison.RankedFigure;
 import dev.faultline.comparison.SharedComparisonConditions;
@@ -34,6 +33,7 @@ import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
+import dev.faultline.execution.LeaderDifferenceFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.page.ReportPage;
@@ -274,6 +274,7 @@ public final class CompareCommand implements Callable<Integer> {
   private List<Side> run(
       SequencedMap<String, Loaded> compared, List<String> notes, Protocols protocols) {
     List<Side> sides = new ArrayList<>();
+    LeaderDifferenceFinder leaders = LeaderDifferenceFinder.NONE;
     for (Map.Entry<String, Loaded> entry : compared.entrySet()) {
       String name = entry.getKey();
       Optional<FirstRun> finished = run(name, entry.getValue(), protocols);
@@ -285,15 +286,22 @@ public final class CompareCommand implements Callable<Integer> {
         continue;
       }
       CompletedRun first = sides.isEmpty() ? finished.get().run() : sides.getFirst().run();
-      firstRuns.add(
-          first.scenario().recorded().isPresent()
-              ? LeaderDifferenceFinder.diagnose(first.result(), finished.get())
-              : finished.get());
+      if (sides.isEmpty() && first.scenario().isStored()) {
+        leaders = new LeaderDifferenceFinder(() -> unchanged(first, protocols));
+      }
+      firstRuns.add(leaders.diagnose(finished.get()));
       CompletedRun run = firstRuns.getLast().run();
       sides.add(new Side(name, run, Measures.of(run, protocols)).comparedWith(first, protocols));
       ownSections(sides.getFirst(), sides.getLast()).ifPresent(notes::add);
     }
     return sides;
+  }
+
+  private Optional<CompletedRun> unchanged(CompletedRun first, Protocols protocols) {
+    return seed == null && settings.isEmpty()
+        ? Optional.of(first)
+        : new UnchangedRecording(environment, protocols, hangTimeout.duration())
+            .run(scenarios.getFirst());
   }
 
   /** Runs one scenario; returns empty if the user interrupted it. */

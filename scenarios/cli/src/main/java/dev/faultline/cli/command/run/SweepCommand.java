@@ -30,6 +30,7 @@ import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
+import dev.faultline.execution.LeaderDifferenceFinder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.sweep.Point;
 import dev.faultline.sweep.Standing;
@@ -284,7 +285,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
               this::replay,
               protocols,
               beforeRuns,
-              SweepDiagnostics.afterRuns(result, protocols));
+              SweepDiagnostics.afterRuns(result, protocols, leaders(protocols)));
       report(report, runner, folder);
       runner.rethrow();
       codes.add(
@@ -299,6 +300,12 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
         lock.get().close();
       }
     }
+  }
+
+  private LeaderDifferenceFinder leaders(Protocols protocols) {
+    UnchangedRecording recording =
+        new UnchangedRecording(environment, protocols, hangTimeout.duration());
+    return new LeaderDifferenceFinder(() -> recording.run(options.scenario()));
   }
 
   private static FolderLock lock(SweepFolder folder) throws IOException {

@@ -78,6 +78,10 @@ final class SweepOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
+  String scenario() {
+    return scenario;
+  }
+
   Protocols protocols() {
     return classPath.protocols();
   }

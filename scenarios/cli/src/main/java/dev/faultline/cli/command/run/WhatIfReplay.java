@@ -19,13 +19,13 @@ import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.terminal.WorkloadMismatchFormatter;
-import dev.faultline.comparison.LeaderDifferenceFinder;
 import dev.faultline.comparison.Side;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstDifference;
 import dev.faultline.execution.FirstRun;
+import dev.faultline.execution.LeaderDifferenceFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
@@ -83,7 +83,8 @@ record WhatIfReplay(
     FirstRun replayed =
         new ForegroundRunner(environment)
             .run("replaying with the change", execution, hangTimeout, whatIf.runner());
-    FirstRun withChange = LeaderDifferenceFinder.diagnose(recorded.result(), replayed);
+    FirstRun withChange =
+        new LeaderDifferenceFinder(() -> Optional.of(recorded)).diagnose(replayed);
     CompletedRun modified = withChange.run();
     Optional<FirstDifference> firstDifference = firstDifference(recorded, changed);
     List<Side> sides =
