@@ -2,10 +2,7 @@ package dev.faultline.execution;
 
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.fault.Cut;
-import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.fault.LinkTargets;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Lazy;
@@ -16,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Finds a fault that hits another role in a variant of a stored run. A stored run names nodes, so
@@ -26,17 +22,10 @@ public final class LeaderDifferenceFinder {
   /** Finds nothing; for a scenario that is not stored. */
   public static final LeaderDifferenceFinder NONE = new LeaderDifferenceFinder(Optional::empty);
 
-  private final Supplier<Map<String, RecordedFault>> recorded;
+  private final Supplier<Optional<CompletedRun>> unchanged;
 
   /** A fault of the stored run that began while there was a leader. */
-  private record RecordedFault(String title, List<List<NodeId>> sides, NodeId leader) {
-    /** A side with all servers has every leader, even one that is yet to be elected. */
-    boolean distinguishes(Optional<NodeId> other, List<NodeId> servers) {
-      return sides.stream()
-          .filter(side -> !side.containsAll(servers))
-          .anyMatch(side -> side.contains(leader) != other.filter(side::contains).isPresent());
-    }
-  }
+  private record RecordedFault(String title, FaultShape shape, NodeId leader) {}
 
   /**
    * Creates a finder for the variants of one stored run.
@@ -44,8 +33,7 @@ public final class LeaderDifferenceFinder {
    * @param unchanged repeats that run; it is called once, if a variant has a leader and faults
    */
   public LeaderDifferenceFinder(Supplier<Optional<CompletedRun>> unchanged) {
-    recorded =
-        new Lazy<>(() -> unchanged.get().map(LeaderDifferenceFinder::faults).orElse(Map.of()));
+    this.unchanged = new Lazy<>(unchanged);
   }
 
   /** Returns the run of a variant, with a warning about the first such fault. */
@@ -59,17 +47,49 @@ public final class LeaderDifferenceFinder {
     if (leaders.isEmpty()) {
       return Optional.empty();
     }
-    Map<String, List<List<NodeId>>> sides = sidesById(variant);
+    Map<String, RecordedFault> recorded =
+        unchanged.get().map(run -> keptBy(variant, run)).orElse(Map.of());
+    List<NodeId> servers = variant.system().nodes();
     for (LeaderAtFault now : leaders) {
-      RecordedFault fault = recorded.get().get(now.fault());
-      // A fault that the variant aims elsewhere is no longer the recorded one.
+      RecordedFault fault = recorded.get(now.fault());
       if (fault != null
-          && fault.sides().equals(sides.get(now.fault()))
-          && fault.distinguishes(now.leader().map(NodeId::of), variant.system().nodes())) {
+          && fault.shape().distinguishes(fault.leader(), now.leader().map(NodeId::of), servers)) {
         return Optional.of(warning(fault, now));
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the recorded faults that the variant still aims at the same nodes, by its own ids. */
+  private static Map<String, RecordedFault> keptBy(Scenario variant, CompletedRun stored) {
+    Map<String, Fault> counterparts = counterparts(stored.scenario().faults(), variant.faults());
+    Map<String, RecordedFault> kept = new HashMap<>();
+    Map<String, FaultSpan> spans = new HashMap<>();
+    stored.result().faults().forEach(span -> spans.putIfAbsent(span.id(), span));
+    for (Fault fault : stored.scenario().faults()) {
+      FaultShape shape = FaultShape.of(fault.effect());
+      FaultSpan span = spans.get(fault.id());
+      Fault other = counterparts.get(fault.id());
+      if (span != null && other != null && FaultShape.of(other.effect()).equals(shape)) {
+        LeaderAtFault.of(span, stored.result().leaders())
+            .leader()
+            .map(name -> new RecordedFault(span.title(), shape, NodeId.of(name)))
+            .ifPresent(recorded -> kept.put(other.id(), recorded));
+      }
+    }
+    return kept;
+  }
+
+  /** Pairs faults by id, or else by position, because a default id changes with the time. */
+  private static Map<String, Fault> counterparts(List<Fault> stored, List<Fault> variant) {
+    Map<String, Fault> byStoredId = new HashMap<>();
+    variant.forEach(fault -> byStoredId.put(fault.id(), fault));
+    if (stored.size() == variant.size()) {
+      for (int i = 0; i < stored.size(); i++) {
+        byStoredId.putIfAbsent(stored.get(i).id(), variant.get(i));
+      }
+    }
+    return byStoredId;
   }
 
   private static Diagnostic warning(RecordedFault fault, LeaderAtFault now) {
@@ -85,35 +105,5 @@ public final class LeaderDifferenceFinder {
                 + fault.leader().name()
                 + ", so the fault may have another effect")
         .withRemedy("if the original scenario targets a role such as leader, use that scenario");
-  }
-
-  private static Map<String, RecordedFault> faults(CompletedRun run) {
-    Map<String, List<List<NodeId>>> sides = sidesById(run.scenario());
-    Map<String, RecordedFault> faults = new HashMap<>();
-    for (FaultSpan span : run.result().faults()) {
-      List<List<NodeId>> own = sides.getOrDefault(span.id(), List.of());
-      LeaderAtFault.of(span, run.result().leaders())
-          .leader()
-          .map(NodeId::of)
-          .ifPresent(leader -> faults.put(span.id(), new RecordedFault(span.title(), own, leader)));
-    }
-    return faults;
-  }
-
-  private static Map<String, List<List<NodeId>>> sidesById(Scenario scenario) {
-    return scenario.faults().stream()
-        .collect(Collectors.toMap(Fault::id, fault -> sides(fault.effect())));
-  }
-
-  /** Returns the sets of named nodes that an effect treats alike. A role names no node. */
-  private static List<List<NodeId>> sides(Effect effect) {
-    return switch (effect) {
-      case Effect.Partition(Cut.Groups cut) -> cut.groups();
-      case Effect.Partition(Cut.Links cut) -> effect.named().stream().map(List::of).toList();
-      default ->
-          LinkTargets.ends(effect)
-              .map(ends -> List.of(ends.from(), ends.to()))
-              .orElseGet(() -> List.of(effect.named()));
-    };
   }
 }

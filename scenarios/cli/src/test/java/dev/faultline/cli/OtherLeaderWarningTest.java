@@ -79,8 +79,10 @@ class OtherLeaderWarningTest {
                 scenario("raft", "crash: { target: %s }".formatted(recordedLeader(recording)))
                     + "found: { check: linearizable, version: 1.1.0, witness: [a fact] }\n")
             .toString();
+    int misses = seedsThatMiss(recording).size();
 
-    assertThat(sweep(failure).out()).contains(WARNING);
+    assertThat(sweep(failure, "--vary", "faults[0].at=1s,1001ms").out())
+        .contains(WARNING, "in " + 2 * misses + " of 16 runs");
   }
 
   @Test
@@ -95,7 +97,9 @@ class OtherLeaderWarningTest {
   @ValueSource(
       strings = {
         "partition: { isolate: leader }",
-        "partition: [[n1], [n2], [n3]]",
+        "partition: [[n1, n2], [n3]]",
+        "partition: [[n1], [n2], [n3, c1]]",
+        "clog: { to: leader }",
         "clog: { from: leader }",
         "pause: { target: follower }"
       })
@@ -108,6 +112,8 @@ class OtherLeaderWarningTest {
       strings = {
         "network: { loss: 10% }",
         "crash: { target: all }",
+        "partition: [[n1], [n2], [n3]]",
+        "partition: { links: [[n1, n2], [n2, n3], [n1, n3]] }",
         "clog: { from: [n1, n2, n3], to: [c1] }",
         "partition: [[n1, n2, n3], [c1]]"
       })
@@ -146,6 +152,31 @@ class OtherLeaderWarningTest {
 
     assertThat(sweep(recording, "--set", "faults[0].crash.target=" + target).out())
         .doesNotContain(WARNING);
+  }
+
+  @Test
+  void anotherKindOfFaultIsNotTheRecordedOne() {
+    String recording = record("raft", CRASH);
+    String pause = "faults[0].pause={ target: %s }".formatted(recordedLeader(recording));
+
+    assertThat(sweep(recording, "--set", "faults[0].crash=null", "--set", pause).out())
+        .doesNotContain(WARNING);
+  }
+
+  @Test
+  void reorderedTargetsAreStillTheRecordedFault() {
+    String recording = record("raft", "crash: { target: [n2, n3] }");
+
+    assertThat(sweep(recording, "--set", "faults[0].crash.target=[n3, n2]").out())
+        .contains(WARNING);
+  }
+
+  @Test
+  void aFaultThatBeginsBeforeAnyElectionMissesTheLeaderButNoFollower() {
+    assertThat(run("sweep", record("raft", CRASH), "--set", "faults[0].at=1ms").out())
+        .contains(WARNING, "no node led");
+    String ofFollower = record("raft", "crash: { target: follower }");
+    assertThat(run("sweep", ofFollower, "--set", "faults[0].at=1ms").out()).doesNotContain(WARNING);
   }
 
   @Test

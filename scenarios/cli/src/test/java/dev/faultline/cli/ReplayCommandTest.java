@@ -354,13 +354,14 @@ class ReplayCommandTest {
         .doesNotContain("faults/other-leader");
   }
 
-  /** The crash treats the old and the new leader alike, but the cut links need not. */
+  /** With failback n1 leads at the second fault, and without it n3. */
   @ParameterizedTest
   @CsvSource({
     "'crash: { target: [n1, n2, n3] }', false",
-    "'partition: { links: [[n1, n2], [n2, n3]] }', true"
+    "'partition: { links: [[n1, n2], [n2, n3]] }', false",
+    "'partition: { links: [[n1, n2], [n1, n3]] }', true"
   })
-  void aFaultOnBothLeadersWarnsOnlyIfItIsOneOfLinks(String effect, boolean warns)
+  void aFaultOnBothLeadersWarnsOnlyIfItTreatsThemDifferently(String effect, boolean warns)
       throws IOException {
     Path scenario =
         Files.writeString(
