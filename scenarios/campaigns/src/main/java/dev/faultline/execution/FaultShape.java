@@ -5,6 +5,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.LinkTargets;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,25 +14,26 @@ import java.util.stream.Stream;
 /**
  * The kind of a fault and the nodes that it names, regardless of their order.
  *
+ * @param type that of the effect, or of its cut
  * @param groups those of a partition, the ends of each cut link, or else the targets or senders
  */
-record FaultShape(String kind, Set<Set<NodeId>> groups, Set<NodeId> receivers) {
-  /** What a fault does to one node: with how many servers and which clients it groups it. */
-  private record Position(long servers, Set<NodeId> clients, boolean isReceiver) {
-    static final Position UNAFFECTED = new Position(0, Set.of(), false);
-  }
+record FaultShape(String kind, Class<?> type, Set<Set<NodeId>> groups, Set<NodeId> receivers) {
+  /** What a fault does to one node: how many nodes of each tier it groups it with. */
+  private record Position(Map<String, Long> peers, boolean isReceiver) {}
 
   static FaultShape of(Effect effect) {
     Optional<LinkTargets.Ends> ends = LinkTargets.ends(effect);
     Stream<List<NodeId>> groups =
         switch (effect) {
           case Effect.Partition(Cut.Groups cut) -> cut.groups().stream();
+          case Effect.Partition(Cut.Isolate cut) -> effect.named().stream().map(List::of);
           case Effect.Partition(Cut.Links cut) ->
               cut.links().stream().map(link -> List.of(link.a(), link.b()));
           default -> Stream.of(ends.map(LinkTargets.Ends::from).orElseGet(effect::named));
         };
     return new FaultShape(
         effect.kind(),
+        effect instanceof Effect.Partition(Cut cut) ? cut.getClass() : effect.getClass(),
         groups.map(Set::copyOf).collect(Collectors.toSet()),
         Set.copyOf(ends.map(LinkTargets.Ends::to).orElse(List.of())));
   }
@@ -41,21 +43,32 @@ record FaultShape(String kind, Set<Set<NodeId>> groups, Set<NodeId> receivers) {
    *
    * @param other empty if no node leads; that matters if the fault singles out {@code leader}
    */
-  boolean distinguishes(NodeId leader, Optional<NodeId> other, List<NodeId> servers) {
-    Position position = position(leader, servers);
+  boolean distinguishes(NodeId leader, Optional<NodeId> other, List<NodeId> members) {
+    Position position = position(leader, members);
     if (other.isPresent()) {
-      return !position(other.get(), servers).equals(position);
+      return !position(other.get(), members).equals(position);
     }
-    return !position.equals(Position.UNAFFECTED)
-        && servers.stream().anyMatch(server -> !position(server, servers).equals(position));
+    return names(leader)
+        && members.stream().anyMatch(member -> !position(member, members).equals(position));
   }
 
-  private Position position(NodeId node, List<NodeId> servers) {
-    List<NodeId> peers =
-        groups.stream().filter(group -> group.contains(node)).flatMap(Set::stream).toList();
+  private boolean names(NodeId node) {
+    return receivers.contains(node) || groups.stream().anyMatch(group -> group.contains(node));
+  }
+
+  private Position position(NodeId node, List<NodeId> members) {
+    boolean hasImplicitGroup = type == Cut.Isolate.class || type == Cut.Split.class;
+    Stream<NodeId> peers =
+        hasImplicitGroup && !names(node)
+            ? members.stream().filter(member -> !names(member))
+            : groups.stream().filter(group -> group.contains(node)).flatMap(Set::stream);
     return new Position(
-        peers.stream().filter(servers::contains).count(),
-        peers.stream().filter(peer -> !servers.contains(peer)).collect(Collectors.toSet()),
+        peers.collect(Collectors.groupingBy(peer -> tier(peer, members), Collectors.counting())),
         receivers.contains(node));
+  }
+
+  /** Members that differ only in their number are interchangeable; clients and spares are not. */
+  private static String tier(NodeId node, List<NodeId> members) {
+    return members.contains(node) ? node.name().replaceFirst("\\d+$", "") : node.name();
   }
 }

@@ -3,15 +3,17 @@ package dev.faultline.execution;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
+import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Supplier;
 
 /**
@@ -49,11 +51,11 @@ public final class LeaderDifferenceFinder {
     }
     Map<String, RecordedFault> recorded =
         unchanged.get().map(run -> keptBy(variant, run)).orElse(Map.of());
-    List<NodeId> servers = variant.system().nodes();
+    List<NodeId> members = variant.system().nodes();
     for (LeaderAtFault now : leaders) {
       RecordedFault fault = recorded.get(now.fault());
       if (fault != null
-          && fault.shape().distinguishes(fault.leader(), now.leader().map(NodeId::of), servers)) {
+          && fault.shape().distinguishes(fault.leader(), now.leader().map(NodeId::of), members)) {
         return Optional.of(warning(fault, now));
       }
     }
@@ -62,34 +64,49 @@ public final class LeaderDifferenceFinder {
 
   /** Returns the recorded faults that the variant still aims at the same nodes, by its own ids. */
   private static Map<String, RecordedFault> keptBy(Scenario variant, CompletedRun stored) {
-    Map<String, Fault> counterparts = counterparts(stored.scenario().faults(), variant.faults());
+    Map<String, FaultShape> shapes = shapes(stored.scenario());
+    Map<String, String> ids = pair(shapes, shapes(variant));
     Map<String, RecordedFault> kept = new HashMap<>();
-    Map<String, FaultSpan> spans = new HashMap<>();
-    stored.result().faults().forEach(span -> spans.putIfAbsent(span.id(), span));
-    for (Fault fault : stored.scenario().faults()) {
-      FaultShape shape = FaultShape.of(fault.effect());
-      FaultSpan span = spans.get(fault.id());
-      Fault other = counterparts.get(fault.id());
-      if (span != null && other != null && FaultShape.of(other.effect()).equals(shape)) {
-        LeaderAtFault.of(span, stored.result().leaders())
-            .leader()
-            .map(name -> new RecordedFault(span.title(), shape, NodeId.of(name)))
-            .ifPresent(recorded -> kept.put(other.id(), recorded));
+    for (FaultSpan span : stored.result().faults()) {
+      String id = ids.get(span.id());
+      FaultShape shape = shapes.get(span.id());
+      Optional<String> leader = LeaderAtFault.of(span, stored.result().leaders()).leader();
+      if (id != null && shape != null && leader.isPresent()) {
+        kept.putIfAbsent(id, new RecordedFault(span.title(), shape, NodeId.of(leader.get())));
       }
     }
     return kept;
   }
 
-  /** Pairs faults by id, or else by position, because a default id changes with the time. */
-  private static Map<String, Fault> counterparts(List<Fault> stored, List<Fault> variant) {
-    Map<String, Fault> byStoredId = new HashMap<>();
-    variant.forEach(fault -> byStoredId.put(fault.id(), fault));
-    if (stored.size() == variant.size()) {
-      for (int i = 0; i < stored.size(); i++) {
-        byStoredId.putIfAbsent(stored.get(i).id(), variant.get(i));
+  private static Map<String, FaultShape> shapes(Scenario scenario) {
+    Map<String, FaultShape> byId = new LinkedHashMap<>();
+    scenario.faults().forEach(fault -> byId.put(fault.id(), FaultShape.of(fault.effect())));
+    return byId;
+  }
+
+  /**
+   * Maps the id of each stored fault to that of the variant's fault of the same shape. Those whose
+   * ids differ are paired in order, because a default id changes with the fault's time.
+   */
+  private static Map<String, String> pair(
+      Map<String, FaultShape> stored, Map<String, FaultShape> variant) {
+    Map<String, String> ids = new HashMap<>();
+    Map<FaultShape, Queue<String>> unpaired = new HashMap<>();
+    stored.forEach((id, shape) -> {
+      if (shape.equals(variant.get(id))) {
+        ids.put(id, id);
+      } else {
+        unpaired.computeIfAbsent(shape, any -> new ArrayDeque<>()).add(id);
       }
-    }
-    return byStoredId;
+    });
+    variant.forEach((id, shape) -> {
+      if (!shape.equals(stored.get(id))) {
+        Optional.ofNullable(unpaired.get(shape))
+            .map(Queue::poll)
+            .ifPresent(storedId -> ids.put(storedId, id));
+      }
+    });
+    return ids;
   }
 
   private static Diagnostic warning(RecordedFault fault, LeaderAtFault now) {

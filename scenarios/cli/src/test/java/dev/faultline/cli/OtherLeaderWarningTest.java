@@ -72,13 +72,7 @@ class OtherLeaderWarningTest {
   @Test
   void aStoredFailureIsRepeatedLikeARecording() {
     String recording = record("raft", CRASH);
-    String failure =
-        shell
-            .write(
-                "failure.yaml",
-                scenario("raft", "crash: { target: %s }".formatted(recordedLeader(recording)))
-                    + "found: { check: linearizable, version: 1.1.0, witness: [a fact] }\n")
-            .toString();
+    String failure = failure("crash: { target: %s }".formatted(recordedLeader(recording)));
     int misses = seedsThatMiss(recording).size();
 
     assertThat(sweep(failure, "--vary", "faults[0].at=1s,1001ms").out())
@@ -164,6 +158,16 @@ class OtherLeaderWarningTest {
   }
 
   @Test
+  void aMovedFaultIsRecognizedAfterAnotherTookItsDefaultId() {
+    String leader = recordedLeader(record("raft", CRASH));
+    String twoCrashes = "crash: { target: %s } }, { at: 2500ms, for: 1ms, crash: { target: all }";
+    String failure = failure(twoCrashes.formatted(leader));
+
+    assertThat(sweep(failure, "--set", "faults[1].at=1s", "--set", "faults[0].at=900ms").out())
+        .contains(WARNING, "began at 900 ms");
+  }
+
+  @Test
   void reorderedTargetsAreStillTheRecordedFault() {
     String recording = record("raft", "crash: { target: [n2, n3] }");
 
@@ -225,6 +229,11 @@ class OtherLeaderWarningTest {
     Answer answer = shell.run("run", scenario.toString(), "--out", folder.toString());
     assertThat(answer.code()).as(answer.err()).isZero();
     return folder.resolve("original/seed-1").toString();
+  }
+
+  private String failure(String effect) {
+    String found = "found: { check: linearizable, version: 1.1.0, witness: [a fact] }\n";
+    return shell.write("failure.yaml", scenario("raft", effect) + found).toString();
   }
 
   private String recordedLeader(String recording) {
