@@ -26,10 +26,15 @@ record Release(String commit, Semantics semantics) {
       List.of(
           new Release("587f5d9e", Semantics.V1),
           new Release("95fdfa03", Semantics.V5),
-          new Release("b8376b95", Semantics.V7));
+          new Release("b8376b95", Semantics.V7),
+          new Release("50d419b1b", Semantics.V8));
 
   static final Release FIRST = ALL.getFirst();
   static final Release LATEST = ALL.getLast();
+
+  static Release of(String commit) {
+    return ALL.stream().filter(each -> each.commit().equals(commit)).findFirst().orElseThrow();
+  }
 
   Path file(String name) {
     return COMPAT.resolve(commit).resolve(name);

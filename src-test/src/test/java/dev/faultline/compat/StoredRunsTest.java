@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the releases wrote, and what was written against them, works with this build. */
@@ -175,6 +176,34 @@ class StoredRunsTest {
     assertThat(done.exit()).as(done.output()).isZero();
     assertThat(Release.lines(sweep.resolve("runs.journal"))).containsAll(before).hasSize(4);
     assertThat(sweep.resolve("sweep.csv")).content().contains("random", "p2c");
+  }
+
+  /** Several of these files omit checks, and one hides a violation in that way. */
+  @Test
+  void aStoredRunKeepsItsResultAndItsOwnChecks() throws IOException {
+    Release release = Release.of("50d419b1b");
+    assertThat(Javac.errors(release.file("user-protocol/src"), folder)).isEmpty();
+    String classPath = folder + File.pathSeparator + release.file("user-protocol/resources");
+
+    for (String line : Release.lines(release.file("results.txt"))) {
+      List<String> pinned = List.of(line.split(" ", -1));
+      Path file = release.file(pinned.getFirst());
+      Done done = InProcess.run("run", file.toString(), "-cp", classPath, "--json", "--no-files");
+      String json = done.output().replaceAll("(?m)^faultline: .*\\R", "");
+      JsonNode result = JsonMapper.shared().readTree(json);
+      List<String> checks =
+          result.get("checks").values().stream()
+              .map(check -> check.get("name").asString())
+              .toList();
+
+      assertThat(done.exit()).as(line).isEqualTo(Integer.parseInt(pinned.get(1)));
+      assertThat(result.get("fingerprint").asString()).as(line).isEqualTo(pinned.get(2));
+      assertThat(checks).as(line).containsAll(pinned.subList(3, pinned.size()));
+      // Nothing tells generated.yaml, or the file of a run that hung, from a user's scenario.
+      if (Release.lines(file).stream().anyMatch(key -> key.matches("(recorded|found):.*"))) {
+        assertThat(checks).as(line).hasSize(pinned.size() - 3);
+      }
+    }
   }
 
   @Test

@@ -1,0 +1,96 @@
+name: multi-paxos
+about: ""
+recorded: { version: 1.1.0+50d419b, fingerprint: 148749a5e480f472 }
+semantics: 8
+seed: 1
+duration: 5s
+system:
+  protocol: multi-paxos
+  nodes: 3
+  spares: 0
+  config:
+    electionTimeout: 150ms..300ms
+    heartbeat: 50ms
+    entriesPerAppend: 64
+    clientRetry: 200ms
+    preVote: false
+    checkQuorum: false
+    pipeline: 8
+    snapshotEvery: 0
+    snapshotChunk: 64
+    window: 64
+    quorum: majority
+    sessions: 0
+    reads: index
+    clockError: 1%
+    followerReads: false
+network: { latency: 1ms, loss: 0%, duplicate: 0%, corrupt: 0%, fifo: false, checksums: true, tcp: false }
+disk: { sync: 500us, damage: 10%, holes: false, checksums: true }
+clocks: { drift: 0%, offset: 0s }
+workload:
+  service: kv
+  clients: 2
+  rate: 10/s
+  keys: { count: 16, distribution: uniform }
+  mix: { append: 5%, cas: 10%, get: 60%, put: 25% }
+  timeout: 1s
+operations:
+  - { at: 25.10929ms, client: c2, put: { key: k4, value: c2-1 } }
+  - { at: 33.922807ms, client: c1, get: { key: k5 } }
+  - { at: 235.566003ms, client: c2, cas: { key: k11, expected: none, value: c2-2 } }
+  - { at: 406.87773ms, client: c1, get: { key: k7 } }
+  - { at: 468.677782ms, client: c1, get: { key: k2 } }
+  - { at: 603.04078ms, client: c2, put: { key: k3, value: c2-3 } }
+  - { at: 618.735527ms, client: c2, get: { key: k9 } }
+  - { at: 706.178433ms, client: c2, get: { key: k10 } }
+  - { at: 748.517218ms, client: c2, get: { key: k5 } }
+  - { at: 920.059394ms, client: c1, put: { key: k8, value: c1-4 } }
+  - { at: 990.765797ms, client: c1, get: { key: k8 } }
+  - { at: 1.05466904s, client: c1, get: { key: k6 } }
+  - { at: 1.062659367s, client: c1, get: { key: k7 } }
+  - { at: 1.1951942s, client: c2, get: { key: k5 } }
+  - { at: 1.245785223s, client: c1, get: { key: k11 } }
+  - { at: 1.306149061s, client: c2, put: { key: k16, value: c2-8 } }
+  - { at: 1.311637812s, client: c2, put: { key: k1, value: c2-9 } }
+  - { at: 1.674318798s, client: c1, cas: { key: k14, expected: none, value: c1-9 } }
+  - { at: 1.725168782s, client: c2, get: { key: k2 } }
+  - { at: 1.777458995s, client: c2, append: { key: k6, value: c2-11 } }
+  - { at: 1.791656092s, client: c1, put: { key: k8, value: c1-10 } }
+  - { at: 1.887607355s, client: c1, put: { key: k16, value: c1-11 } }
+  - { at: 1.938837494s, client: c2, cas: { key: k8, expected: none, value: c2-12 } }
+  - { at: 1.966089527s, client: c2, put: { key: k1, value: c2-13 } }
+  - { at: 2.068904551s, client: c1, put: { key: k4, value: c1-12 } }
+  - { at: 2.120729198s, client: c2, get: { key: k4 } }
+  - { at: 2.148673588s, client: c1, get: { key: k9 } }
+  - { at: 2.196169707s, client: c1, get: { key: k11 } }
+  - { at: 2.231515994s, client: c1, put: { key: k8, value: c1-15 } }
+  - { at: 2.559095177s, client: c1, put: { key: k3, value: c1-16 } }
+  - { at: 2.562052325s, client: c2, append: { key: k6, value: c2-15 } }
+  - { at: 2.898942528s, client: c1, get: { key: k1 } }
+  - { at: 2.975156801s, client: c1, get: { key: k2 } }
+  - { at: 2.985029255s, client: c2, get: { key: k8 } }
+  - { at: 3.021496787s, client: c1, put: { key: k7, value: c1-19 } }
+  - { at: 3.2488786s, client: c2, get: { key: k4 } }
+  - { at: 3.594671889s, client: c1, get: { key: k3 } }
+  - { at: 3.732566487s, client: c1, get: { key: k7 } }
+  - { at: 3.81010825s, client: c2, cas: { key: k11, expected: c2-2, value: c2-18 } }
+  - { at: 3.858552368s, client: c1, put: { key: k11, value: c1-22 } }
+  - { at: 4.174524877s, client: c2, put: { key: k5, value: c2-19 } }
+  - { at: 4.22275635s, client: c1, put: { key: k11, value: c1-23 } }
+  - { at: 4.334545383s, client: c1, get: { key: k6 } }
+  - { at: 4.497931261s, client: c2, get: { key: k10 } }
+  - { at: 4.572210869s, client: c1, append: { key: k1, value: c1-25 } }
+  - { at: 4.614431695s, client: c1, get: { key: k13 } }
+  - { at: 4.661068821s, client: c1, put: { key: k15, value: c1-27 } }
+  - { at: 4.714099225s, client: c1, get: { key: k13 } }
+  - { at: 4.738177121s, client: c1, cas: { key: k4, expected: c1-12, value: c1-29 } }
+  - { at: 4.953162674s, client: c1, get: { key: k16 } }
+  - { at: 4.957154472s, client: c1, get: { key: k13 } }
+faults:
+  - { id: crash-1s, at: 1s, for: 1s, crash: { target: n1 } }
+  - { id: partition-3s, at: 3s, for: 500ms, partition: { isolate: n2 } }
+  - { id: slow-4s, at: 4s, for: 500ms, slow: { target: n2, factor: 5x, by: 0s } }
+checks: [linearizable, multi-paxos]
+expect: pass
+recovery: true
+bounds: { events: 500000000, eventsPerInstant: 1000000 }
