@@ -1,6 +1,5 @@
 package dev.faultline.cli;
 
-import dev.faultline.campaign.HangException;
 import dev.faultline.cli.command.check.CheckCommand;
 import dev.faultline.cli.command.explore.ExploreCommand;
 import dev.faultline.cli.command.find.BisectCommand;
@@ -28,24 +27,16 @@ import dev.faultline.cli.command.run.RunCommand;
 import dev.faultline.cli.command.run.SweepCommand;
 import dev.faultline.cli.command.run.TestCommand;
 import dev.faultline.cli.command.run.VerificationRerunCommand;
-import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.cli.support.CommandFailureReporter;
 import dev.faultline.cli.support.CommandLines;
 import dev.faultline.cli.support.CommandPlugin;
 import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
 import dev.faultline.cli.watch.WatchOption;
-import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.SecretVariables;
 import dev.faultline.scenario.tree.SecretKeyDetector;
 import dev.faultline.simulation.PluginLoader;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -208,41 +199,6 @@ public final class Faultline {
   }
 
   private int failed(Throwable exception) {
-    if (environment.listener().isCancelled()) {
-      return ExitCode.UNDECIDED;
-    }
-    if (exception instanceof ScenarioException) {
-      environment.complain(exception.getMessage());
-      return ExitCode.BAD_INPUT;
-    }
-    if (exception instanceof HangException hung) {
-      environment.complain("faultline: " + FuzzFailureFormatter.of(hung.hang()).strip());
-      return ExitCode.NOT_AS_EXPECTED;
-    }
-    if (exception instanceof IOException file) {
-      environment.complain("faultline: " + FileErrors.explain(file));
-      return ExitCode.INTERNAL_ERROR;
-    }
-    if (exception instanceof OutOfMemoryError) {
-      environment.complain(
-          "faultline: out of memory; raise the limit with FAULTLINE_JAVA_OPTS=-Xmx4g, or run"
-              + " fewer jobs at once (--jobs)");
-      return ExitCode.INTERNAL_ERROR;
-    }
-    String firstLine = exception.toString().lines().findFirst().orElse("");
-    environment.complain("faultline: internal error: " + firstLine + saveStackTrace(exception));
-    return ExitCode.INTERNAL_ERROR;
-  }
-
-  private static String saveStackTrace(Throwable exception) {
-    StringWriter stack = new StringWriter();
-    exception.printStackTrace(new PrintWriter(stack, true));
-    try {
-      Path file = Files.createTempFile("faultline-error-", ".txt");
-      Files.writeString(file, stack.toString(), StandardCharsets.UTF_8);
-      return " (the stack is in " + file + ")";
-    } catch (IOException e) {
-      return " (its stack could not be written)";
-    }
+    return CommandFailureReporter.report(exception, environment);
   }
 }

@@ -101,7 +101,7 @@ class HelpTest {
 
   @ParameterizedTest
   @CsvSource({
-    "run, run [OPTIONS] SCENARIO",
+    "run, run [OPTIONS] SCENARIO...",
     "fuzz, fuzz [OPTIONS] SCENARIO...",
     "explore, explore [OPTIONS] [SCENARIO]",
     "check, check --model=MODEL [OPTIONS] HISTORY...",

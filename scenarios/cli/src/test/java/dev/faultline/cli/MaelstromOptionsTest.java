@@ -44,7 +44,6 @@ class MaelstromOptionsTest {
         "run node.js lost.yaml --bin node | 'node.js' is an unexpected argument beside a scenario file",
         "test -w echo | --workload needs --bin",
         "run raft/calm --rate 5 | --rate needs --bin; to change a scenario, use --set",
-        "run raft/calm raft/other | 'raft/other' is an unexpected extra argument",
         "fuzz | missing required parameter: 'SCENARIO' or --bin"
       })
   void aBadValueGetsOneLine(String command, String expected) {

@@ -78,7 +78,7 @@ class UsageTest {
             "run",
             "missing required parameter: 'SCENARIO' or --bin ('./faultline run --help' explains"),
         mistake(
-            "run x y", "'y' is an unexpected extra argument ('./faultline run --help' explains)"),
+            "show x y", "'y' is an unexpected extra argument ('./faultline show --help' explains)"),
         mistake(
             "run x --seed abc",
             "invalid value for option '--seed': expected a whole number of 64 bits, got 'abc'"),
@@ -121,7 +121,7 @@ class UsageTest {
 
   @Test
   void aFolderWithoutARunIsNoScenario() {
-    Answer answer = shell.run("run", folder.toString());
+    Answer answer = shell.run("replay", folder.toString());
 
     assertThat(answer.code()).isEqualTo(64);
     assertThat(answer.err())

@@ -4,11 +4,12 @@ import dev.faultline.campaign.SeedCounts;
 import dev.faultline.check.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
- * Formats campaigns for GitHub Actions: workflow commands that annotate a run, and a job summary in
- * Markdown. Source: GitHub Docs, "Workflow commands for GitHub Actions".
+ * Formats campaigns and runs for GitHub Actions: workflow commands that annotate a run, and a job
+ * summary in Markdown. Source: GitHub Docs, "Workflow commands for GitHub Actions".
  */
 public class GitHubActionsFormatter {
   /** GitHub shows no more annotations than this per workflow step. */
@@ -16,6 +17,9 @@ public class GitHubActionsFormatter {
 
   /** The findings per campaign that are shown in detail, as GitHub limits a summary to 1 MB. */
   private static final int MAX_DETAILS = 20;
+
+  /** The scenarios that a summary lists, for the same reason. */
+  private static final int MAX_ROWS = 2_000;
 
   GitHubActionsFormatter() {}
 
@@ -36,6 +40,43 @@ public class GitHubActionsFormatter {
       }
     }
     return lines.subList(0, Math.min(lines.size(), MAX_ANNOTATIONS));
+  }
+
+  /** Returns one annotation line per run that did not end as expected, up to GitHub's limit. */
+  public static List<String> annotationsOfRuns(List<JUnitXml.Suite> scenarios) {
+    return scenarios.stream()
+        .filter(scenario -> !isExpected(scenario))
+        .limit(MAX_ANNOTATIONS)
+        .map(scenario ->
+            annotation("error", scenario.name(), scenario.cases().getLast().details().strip()))
+        .toList();
+  }
+
+  /** Returns a table of the scenarios, with the failures first and then in detail. */
+  public static String summaryOfRuns(List<JUnitXml.Suite> scenarios, String conclusion) {
+    List<JUnitXml.Suite> failed = scenarios.stream().filter(each -> !isExpected(each)).toList();
+    StringBuilder text = new StringBuilder("### ");
+    text.append(failed.isEmpty() ? "✅ " : "❌ ").append(conclusion);
+    text.append("\n\n| | scenario | result |\n|---|---|---|\n");
+    scenarios.stream()
+        .sorted(Comparator.comparing(GitHubActionsFormatter::isExpected))
+        .limit(MAX_ROWS)
+        .forEach(scenario ->
+            text.append(isExpected(scenario) ? "| ✅ | " : "| ❌ | ")
+                .append(escapeCell(scenario.name()))
+                .append(" | ")
+                .append(escapeCell(scenario.cases().getLast().message()))
+                .append(" |\n"));
+    text.append('\n');
+    failed.stream()
+        .limit(MAX_DETAILS)
+        .forEach(scenario ->
+            details(scenario.name(), scenario.cases().getLast().details().strip(), text));
+    return text.toString();
+  }
+
+  private static boolean isExpected(JUnitXml.Suite scenario) {
+    return scenario.cases().stream().allMatch(run -> run.verdict() == Verdict.PASS);
   }
 
   private static String annotation(String level, String title, String text) {
@@ -73,7 +114,10 @@ public class GitHubActionsFormatter {
       text.append("\n| check | seeds | what is wrong |\n|---|---|---|\n");
       report.findings().forEach(finding -> row(finding, text));
       text.append('\n');
-      report.findings().stream().limit(MAX_DETAILS).forEach(finding -> details(finding, text));
+      report.findings().stream()
+          .limit(MAX_DETAILS)
+          .forEach(finding ->
+              details(finding.name(), finding.details() + "\n" + finding.replay(), text));
     }
     text.append("Run again: `").append(report.rerun()).append("`\n\n");
   }
@@ -123,11 +167,11 @@ public class GitHubActionsFormatter {
         .replaceAll("[`*_\\[\\]]", "\\\\$0");
   }
 
-  private static void details(Finding finding, StringBuilder text) {
+  private static void details(String title, String content, StringBuilder text) {
     text.append("<details><summary>")
-        .append(finding.name().replace("&", "&amp;").replace("<", "&lt;"))
+        .append(title.replace("&", "&amp;").replace("<", "&lt;"))
         .append("</summary>\n\n```\n");
-    text.append(finding.details().replace("```", "'''")).append("\n").append(finding.replay());
+    text.append(content.replace("```", "'''"));
     text.append("\n```\n</details>\n\n");
   }
 }

@@ -18,8 +18,8 @@ import java.util.zip.CheckedInputStream;
  * The list of what Faultline wrote into one folder. Each line of its file has a checksum and a
  * name; a subfolder has its own list.
  */
-final class FolderChecksums {
-  static final String FILE = ".faultline-checksums";
+public final class FolderChecksums {
+  public static final String FILE = ".faultline-checksums";
 
   private static final String SUBFOLDER = "folder";
 

@@ -93,7 +93,8 @@ public final class ScenarioFinder {
     }
   }
 
-  private static Optional<Path> first(Function<String, Path> place) {
+  /** Returns the scenario file that stands for the folder of a run or a failure. */
+  static Optional<Path> first(Function<String, Path> place) {
     return SCENARIOS.stream().map(place).filter(Files::exists).findFirst();
   }
 

@@ -37,6 +37,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.FamilyOptions;
 import dev.faultline.cli.support.FileErrors;
+import dev.faultline.cli.support.GitHubActionsPublisher;
 import dev.faultline.cli.support.JUnitXmlFile;
 import dev.faultline.cli.support.ParallelJobLimit;
 import dev.faultline.cli.support.ShellCommand;
@@ -57,11 +58,8 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.sweep.Digest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -569,20 +567,9 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     if (options.json) {
       environment.out().print(CampaignJson.of(reports));
     }
-    if ("true".equals(environment.variables().get("GITHUB_ACTIONS"))) {
-      GitHubActionsFormatter.annotations(reports).forEach(environment::complain);
-      summarizeForGitHub();
-    }
-  }
-
-  private void summarizeForGitHub() throws IOException {
-    String file = environment.variables().get("GITHUB_STEP_SUMMARY");
-    if (file != null && !file.isEmpty()) {
-      Files.write(
-          Path.of(file),
-          GitHubActionsFormatter.summary(reports, conclusions).getBytes(StandardCharsets.UTF_8),
-          StandardOpenOption.CREATE,
-          StandardOpenOption.APPEND);
-    }
+    GitHubActionsPublisher.publish(
+        environment,
+        () -> GitHubActionsFormatter.annotations(reports),
+        () -> GitHubActionsFormatter.summary(reports, conclusions));
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.cli.command.run;
 
+import dev.faultline.campaign.publish.JUnitXml;
 import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
@@ -9,6 +10,7 @@ import dev.faultline.cli.support.JUnitXmlFile;
 import dev.faultline.cli.support.OptimizingJvmLauncher;
 import dev.faultline.cli.support.RealSystemPlugin;
 import dev.faultline.cli.support.RunOptions;
+import dev.faultline.cli.support.ScenarioFolder;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.cli.support.ShellCommand;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,18 +38,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The {@code run} command: runs one scenario under one seed. */
+/** The {@code run} command: runs one scenario, or a batch of several. */
 @Command(
     name = "run",
     modelTransformer = FamilyOptions.class,
-    description = "Runs a scenario, evaluates its checks and writes a report.",
+    description = {
+      "Runs a scenario, evaluates its checks and writes a report.",
+      "Several scenarios or a folder run in parallel, and give the most severe exit code."
+    },
     footer = {
       "",
       "Examples:",
       "  faultline run raft/minority-partition",
       "  faultline run my-scenario.yaml --verbose",
+      "  faultline run my-scenarios/ --junit-xml run.xml",
       "  faultline run raft/minority-partition --seed 7 --set network.loss=2%% --no-files",
       "  faultline run --bin ./my-node --workload broadcast --time-limit 20"
     })
@@ -54,16 +60,12 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
 
   private final CliEnvironment environment;
 
-  @Parameters(
-      index = "0",
-      arity = "0..1",
-      paramLabel = "SCENARIO",
-      description = ScenarioOptions.SCENARIO_HELP)
-  private @Nullable String firstArgument;
-
   /** With {@link FamilyOptions}, all arguments are those of the user's program. */
-  @Parameters(index = "1..*", hidden = true)
-  private List<String> otherArguments = List.of();
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "SCENARIO",
+      description = ScenarioOptions.SCENARIO_HELP + ";%nseveral of these, or a folder of scenarios")
+  private List<String> arguments = List.of();
 
   @Mixin private RunOptions runOptions;
 
@@ -73,6 +75,15 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
       description =
           "runs up to N consecutive seeds, until one does not end as expected (default: 1)")
   private long testCount = 1;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "J",
+      description = "scenarios to run in parallel; does not affect results (default: one per core)")
+  private int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Option(names = "--batch", description = "reports a single scenario as it reports several")
+  private boolean batch;
 
   @Mixin private HangTimeoutOption hangTimeout;
 
@@ -133,16 +144,9 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
   @Override
   public Integer call() throws IOException {
     checkOptions();
-    List<String> arguments =
-        Stream.concat(Stream.ofNullable(firstArgument), otherArguments.stream()).toList();
     Optional<TranslatedScenario> translated = FamilyOptions.read(spec, arguments);
     if (translated.isEmpty()) {
-      List<String> program = FamilyOptions.programOverrides(spec, arguments, environment);
-      ScenarioOptions options = ScenarioOptions.of(onlyScenario(), runOptions);
-      List<String> masked = options.classPath().withoutSecrets(program, environment::warn);
-      return run(
-          options.withOverrides(
-              Stream.concat(masked.stream(), options.overrides().stream()).toList()));
+      return runFiles();
     }
     environment.listener().onTranslatedScenario();
     try (TranslatedScenario scenario = translated.get()) {
@@ -150,61 +154,122 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
     }
   }
 
-  private String onlyScenario() {
-    if (firstArgument == null) {
+  private int runFiles() throws IOException {
+    if (arguments.isEmpty()) {
       throw FamilyOptions.missingScenario(spec);
     }
-    if (!otherArguments.isEmpty()) {
-      throw new UnmatchedArgumentException(spec.commandLine(), otherArguments);
+    boolean isBatch =
+        batch || arguments.size() > 1 || ScenarioFolder.of(arguments.getFirst(), out).isPresent();
+    if (isBatch && (watch.isSet() || open || real != null)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--watch, --open and --real take one scenario, not several or a folder");
     }
-    return firstArgument;
+    List<String> program = FamilyOptions.programOverrides(spec, arguments, environment);
+    ScenarioOptions first = ScenarioOptions.of(arguments.getFirst(), runOptions);
+    List<String> overrides =
+        Stream.concat(
+                first.classPath().withoutSecrets(program, environment::warn).stream(),
+                first.overrides().stream())
+            .toList();
+    if (!isBatch) {
+      return run(first.withOverrides(overrides));
+    }
+    // A bad class path is reported once, and not for each scenario.
+    first.classPath().protocols();
+    return runBatch(argument -> ScenarioOptions.of(argument, runOptions).withOverrides(overrides));
+  }
+
+  private int runBatch(Function<String, ScenarioOptions> options) throws IOException {
+    BatchLoader loader = new BatchLoader(environment, options, hangTimeout.duration(), out);
+    List<BatchLoader.Entry> entries = loader.load(arguments);
+    Optional<JUnitXmlFile> report = report();
+    if (report.isPresent()) {
+      report.get().prepare();
+    }
+    BatchReporter reporter =
+        new BatchReporter(
+            environment,
+            verbosity.in(environment),
+            json,
+            entries.stream().map(BatchLoader.Entry::argument).toList());
+    BatchRunner runner =
+        new BatchRunner(
+            environment,
+            (own, entry, cases, onRun) ->
+                runSeeds(
+                    own,
+                    entry.options(),
+                    entry.selected(),
+                    new SingleSeedRunner(own, settings(entry.out()), Optional.of(cases), onRun)));
+    List<BatchResult> results = runner.run(entries, jobs, reporter::line);
+    int code = ExitCode.mostSevere(results.stream().map(BatchResult::code).toList());
+    try {
+      reporter.finish(results, loader.skipped(), code);
+    } finally {
+      if (report.isPresent()) {
+        report.get().write(JUnitXml.ofSuites(results.stream().map(BatchResult::suite).toList()));
+      }
+    }
+    return code;
+  }
+
+  private Optional<JUnitXmlFile> report() {
+    return Optional.ofNullable(junitXml).map(file -> new JUnitXmlFile(file, environment.files()));
   }
 
   private int run(ScenarioOptions options) throws IOException {
-    Optional<JUnitXmlFile> report =
-        Optional.ofNullable(junitXml).map(file -> new JUnitXmlFile(file, environment.files()));
+    Optional<JUnitXmlFile> report = report();
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     if (real != null) {
       return runOnRealSystem(options, selected, real);
     }
-    List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
+    List<String> words = spec.root().commandLine().getParseResult().expandedArgs();
     OptimizingJvmLauncher.haltWithParentIfChild();
-    OptionalInt delegated = OptimizingJvmLauncher.delegate(environment, selected, arguments);
+    OptionalInt delegated = OptimizingJvmLauncher.delegate(environment, selected, words);
     if (delegated.isPresent()) {
       return delegated.getAsInt();
     }
-    if (report.isEmpty()) {
-      return runSeeds(options, selected, Optional.empty());
+    if (report.isPresent()) {
+      report.get().prepare();
     }
-    report.get().prepare();
-    RunTestCases cases = new RunTestCases();
-    int code = runSeeds(options, selected, Optional.of(cases));
-    report.get().write(cases.xml());
+    Optional<RunTestCases> cases = report.map(file -> new RunTestCases());
+    int code =
+        runSeeds(
+            environment,
+            options,
+            selected,
+            new SingleSeedRunner(environment, settings(out), cases, run -> {}));
+    if (report.isPresent()) {
+      report.get().write(cases.orElseThrow().xml());
+    }
     return code;
   }
 
+  private SingleSeedRunner.Settings settings(Path root) {
+    return new SingleSeedRunner.Settings(
+        hangTimeout.duration(),
+        root,
+        noFiles,
+        trace,
+        open && !watch.isSet(),
+        json,
+        verify,
+        keepGoing,
+        this instanceof TestCommand && !json,
+        verbosity.in(environment));
+  }
+
   private int runSeeds(
-      ScenarioOptions options, SelectedScenario first, Optional<RunTestCases> cases) {
-    SingleSeedRunner runner =
-        new SingleSeedRunner(
-            environment,
-            new SingleSeedRunner.Settings(
-                hangTimeout.duration(),
-                out,
-                noFiles,
-                trace,
-                open && !watch.isSet(),
-                json,
-                verify,
-                keepGoing,
-                this instanceof TestCommand && !json,
-                verbosity.in(environment)),
-            cases);
+      CliEnvironment own,
+      ScenarioOptions options,
+      SelectedScenario first,
+      SingleSeedRunner runner) {
     int code = runner.run(options, first);
     for (long i = 1; i < testCount && code == ExitCode.AS_EXPECTED; i++) {
       ScenarioOptions next = options.withSeed(first.scenario().seed() + i);
-      environment.print(verbosity.in(environment) == Verbosity.QUIET ? "" : "\n");
-      code = runner.run(next, new SelectedScenario(environment, next, hangTimeout.duration()));
+      own.print(verbosity.in(own) == Verbosity.QUIET ? "" : "\n");
+      code = runner.run(next, new SelectedScenario(own, next, hangTimeout.duration()));
     }
     return code;
   }
@@ -248,6 +313,9 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
     if (testCount < 1) {
       throw new ParameterException(
           spec.commandLine(), "--test-count: expected at least 1, got " + testCount);
+    }
+    if (jobs < 1) {
+      throw new ParameterException(spec.commandLine(), "--jobs: expected at least 1, got " + jobs);
     }
     if (testCount > 1 && (json || open || real != null)) {
       throw new ParameterException(

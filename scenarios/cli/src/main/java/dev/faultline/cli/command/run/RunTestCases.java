@@ -48,18 +48,29 @@ final class RunTestCases {
   }
 
   private void add(Scenario scenario, int code, String message, String details, long wallNanos) {
-    Verdict verdict =
-        switch (code) {
-          case ExitCode.AS_EXPECTED -> Verdict.PASS;
-          case ExitCode.NOT_AS_EXPECTED, ExitCode.NONDETERMINISM -> Verdict.VIOLATION;
-          default -> Verdict.UNDECIDED;
-        };
-    cases.add(new JUnitXml.Case("seed " + scenario.seed(), verdict, message, details));
+    cases.add(new JUnitXml.Case("seed " + scenario.seed(), verdict(code), message, details));
     name = scenario.name();
     totalNanos += wallNanos;
   }
 
+  /** Adds a scenario that could not be loaded, or whose run was not finished. */
+  void addError(String message) {
+    cases.add(new JUnitXml.Case("scenario", Verdict.UNDECIDED, message, message));
+  }
+
+  private static Verdict verdict(int code) {
+    return switch (code) {
+      case ExitCode.AS_EXPECTED -> Verdict.PASS;
+      case ExitCode.NOT_AS_EXPECTED, ExitCode.NONDETERMINISM -> Verdict.VIOLATION;
+      default -> Verdict.UNDECIDED;
+    };
+  }
+
   String xml() {
-    return JUnitXml.ofSuites(List.of(new JUnitXml.Suite(name, cases, totalNanos)));
+    return JUnitXml.ofSuites(List.of(suite(name)));
+  }
+
+  JUnitXml.Suite suite(String suiteName) {
+    return new JUnitXml.Suite(suiteName, cases, totalNanos);
   }
 }

@@ -63,8 +63,14 @@ final class SingleSeedRunner {
   private final ForegroundRunner runner;
   private final Settings settings;
   private final Optional<RunTestCases> cases;
+  private final Consumer<CompletedRun> onRun;
 
-  SingleSeedRunner(CliEnvironment environment, Settings settings, Optional<RunTestCases> cases) {
+  SingleSeedRunner(
+      CliEnvironment environment,
+      Settings settings,
+      Optional<RunTestCases> cases,
+      Consumer<CompletedRun> onRun) {
+    this.onRun = onRun;
     this.cases = cases;
     this.environment = environment;
     this.runner = new ForegroundRunner(environment);
@@ -118,6 +124,7 @@ final class SingleSeedRunner {
       printer.evidence(run, account);
     }
     environment.listener().onFigures(() -> MainFigures.of(run));
+    onRun.accept(run);
     List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(run)));
     Rows findings = new Rows(environment.ink());
     if (settings.verify()) {
