@@ -41,6 +41,8 @@ import tools.jackson.databind.json.JsonMapper;
 class DependentProjectTest {
   private static final List<String> FORMER_VERSIONS = List.of("0.1.0", "1.0.0");
 
+  private static final Path RELEASED_PROGRAMS = ROOT.resolve("src-test/compat/50d419b1b/programs");
+
   /** The jars of the releases 587f5d9e and 95fdfa03, but for Spark's, which few builds include. */
   private static final List<String> FORMER_JARS =
       List.of(
@@ -203,6 +205,37 @@ class DependentProjectTest {
         .isZero();
 
     assertPassesItsFourTests(project);
+  }
+
+  @Test
+  void theProtocolProjectOfRelease110PassesWithOnlyItsVersionChanged() throws Exception {
+    Path project = releasedProject("store-maven");
+
+    machine.maven(project, "test", "-Dfaultline.seeds=5");
+
+    assertRanBothTests(project.resolve("target/surefire-reports"), "store");
+    assertThat(project.resolve("target/surefire-reports/TEST-store.StoreTest.xml")).exists();
+  }
+
+  @Test
+  @Tag("nightly")
+  void theOtherBuildsOfRelease110PassWithOnlyTheirVersionChanged() throws Exception {
+    machine.maven(releasedProject("my-store"), "test");
+    assertPassesItsFourTests(releasedProject("my-shop"));
+    assertPassesItsFourTests(releasedProject("my-shop-jpa"));
+    machine.gradleTests(
+        "released-gradle", withCurrentVersion(RELEASED_PROGRAMS.resolve("builds/build.gradle")));
+  }
+
+  private static Path releasedProject(String name) throws IOException {
+    Path project = folder.resolve("released").resolve(name);
+    copy(RELEASED_PROGRAMS.resolve(name), project);
+    Files.writeString(project.resolve("pom.xml"), withCurrentVersion(project.resolve("pom.xml")));
+    return project;
+  }
+
+  private static String withCurrentVersion(Path buildFile) throws IOException {
+    return Files.readString(buildFile).replaceAll("(?<=[>:])1\\.1\\.0\\b", VERSION);
   }
 
   private static void assertPassesItsFourTests(Path project) throws Exception {

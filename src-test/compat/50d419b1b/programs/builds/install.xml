@@ -1,0 +1,12 @@
+<dependencyManagement>
+  <dependencies>
+    <dependency>
+      <groupId>dev.faultline</groupId><artifactId>faultline-bom</artifactId><version>1.1.0</version>
+      <type>pom</type><scope>import</scope>
+    </dependency>
+  </dependencies>
+</dependencyManagement>
+<dependencies>
+  <dependency><groupId>dev.faultline</groupId><artifactId>protocols-kit</artifactId></dependency>
+  <dependency><groupId>dev.faultline</groupId><artifactId>scenarios</artifactId><scope>test</scope></dependency>
+</dependencies>
