@@ -23,7 +23,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  */
 final class ActionRunner {
   private static final Pattern EXPRESSION = Pattern.compile("\\$\\{\\{ (\\S+) }}");
-  private static final Pattern CONDITION = Pattern.compile("always\\(\\) && (\\S+) == '(.*)'");
+  private static final Pattern CONDITION = Pattern.compile("(always\\(\\) && )?(\\S+) == '(.*)'");
 
   private final Path folder;
   private final Path project;
@@ -106,7 +106,8 @@ final class ActionRunner {
       }
       Matcher condition = CONDITION.matcher(step.at("/if").asString());
       assertThat(condition.matches()).as("a known condition: %s", step).isTrue();
-      return valueOf(condition.group(1)).equals(condition.group(2));
+      return (condition.group(1) != null || exit == 0)
+          && valueOf(condition.group(2)).equals(condition.group(3));
     }
 
     private void runScript(JsonNode step) throws IOException, InterruptedException {

@@ -92,6 +92,29 @@ class ActionTest {
   }
 
   @Test
+  void aFolderIsRunWithOneReportAndASingleScenarioIsSummarizedToo() throws Exception {
+    Path scenarios = Files.createDirectories(project.resolve("my tests/gates"));
+    String sound = "duration: 2s\nsystem: { protocol: raft }\nworkload: { clients: 1 }\n";
+    Files.writeString(scenarios.resolveSibling("sound.yaml"), sound);
+    Files.writeString(
+        scenarios.resolve("slow.yaml"), sound + "checks: [{ latency: { p50: '< 1us' } }]\n");
+
+    Result all = run(Map.of("command", "run", "scenarios", "my tests"));
+    Result one = run(Map.of("command", "run", "scenarios", "my tests/sound.yaml"));
+
+    assertThat(all.exit()).as(all.log()).isOne();
+    assertThat(all.log()).containsPattern("(?m)^::error title=my tests/gates/slow.yaml::VIOLATION");
+    assertThat(all.summary()).contains("1 of 2 scenarios did not end as expected");
+    assertThat(all.outputs())
+        .containsOnly(entry("exit-code", "1"), entry("junit-xml", "faultline-out/run.xml"));
+    assertThat(all.artifact().resolve("run.xml")).content().contains("sound.yaml", "<failure");
+    assertThat(all.artifact().resolve("slow/seed-1/report.html")).exists();
+    assertThat(one.exit()).as(one.log()).isZero();
+    assertThat(one.summary()).contains("1 scenario ended as expected");
+    assertThat(one.artifact().resolve("slow")).as("results of the earlier job").doesNotExist();
+  }
+
+  @Test
   void theNextRunReplaysAFailureFromTheCorpus() throws Exception {
     String scenario = "raft/minority-partition";
     String flawed = "--set system.flaw=R04 --seeds 2..20 --stop-after 1" + QUICK;
@@ -229,6 +252,7 @@ class ActionTest {
   @Test
   void missingAndBadInputsAreNamed() throws Exception {
     assertRefused(run(Map.of()), "scenarios: expected at least one scenario");
+    assertRefused(run(Map.of("command", "sweep")), "command: expected fuzz or run");
     assertRefused(run(Map.of("archive", "")), "archive: expected a path or URL");
     assertRefused(run(Map.of("archive", "absent.zip")), "there is no file 'absent.zip'");
     assertRefused(run(Map.of("sha256", "abc")), "expected 64 hexadecimal digits");

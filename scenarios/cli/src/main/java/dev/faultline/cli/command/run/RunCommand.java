@@ -150,6 +150,10 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
     }
     environment.listener().onTranslatedScenario();
     try (TranslatedScenario scenario = translated.get()) {
+      if (batch) {
+        throw new ParameterException(
+            spec.commandLine(), "--batch needs a scenario file or a folder");
+      }
       return run(ScenarioOptions.of(scenario, runOptions));
     }
   }
