@@ -11,6 +11,7 @@ import java.io.BufferedWriter;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.Charset;
@@ -84,18 +85,29 @@ public record CliEnvironment(
         new OutputFiles(note -> complain(out, err, ink, "faultline: " + note)));
   }
 
-  /** Returns this process's environment; {@code verbatim} leaves stdout unescaped, in UTF-8. */
+  /**
+   * Returns this process's environment; {@code verbatim} leaves stdout unescaped, in UTF-8. Under
+   * GitHub Actions it also replaces {@link System#err}, to which users' code may print.
+   */
   public static CliEnvironment ofProcess(
       String version, InterruptHandler interruption, boolean verbatim) {
     // Editors and CI servers set TERM=dumb when they do not interpret control codes.
     boolean interpretsControlCodes = !"dumb".equals(System.getenv("TERM"));
     boolean colours = interpretsControlCodes && Ansi.AUTO.enabled();
+    OutputStream out = new StandardOutput();
+    PrintWriter err = writer(System.err, System.err.charset(), colours);
+    if (WorkflowCommandEscaper.isNeededWith(System.getenv())) {
+      out = new WorkflowCommandEscaper(out);
+      WorkflowCommandEscaper escaper = new WorkflowCommandEscaper(System.err);
+      System.setErr(new PrintStream(escaper, true, System.err.charset()));
+      err = new AnnotatingWriter(writer(System.err, System.err.charset(), colours), escaper);
+    }
     return new CliEnvironment(
         System.in,
         verbatim
             ? new PrintWriter(new StandardOutput(), false, StandardCharsets.UTF_8)
-            : writer(new StandardOutput(), System.out.charset(), colours),
-        writer(System.err, System.err.charset(), colours),
+            : writer(out, System.out.charset(), colours),
+        err,
         new Ink(colours, System.out.charset().newEncoder().canEncode('→')),
         // The launcher knows whether errors go to a terminal; Java can only guess.
         interpretsControlCodes
@@ -202,6 +214,16 @@ public record CliEnvironment(
   public void print(String text) {
     out.print(text);
     out.flush();
+  }
+
+  /** Prints a workflow command for GitHub Actions, which any other method would escape. */
+  public void annotate(String command) {
+    if (err instanceof AnnotatingWriter annotating) {
+      out.flush();
+      annotating.printCommand(ink.legible(command));
+    } else {
+      complain(command);
+    }
   }
 
   public void warn(String warning) {

@@ -27,7 +27,7 @@ public final class TerminalEscapeSanitizer {
   private TerminalEscapeSanitizer() {}
 
   /** Escapes control characters, except this program's own colour codes if {@code colours}. */
-  static String escaped(String text, boolean colours) {
+  public static String escaped(String text, boolean colours) {
     return (colours ? STYLED : PLAIN)
         .matcher(text)
         .replaceAll(found ->
