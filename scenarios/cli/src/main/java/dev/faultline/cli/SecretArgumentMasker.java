@@ -5,17 +5,20 @@ import dev.faultline.cli.support.CommandLines;
 import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.ScenarioOptionsPlugin;
 import dev.faultline.scenario.SecretExtractor;
 import dev.faultline.scenario.SecretOverrideMasker;
 import dev.faultline.scenario.SecretVariables;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.SecretKeyDetector;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.sweep.Variation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -48,6 +51,10 @@ final class SecretArgumentMasker {
             () -> classPath(parsed).map(ClassPathOption::protocols).orElseGet(Protocols::installed),
             known);
     List<String> arguments = mask.masked(parsed.expandedArgs());
+    CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
+    for (ScenarioOptionsPlugin family : PluginLoader.providers(ScenarioOptionsPlugin.class)) {
+      arguments = new ProgramSecretMasker(family, mask.extractor).masked(command, arguments);
+    }
     return new Masked(arguments, mask.extractor.variables(), mask.extractor.warnings());
   }
 

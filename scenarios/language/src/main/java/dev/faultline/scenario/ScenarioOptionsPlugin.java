@@ -37,6 +37,19 @@ public interface ScenarioOptionsPlugin {
    */
   List<String> programOverrides(Map<Option, List<String>> given);
 
+  /** Returns the path of the setting that lists the program and its arguments. */
+  String programSetting();
+
+  /**
+   * Splits the value of the first option into a program and its arguments.
+   *
+   * @throws IllegalArgumentException as {@link #translate} does
+   */
+  List<String> splitProgram(String value);
+
+  /** Returns a value of the first option that {@link #splitProgram} splits into these words. */
+  String joinProgram(List<String> words);
+
   /**
    * Translates the options into a scenario.
    *

@@ -79,6 +79,15 @@ public final class SecretExtractor {
     }
   }
 
+  /**
+   * Returns the value of a setting that is a list of texts, with references in place of secrets.
+   */
+  public List<String> extracted(String path, List<String> texts) {
+    Tree list = extracted(path, Tree.list(texts.stream().map(Tree::text).toList()), false);
+    return ((Tree.Sequence) list)
+        .items().stream().map(item -> ((Tree.Scalar) item).text()).toList();
+  }
+
   private Tree extracted(String path, Tree tree, boolean followsSecretOption) {
     return switch (tree) {
       case Tree.Scalar scalar ->

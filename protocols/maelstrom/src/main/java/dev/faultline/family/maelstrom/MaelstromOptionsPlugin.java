@@ -67,6 +67,21 @@ public final class MaelstromOptionsPlugin implements ScenarioOptionsPlugin {
   }
 
   @Override
+  public String programSetting() {
+    return NodeCommand.SETTING;
+  }
+
+  @Override
+  public List<String> splitProgram(String value) {
+    return NodeCommand.of(value, List.of()).words();
+  }
+
+  @Override
+  public String joinProgram(List<String> words) {
+    return new NodeCommand(words).text();
+  }
+
+  @Override
   public Translation translate(Map<Option, List<String>> given) {
     return new OptionTranslator(new OptionValues(given)).translate();
   }

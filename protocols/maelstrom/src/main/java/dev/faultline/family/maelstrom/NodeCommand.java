@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The program of a node and its arguments, as {@code --bin} gives them. */
 record NodeCommand(List<String> words) {
+  static final String SETTING = "system.config.command";
+
   /** A part of a word: text in single or double quotes, an escaped character, or plain text. */
   private static final Pattern PART =
       Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\\\(.)|([^\\s'\"\\\\]+)");
@@ -24,6 +27,13 @@ record NodeCommand(List<String> words) {
     }
     words.addAll(arguments);
     return new NodeCommand(words);
+  }
+
+  /** Returns a text that {@link #of} splits into these words. */
+  String text() {
+    return words.stream()
+        .map(word -> word.matches("[^\\s'\"\\\\]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+        .collect(Collectors.joining(" "));
   }
 
   private static List<String> split(String text) {

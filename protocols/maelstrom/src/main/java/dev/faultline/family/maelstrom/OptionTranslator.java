@@ -91,7 +91,7 @@ final class OptionTranslator {
   /** Sets the directory too, because the paths of {@code --bin} begin in the working directory. */
   static List<String> programOverrides(OptionValues values) {
     return List.of(
-        "system.config.command=" + list(command(values)),
+        NodeCommand.SETTING + "=" + list(command(values)),
         "system.config.directory=" + workingDirectory());
   }
 
