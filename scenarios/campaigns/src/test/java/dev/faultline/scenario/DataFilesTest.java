@@ -113,9 +113,9 @@ class DataFilesTest {
     write(K6);
     assertThat(arrivals(null)).isEqualTo("0s 2s");
     assertThat(remarks).singleElement().asString().contains("k6", "'timestamp' in s", "http_reqs");
-    assertThat(durations(null)).isEqualTo("3ms 12.5ms");
+    assertThat(durations("where: { status: '*' }")).isEqualTo("3ms 12.5ms");
     assertThat(durations("where: { status: 200 }")).isEqualTo("12.5ms");
-    assertThat(durations("where: { metric_name: http_req_waiting }")).isEqualTo("2ms 11ms");
+    assertThat(durations("where: { metric_name: http_req_waiting }")).isEqualTo("11ms");
   }
 
   @Test
@@ -128,8 +128,8 @@ class DataFilesTest {
   void jmeterWritesInOrderOfCompletion() throws IOException {
     write(JMETER);
     assertThat(arrivals(null)).isEqualTo("0s 250ms");
-    assertThat(durations(null)).isEqualTo("20ms 400ms");
-    assertThat(durations("column: Latency")).isEqualTo("7ms 9ms");
+    assertThat(durations(null)).isEqualTo("400ms");
+    assertThat(durations("column: Latency, where: { responseCode: '*' }")).isEqualTo("7ms 9ms");
     assertThat(said()).contains("JMeter", "'timeStamp' in ms", "sorted", "'elapsed' in ms");
   }
 
@@ -161,8 +161,8 @@ class DataFilesTest {
     assertThat(arrivals("where: { path: /api/* }")).isEqualTo("0s 2s");
     assertThat(arrivals("where: { method: GET, status: [2*, 304] }")).isEqualTo("0s 2s");
     assertThat(said()).contains("warning: workload.arrivals: no row has '304' in column 'status'");
-    assertThat(durations("unit: s")).isEqualTo("1ms 12ms 1.5s");
-    assertThat(durations("column: 11, unit: us")).isEqualTo("7us 8us 9us");
+    assertThat(durations("unit: s")).isEqualTo("1ms 12ms");
+    assertThat(durations("column: 11, unit: us, where: { status: '*' }")).isEqualTo("7us 8us 9us");
   }
 
   @ParameterizedTest

@@ -33,7 +33,7 @@ record StepValidator(Scenario base, Protocols protocols, PreparedRun prepared) {
   }
 
   void requireMessageType(String name) {
-    List<String> known = Vocabulary.of(prepared.deployment()).messages();
+    List<String> known = Vocabulary.acceptedBy(prepared.deployment()).messages();
     if (!known.isEmpty() && !known.contains(name)) {
       String hint = SpellingSuggester.hint(name, known);
       throw new IllegalArgumentException(

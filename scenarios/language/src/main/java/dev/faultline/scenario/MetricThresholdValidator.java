@@ -13,10 +13,13 @@ import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.MetricCollectorLookup;
+import dev.faultline.values.MistypedAvailability;
+import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -55,6 +58,10 @@ record MetricThresholdValidator(
     if (metrics.isEmpty()) {
       throw check.error(scenario.system().protocol() + " " + alias.absence());
     }
+    refuseMistypedShare(
+        gate,
+        alias.limitWithKey(gate.key()).unit(),
+        check.get(alias.key()).flatMap(limits -> limits.get(gate.key())).orElse(check));
     List<MetricThresholdAlias.SubjectKey> keys = alias.limitWithKey(gate.key()).subject();
     if (scenario.isStored() || keys.isEmpty()) {
       return; // Shrinking may have removed the subject, which leaves the gate undecided.
@@ -111,6 +118,26 @@ record MetricThresholdValidator(
           .checked(() -> limit.in(unit));
     }
     requireSatisfiable(gate.limits(), unit, limits);
+    refuseMistypedShare(gate, unit, limits);
+  }
+
+  /**
+   * Figures other than an availability may be small, as a probability of loss is. Of their limits,
+   * only nines without an upper limit are taken for a mistake.
+   */
+  private void refuseMistypedShare(MetricThreshold gate, MetricUnit unit, Value written) {
+    if (scenario.isStored()
+        || unit != MetricUnit.SHARE
+        || gate.limits().stream().anyMatch(MetricLimit::isUpper)) {
+      return;
+    }
+    boolean isAvailability = gate.key().toLowerCase(Locale.ROOT).endsWith("availability");
+    for (MetricLimit limit : gate.limits()) {
+      Share share = new Share(Math.min(1, limit.in(unit)));
+      if (isAvailability || MistypedAvailability.hasShiftedNines(share)) {
+        SloGateValidator.refuseMistyped(share, written);
+      }
+    }
   }
 
   /**

@@ -137,7 +137,7 @@ record ScenarioGrammar(
         LossRetransmission.isDefaultOf(deployment, semantics),
         service.stream().toList(),
         AvailableChecks.of(protocol.name(), deployment, service),
-        Vocabulary.of(deployment),
+        Vocabulary.acceptedBy(deployment),
         new FaultCodec.Capabilities(
             protocol.name(),
             kind -> kind.isSupported(deployment, system.upgrade().isPresent()),

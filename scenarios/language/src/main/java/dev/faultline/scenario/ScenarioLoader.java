@@ -14,14 +14,12 @@ import dev.faultline.scenario.tree.YamlReader;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** Reads scenario files. */
@@ -38,7 +36,7 @@ public final class ScenarioLoader {
   }
 
   /**
-   * Creates a loader that reports how it interprets data files, and overrides that seem misspelled.
+   * Creates a loader that reports how it interprets data files.
    *
    * @param remarks receives each line once; a line begins with {@code note: } or {@code warning: }
    */
@@ -157,10 +155,9 @@ public final class ScenarioLoader {
       List<String> overrides,
       boolean runsHere) {
     try {
-      List<SuspectedTypo> typos = new ArrayList<>();
       Tree own = tree(source, text);
       Tree written = foreign.map(sections -> sections.replaceIn(own)).orElse(own);
-      Tree tree = protocols.secrets().resolved(overridden(written, overrides, typos));
+      Tree tree = protocols.secrets().resolved(overridden(written, overrides));
       DataFileCache ofThis = files.fork();
       foreign.ifPresent(sections -> ofThis.addSource(sections.file()));
       ScenarioReader reader = new ScenarioReader(protocols, folder);
@@ -168,13 +165,10 @@ public final class ScenarioLoader {
       Scenario scenario = runsHere ? reader.read(root, name) : reader.decode(root, name);
       int clients = scenario.workload().map(WorkloadSettings::clients).orElse(0);
       // Diagnostics are reported only after success, so that an error stays a single line.
-      Stream.concat(
-              ofThis
-                  .diagnostics(warning ->
-                      warning.isShared(
-                          scenario.system().config(), scenario.system().nodes(), clients))
-                  .stream(),
-              typos.stream().filter(typo -> typo.isName(scenario)).map(SuspectedTypo::diagnostic))
+      ofThis
+          .diagnostics(warning ->
+              warning.isShared(scenario.system().config(), scenario.system().nodes(), clients))
+          .stream()
           .distinct()
           .forEach(listener);
       return scenario;
@@ -245,14 +239,12 @@ public final class ScenarioLoader {
     }
   }
 
-  private Tree overridden(Tree original, List<String> overrides, List<SuspectedTypo> typos) {
+  private Tree overridden(Tree original, List<String> overrides) {
     Tree tree = original;
     Optional<String> replaced = Optional.empty();
     for (String override : overrides) {
       Optional<String> before = ProtocolSwitchOverrides.protocol(tree, protocols);
-      Tree unchanged = tree;
       tree = override(override, tree, protocols);
-      SuspectedTypo.in(override, unchanged).ifPresent(typos::add);
       if (!before.equals(ProtocolSwitchOverrides.protocol(tree, protocols))) {
         replaced = before;
       }

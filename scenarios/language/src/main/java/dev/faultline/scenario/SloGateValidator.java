@@ -3,25 +3,32 @@ package dev.faultline.scenario;
 import dev.faultline.check.Validation;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.OperationClass;
+import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.ErrorBudgetThreshold;
 import dev.faultline.metrics.OperationOutcomeThreshold;
+import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.values.Durations;
+import dev.faultline.values.MistypedAvailability;
+import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Rejects gates that could never be evaluated in their scenario. */
+/** Rejects gates that could never be evaluated in their scenario, or whose limit is mistyped. */
 final class SloGateValidator {
   /**
    * The maximum number of time windows into which a gate may divide a run. Each window costs a
    * histogram, and smaller windows would hold single operations.
    */
   private static final int MAX_WINDOWS = 10_000;
+
+  private static final List<String> SUCCESSES =
+      List.of(OperationClass.SUCCEEDED.key(), BusinessOutcome.COMPLETED.key());
 
   private SloGateValidator() {}
 
@@ -31,6 +38,9 @@ final class SloGateValidator {
     for (int i = 0; i < written.size(); i++) {
       if (scenario.checks().get(i) instanceof Check.Limit(Validation gate)) {
         Value check = written.get(i);
+        if (!scenario.isStored()) {
+          refuseMistypedShare(gate, check);
+        }
         if (gate instanceof OperationOutcomeThreshold outcomes && service.isPresent()) {
           refuseUnknownOutcomes(outcomes, check.get("outcomes").orElseThrow(), service.get());
         } else if (gate instanceof ErrorBudgetThreshold
@@ -43,6 +53,33 @@ final class SloGateValidator {
         }
       }
     }
+  }
+
+  private static void refuseMistypedShare(Validation gate, Value check) {
+    if (WindowedThreshold.unscoped(gate) instanceof AvailabilityThreshold availability) {
+      refuseMistyped(
+          availability.atLeast(),
+          check.get("availability").flatMap(keys -> keys.get("atLeast")).orElse(check));
+    } else if (gate instanceof OperationOutcomeThreshold outcomes) {
+      for (OperationOutcomeThreshold.Bound bound : outcomes.bounds()) {
+        Threshold limit = bound.threshold();
+        if (SUCCESSES.contains(bound.key())
+            && limit.unit() == Threshold.Unit.SHARE
+            && limit.admits(1)) {
+          refuseMistyped(
+              new Share(limit.limit()),
+              check.get("outcomes").flatMap(keys -> keys.get(bound.key())).orElse(check));
+        }
+      }
+    }
+  }
+
+  /** Rejects a lower limit on successes that was meant to be near 100%. */
+  static void refuseMistyped(Share lowerLimit, Value written) {
+    MistypedAvailability.ofLowerLimit(lowerLimit)
+        .ifPresent(why -> {
+          throw written.error(why);
+        });
   }
 
   private static void refuseUnknownOutcomes(

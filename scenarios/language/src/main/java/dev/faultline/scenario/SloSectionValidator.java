@@ -5,16 +5,13 @@ import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.values.Durations;
-import dev.faultline.values.Share;
+import dev.faultline.values.MistypedAvailability;
 import dev.faultline.workload.WorkloadSettings;
-import java.math.BigDecimal;
 import java.time.Duration;
 
 /** Rejects an {@code slo} section that could have no effect in its scenario. */
 final class SloSectionValidator {
   static final String KEY = "slo";
-
-  private static final Share MIN_AVAILABILITY = new Share(0.1);
 
   private SloSectionValidator() {}
 
@@ -41,16 +38,9 @@ final class SloSectionValidator {
         .extensions()
         .get(ServiceLevelObjective.class)
         .flatMap(ServiceLevelObjective::availability)
-        .filter(stated -> stated.value() < MIN_AVAILABILITY.value())
-        .ifPresent(stated -> {
-          throw section.refusal(
-              "availability: must be at least "
-                  + MIN_AVAILABILITY
-                  + ", got "
-                  + stated
-                  + "; did you mean "
-                  + likelyMeaning(stated)
-                  + "?");
+        .flatMap(MistypedAvailability::ofObjective)
+        .ifPresent(why -> {
+          throw section.refusal("availability: " + why);
         });
     ServiceLevelObjective slo = effective(scenario, system);
     if (slo.availability().isEmpty() && slo.window().isPresent()) {
@@ -76,13 +66,5 @@ final class SloSectionValidator {
   /** Returns whether clients time out before a success could be slow. */
   static boolean exceeds(ServiceLevelObjective slo, Duration timeout) {
     return slo.latency().filter(limit -> limit.compareTo(timeout) >= 0).isPresent();
-  }
-
-  /** Nines have a misplaced decimal point; any other small share is the error budget. */
-  private static Share likelyMeaning(Share stated) {
-    BigDecimal value = BigDecimal.valueOf(stated.value());
-    BigDecimal shifted = new BigDecimal("0." + value.unscaledValue());
-    return new Share(
-        (shifted.doubleValue() >= 0.9 ? shifted : BigDecimal.ONE.subtract(value)).doubleValue());
   }
 }

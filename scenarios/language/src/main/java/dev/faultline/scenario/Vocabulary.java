@@ -25,9 +25,12 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -85,6 +88,40 @@ public record Vocabulary(List<String> facts, List<String> messages) {
         LayeredDeployment.of(deployment)
             .map(Vocabulary::messages)
             .orElseGet(() -> messages(GuardedDeployment.typeOf(deployment))));
+  }
+
+  /**
+   * Returns the names that a scenario may state. Unlike {@link #of}, it finds the messages of a
+   * deployment that inherits its interface; campaigns cannot use those, because the scenarios of
+   * their seeds depend on the list.
+   */
+  public static Vocabulary acceptedBy(Deployment<?> deployment) {
+    Vocabulary drawn = of(deployment);
+    return drawn.messages.isEmpty()
+        ? new Vocabulary(
+            drawn.facts,
+            namesOf(messageType(GuardedDeployment.typeOf(deployment), Map.of()).stream()))
+        : drawn;
+  }
+
+  /** Returns the type argument of {@link Deployment}, given those of a subtype's subtype. */
+  private static Optional<Type> messageType(Type type, Map<Type, Type> outer) {
+    Class<?> raw =
+        (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+    Map<Type, Type> arguments = new HashMap<>();
+    if (type instanceof ParameterizedType generic) {
+      Type[] actual = generic.getActualTypeArguments();
+      for (int i = 0; i < actual.length; i++) {
+        arguments.put(raw.getTypeParameters()[i], outer.getOrDefault(actual[i], actual[i]));
+      }
+    }
+    if (raw == Deployment.class) {
+      return arguments.values().stream().findFirst();
+    }
+    return Stream.concat(
+            Stream.ofNullable(raw.getGenericSuperclass()), Stream.of(raw.getGenericInterfaces()))
+        .flatMap(parent -> messageType(parent, arguments).stream())
+        .findFirst();
   }
 
   private static List<String> withAssertions(List<String> facts, Deployment<?> deployment) {
@@ -154,17 +191,26 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   }
 
   private static List<String> messages(Class<?> deployment) {
-    Collection<String> messages = new TreeSet<>();
-    for (Type type : deployment.getGenericInterfaces()) {
-      if (type instanceof ParameterizedType generic
-          && Deployment.class.isAssignableFrom((Class<?>) generic.getRawType())
-          && generic.getActualTypeArguments()[0] instanceof Class<?> family
-          && !NamedMessage.class.isAssignableFrom(family)
-          && (family.isSealed() || family.isRecord())) {
-        messages.addAll(MEMBERS.get(family));
-      }
-    }
-    return List.copyOf(messages);
+    return namesOf(
+        Stream.of(deployment.getGenericInterfaces())
+            .flatMap(type ->
+                type instanceof ParameterizedType generic
+                        && Deployment.class.isAssignableFrom((Class<?>) generic.getRawType())
+                    ? Stream.of(generic.getActualTypeArguments()[0])
+                    : Stream.empty()));
+  }
+
+  private static List<String> namesOf(Stream<Type> messageTypes) {
+    return messageTypes
+        .flatMap(type ->
+            type instanceof Class<?> family
+                    && !NamedMessage.class.isAssignableFrom(family)
+                    && (family.isSealed() || family.isRecord())
+                ? MEMBERS.get(family).stream()
+                : Stream.<String>empty())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Adds the classes of a sealed hierarchy, skipping interfaces and unwrapping envelopes. */

@@ -26,9 +26,7 @@ public final class CommonDiagnostics {
           "A default does not suit the scenario.");
   public static final DiagnosticType OVERRIDE =
       new DiagnosticType(
-          "settings/override",
-          Kind.NO_EFFECT,
-          "A `--set` seems misspelled, or something else replaces its value.");
+          "settings/override", Kind.NO_EFFECT, "Something else replaces the value of a `--set`.");
   public static final DiagnosticType REPLACED =
       new DiagnosticType(
           "settings/replaced",

@@ -243,7 +243,7 @@ final class TargetedSeeds {
 
   /** A system may send messages that reflection does not find, and that no fault can name. */
   private static boolean canNameMessages(Deployment<?> deployment, SystemProfile profile) {
-    List<String> known = Vocabulary.of(deployment).messages();
+    List<String> known = Vocabulary.acceptedBy(deployment).messages();
     return known.isEmpty()
         || profile.messages().stream().allMatch(type -> known.contains(type.name()));
   }

@@ -8,6 +8,7 @@ import dev.faultline.values.Capacity;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
+import dev.faultline.values.KeyedByReference;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.values.RecordShape;
@@ -275,7 +276,10 @@ public final class Codecs {
       case ParameterizedType map
           when map.getRawType() == SortedMap.class
               && map.getActualTypeArguments()[0] == String.class ->
-          new NamedValuesCodec<>(of(map.getActualTypeArguments()[1]));
+          new NamedValuesCodec<>(
+              of(map.getActualTypeArguments()[1]),
+              map.getActualTypeArguments()[1] instanceof Class<?> entry
+                  && entry.isAnnotationPresent(KeyedByReference.class));
       case Class<?> simple -> of(simple);
       default ->
           throw new IllegalStateException("scenarios cannot represent values of the type " + type);

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
  *
  * @param dateColumn the column with the date, if {@code column} has only the time of day
  * @param unit the unit of numbers that have none
+ * @param failed the rows that are left out although the filter accepts them
  * @param alternatives other columns whose headings also match
  */
 record ColumnSelection(
@@ -18,6 +19,7 @@ record ColumnSelection(
     OptionalInt dateColumn,
     Optional<DataFileTimeUnit> unit,
     RowFilter filter,
+    FailedRequests failed,
     Optional<String> tool,
     List<Integer> alternatives) {
 
@@ -43,12 +45,18 @@ record ColumnSelection(
                     .findFirst()
                     .flatMap(heading -> unitOf(heading, table)))
             .or(() -> export.flatMap(LoadTestCsvFormat::unit));
+    RowFilter filter = filter(table, columns, options, export.flatMap(LoadTestCsvFormat::metric));
+    List<String> outcomes =
+        table instanceof AccessLogTable && kind == TimeColumnKind.DURATIONS
+            ? List.of("status")
+            : export.map(LoadTestCsvFormat::outcomes).orElse(List.of());
     return new ColumnSelection(
         columns,
         column,
         date,
         unit,
-        filter(table, columns, options, export.flatMap(LoadTestCsvFormat::metric)),
+        filter,
+        FailedRequests.in(columns, outcomes, filter),
         table instanceof AccessLogTable
             ? Optional.of("access log")
             : export.map(LoadTestCsvFormat::tool),

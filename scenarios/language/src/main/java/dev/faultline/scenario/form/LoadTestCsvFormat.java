@@ -1,5 +1,6 @@
 package dev.faultline.scenario.form;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -8,9 +9,15 @@ import java.util.stream.Stream;
  *
  * @param unit the unit of plain numbers; empty for timestamps, whose magnitude reveals the unit
  * @param metric the metric whose rows are used, if each request has one row per metric
+ * @param outcomes the headings of the columns that tell whether a request failed; none for
+ *     arrivals, because a failed request is load too
  */
 record LoadTestCsvFormat(
-    String tool, String column, Optional<DataFileTimeUnit> unit, Optional<String> metric) {
+    String tool,
+    String column,
+    Optional<DataFileTimeUnit> unit,
+    Optional<String> metric,
+    List<String> outcomes) {
   static final String METRIC = "metric_name";
 
   /** Recognizes the exports of k6, JMeter and hey by their columns. */
@@ -23,19 +30,26 @@ record LoadTestCsvFormat(
                   "k6, which records when requests end",
                   "timestamp",
                   Optional.empty(),
-                  Optional.of("http_reqs"))
+                  Optional.of("http_reqs"),
+                  List.of())
               : new LoadTestCsvFormat(
                   "k6",
                   "metric_value",
                   Optional.of(DataFileTimeUnit.MS),
-                  Optional.of("http_req_duration")));
+                  Optional.of("http_req_duration"),
+                  List.of("expected_response", "status")));
     }
     if (has(columns, "timeStamp", "elapsed", "label")) {
       return Optional.of(
           arrivals
-              ? new LoadTestCsvFormat("JMeter", "timeStamp", Optional.empty(), Optional.empty())
+              ? new LoadTestCsvFormat(
+                  "JMeter", "timeStamp", Optional.empty(), Optional.empty(), List.of())
               : new LoadTestCsvFormat(
-                  "JMeter", "elapsed", Optional.of(DataFileTimeUnit.MS), Optional.empty()));
+                  "JMeter",
+                  "elapsed",
+                  Optional.of(DataFileTimeUnit.MS),
+                  Optional.empty(),
+                  List.of("success", "responseCode")));
     }
     if (has(columns, "response-time", "DNS+dialup", "offset")) {
       return Optional.of(
@@ -43,7 +57,8 @@ record LoadTestCsvFormat(
               "hey",
               arrivals ? "offset" : "response-time",
               Optional.of(DataFileTimeUnit.S),
-              Optional.empty()));
+              Optional.empty(),
+              arrivals ? List.of() : List.of("status-code")));
     }
     return Optional.empty();
   }

@@ -334,7 +334,8 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   /** Returns the codec of the entries of a key that maps the user's names to records. */
   public Optional<RecordCodec<?>> named(String key) {
     Codec<?> codec = codec(key);
-    return codec instanceof NamedValuesCodec<?>(RecordCodec<?> entry)
+    return codec instanceof NamedValuesCodec<?> names
+            && names.item() instanceof RecordCodec<?> entry
         ? Optional.of(entry)
         : Optional.empty();
   }

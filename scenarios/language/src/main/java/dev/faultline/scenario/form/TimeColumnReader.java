@@ -50,6 +50,7 @@ final class TimeColumnReader {
   private int count;
   private int rows;
   private int comments;
+  private int failed;
   private @Nullable DataFileRow last;
   private long min = Long.MAX_VALUE;
   private long max = Long.MIN_VALUE;
@@ -92,6 +93,11 @@ final class TimeColumnReader {
   private Result parse() throws IOException {
     table.read(this::scan);
     table.read(this::add);
+    if (count == 0 && failed > 0) {
+      throw new IllegalArgumentException(
+          "expected the durations of successful requests, but all have failed; to use those, add "
+              + selection.failed().optionToKeep(selection.columns()));
+    }
     if (count == 0) {
       throw new IllegalArgumentException(
           rows == 0
@@ -131,6 +137,10 @@ final class TimeColumnReader {
               + "; a cell that contains the separator needs quotes");
     }
     if (!selection.filter().accepts(row)) {
+      return true;
+    }
+    if (selection.failed().include(row)) {
+      failed++;
       return true;
     }
     aggregates.requireOneRequest(row.cells());
@@ -218,6 +228,13 @@ final class TimeColumnReader {
     parts.add(selection.columnName() + " " + cells.description());
     if (!selection.filter().isEmpty()) {
       parts.add("of " + rows + " rows those where " + selection.filter().description());
+    }
+    if (failed > 0) {
+      parts.add(
+          NumberFormats.count(failed, "failed request")
+              + " left out (to keep them, add "
+              + selection.failed().optionToKeep(selection.columns())
+              + ")");
     }
     if (numbers.hasDecimalCommas()) {
       parts.add("decimal commas");

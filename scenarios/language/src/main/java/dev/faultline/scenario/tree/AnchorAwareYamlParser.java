@@ -53,6 +53,13 @@ final class AnchorAwareYamlParser extends YAMLParser {
     return _lastEvent instanceof ScalarEvent scalar && scalar.isPlain();
   }
 
+  /** Returns whether the current value has no text at all, not even quotes. */
+  boolean isEmptyScalar() {
+    return _lastEvent instanceof ScalarEvent scalar
+        && scalar.isPlain()
+        && scalar.getValue().isEmpty();
+  }
+
   /** Returns where the current key or value ends. */
   Mark end() {
     return _lastEvent.getEndMark().orElseThrow();

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 public final class Overrides {
   private static final String OPTION = "--set ";
 
+  /** The column that marks an {@linkplain #isImplied implied} mapping. Messages do not show it. */
+  private static final int IMPLIED = -1;
+
   private final Place place;
   private final List<String> steps;
   private final boolean isProperty;
@@ -102,6 +105,11 @@ public final class Overrides {
   /** Returns whether an override set an entry, or a key inside it. */
   public static boolean isOverride(Entry entry) {
     return entry.place().origin().startsWith(OPTION);
+  }
+
+  /** Returns whether a value exists only because an override set a key inside it. */
+  public static boolean isImplied(Tree value) {
+    return value.place().column() == IMPLIED;
   }
 
   private Tree descend(Tree tree, int step) {
@@ -197,7 +205,9 @@ public final class Overrides {
     if (old.isEmpty() && step > 0 && isRemoval()) {
       return mapping; // creating an empty section would enable it
     }
-    Tree inner = old.map(Entry::value).orElseGet(() -> new Mapping(List.of(), place));
+    Tree inner =
+        old.map(Entry::value)
+            .orElseGet(() -> new Mapping(List.of(), new Place(place.origin(), 0, IMPLIED)));
     Entry changed = new Entry(key, descend(inner, step + 1), place);
     if (old.isEmpty()) {
       return new Mapping(Stream.concat(others, Stream.of(changed)).toList(), mapping.place());

@@ -85,7 +85,7 @@ public final class YamlReader {
       }
       return documents;
     } catch (JacksonException e) {
-      throw notYaml(e, places);
+      throw notYaml(e, text, places);
     }
   }
 
@@ -93,7 +93,7 @@ public final class YamlReader {
     try (AnchorAwareYamlParser parser = AnchorAwareYamlParser.of(text)) {
       return new YamlReader(parser, places, false).document();
     } catch (JacksonException e) {
-      throw notYaml(e, places);
+      throw notYaml(e, text, places);
     }
   }
 
@@ -103,7 +103,7 @@ public final class YamlReader {
       return Optional.empty();
     }
     Tree tree = value(first);
-    if (parser.nextToken() != null) {
+    if (hasAnotherDocument()) {
       throw new InputException(
           place(),
           "a scenario must be one YAML document, but here a second begins"
@@ -112,6 +112,16 @@ public final class YamlReader {
                   : ""));
     }
     return Optional.of(tree);
+  }
+
+  /** Skips empty documents, such as the one that a {@code ---} in the last line begins. */
+  private boolean hasAnotherDocument() {
+    while (parser.nextToken() != null) {
+      if (!parser.isEmptyScalar()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Tree value(JsonToken token) {
@@ -266,11 +276,14 @@ public final class YamlReader {
     return places.at(location.getLineNr(), location.getColumnNr());
   }
 
-  private static InputException notYaml(JacksonException exception, Places places) {
+  private static InputException notYaml(JacksonException exception, String text, Places places) {
     if (exception.getCause() instanceof MarkedYamlEngineException marked
         && marked.getProblemMark().isPresent()) {
       Mark mark = marked.getProblemMark().get();
-      return notYaml(marked, places.at(mark.getLine() + 1, mark.getColumn() + 1));
+      String line = text.lines().skip(mark.getLine()).findFirst().orElse("");
+      boolean isIndentation =
+          line.chars().limit(mark.getColumn()).allMatch(Character::isWhitespace);
+      return notYaml(marked, isIndentation, places.at(mark.getLine() + 1, mark.getColumn() + 1));
     }
     TokenStreamLocation location = exception.getLocation();
     Place place =
@@ -286,11 +299,15 @@ public final class YamlReader {
   }
 
   /** Rewords the most common parser errors, and passes the others through. */
-  private static InputException notYaml(MarkedYamlEngineException marked, Place place) {
+  private static InputException notYaml(
+      MarkedYamlEngineException marked, boolean isIndentation, Place place) {
     String problem = marked.getProblem();
     if (problem.startsWith("found character '\\t(TAB)'")) {
       return InputException.withoutInput(
-          place, "not YAML: tabs are not allowed for indentation; use spaces");
+          place,
+          isIndentation
+              ? "not YAML: tabs are not allowed for indentation; use spaces"
+              : "expected a space, got a tab; replace it");
     }
     if (problem.matches("expected <block end>, but found '<block \\w+ start>'")) {
       return InputException.withoutInput(

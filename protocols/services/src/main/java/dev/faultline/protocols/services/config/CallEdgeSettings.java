@@ -10,12 +10,14 @@ import dev.faultline.protocols.balancer.policy.PolicyName;
 import dev.faultline.values.About;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Defaults;
+import dev.faultline.values.KeyedByReference;
 import dev.faultline.values.Require;
 import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Optional;
 
 /** How one service calls another. Pools, budgets and breakers are per calling pod. */
+@KeyedByReference
 @UnknownKeyHint(
     keys = {"grpc", "protocol", "multiplex", "maxConnectionAge", "keepaliveTime"},
     advice = "write http2: true, or http2: { maxConnectionAge: 5m }")

@@ -2,11 +2,13 @@ package dev.faultline.protocols.services.system;
 
 import dev.faultline.protocols.services.config.Cpu;
 import dev.faultline.protocols.services.config.MonitoringSpec;
+import dev.faultline.protocols.services.config.Slo;
 import dev.faultline.protocols.services.monitoring.Prometheus;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.values.Durations;
+import dev.faultline.values.MistypedAvailability;
 import dev.faultline.values.NumberFormats;
 import java.time.Duration;
 import java.util.List;
@@ -102,7 +104,11 @@ final class SuspiciousValueWarnings {
   }
 
   static void addLowObjective(MonitoringSpec monitoring, List<Misfit> misfits) {
-    if (monitoring
+    Optional<String> mistyped =
+        monitoring.slo().map(Slo::objective).flatMap(MistypedAvailability::ofObjective);
+    if (mistyped.isPresent()) {
+      misfits.add(new Misfit("monitoring.slo", mistyped.get(), true));
+    } else if (monitoring
         .slo()
         .filter(slo -> Prometheus.FAST_BURN_RATE * (1 - slo.objective().value()) >= 1)
         .isPresent()) {

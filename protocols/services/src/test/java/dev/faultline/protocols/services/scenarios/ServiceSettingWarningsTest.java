@@ -8,12 +8,8 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.testkit.scenario.Scenarios;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,7 +72,7 @@ class ServiceSettingWarningsTest {
           .ingress.edges.api.keepAlive=true | ingress.edges.api.keepAlive has no effect: it needs ingress.via: kube-proxy
           .ingress.via=kube-proxy; .ingress.edges.api.outlierDetection.maxEjectionPercent=50 | ingress.edges.api: with mesh or outlierDetection, the ingress watches the endpoints itself
           .services.db.strategy.canary={ trafficRouting: true, steps: [{ setWeight: 10 }] }; .services.api.edges.db.http2=true | services.api.edges.db.http2 has no effect: it needs a callee without trafficRouting
-          .services.next.strategy.canary={ trafficRouting: true, steps: [{ setWeight: 10 }] }; .routes.db.backends=[db, next] | services.next.strategy.canary.trafficRouting: the calls to the route db ignore
+          .services.next={}; .services.next.strategy.canary={ trafficRouting: true, steps: [{ setWeight: 10 }] }; .routes.db.backends=[db, next] | services.next.strategy.canary.trafficRouting: the calls to the route db ignore
           .services.next={}; .routes.db.weights={ db: 9, next: 1 }; .services.api.edges.db.connections=5 | services.api.edges.db: each weighted service or version has its own pool
           .services.db.statefulSet=true; faults=[{ at: 1s, for: 9s, rollout: { target: db, crashAfter: 1s } }] | a rollback deletes the unready pods of db
           .cluster.autoscaler=true; network.zones=[a, b]; faults=[{ at: 1s, crash: { target: a } }] | the autoscaler never requests a host of a zone that is down
@@ -95,8 +91,8 @@ class ServiceSettingWarningsTest {
           .services.db.database={ maxConnections: unlimited, idleTimeout: 1s } | services.db.database.idleTimeout has no effect: it needs a limit on maxConnections
           .services.db.database.failover=5s | services.db.database.failover has no effect: it needs a standby
           .services.db={ threads: unlimited, queue: 5 } | services.db.queue has no effect: it needs a limit on threads
-          .services.api.endpoints.put.cpu=2ms; .ingress.routes={ api/get: 100% } | services.api.endpoints.put.cpu has no effect: it needs a route, a call or a probe that leads to api/put
-          .services.log.threads=2; .ingress.routes={ api: 100% } | services.log.threads has no effect: it needs a route, a call or a probe that leads to log
+          .services.api.endpoints.put={ cpu: 2ms }; .ingress.routes={ api/get: 100% } | services.api.endpoints.put.cpu has no effect: it needs a route, a call or a probe that leads to api/put
+          .services.log={ threads: 2 }; .ingress.routes={ api: 100% } | services.log.threads has no effect: it needs a route, a call or a probe that leads to log
           .services.db.resources={ requests: { cpu: 1 }, limits: { cpu: 500 } } | services.db.resources.limits.cpu has no effect: it needs a value below the cluster.hostCpu of 4; did you mean 500m?
           .services.db.resources={ requests: { memory: 1Gi }, limits: { memory: 2Gi } } | services.db.resources.limits.memory has no effect
           .services.db.resources.requests.memory=512m | services.db.resources: a pod requests only 1 B of memory; write mebibytes as in 512Mi
@@ -145,7 +141,7 @@ class ServiceSettingWarningsTest {
         ".ingress.edges.api.retries=true; network.zones=[a, b]; faults=[{ at: 1s, crash: { target: h1 } }]",
         ".services.api.topologySpreadConstraints=[{ maxSkew: 1 }]; network.zones=[a, b]",
         ".services.api.podAntiAffinity=topology.kubernetes.io/zone; network.zones=[a, b]",
-        ".services.api.endpoints.ping.cpu=2ms; .services.api.livenessProbe.endpoint=ping",
+        ".services.api.endpoints.ping={ cpu: 2ms }; .services.api.livenessProbe.endpoint=ping",
         ".services.api.edges.db={ timeout: 1s, attemptTimeout: 1s }; .services.api.endpoints.get.calls=[db, { call: db, timeout: 2s }]",
         ".services.api.edges.db={ timeout: 30s, http2: { keepaliveTime: 10s } }",
         ".services.api.edges.db={ timeout: 2m, attemptTimeout: 5s, http2: { keepaliveTime: 10s } }",
@@ -175,71 +171,6 @@ class ServiceSettingWarningsTest {
     assertThat(Scenarios.settingWarnings(load(effective, "seed=1"))).isEmpty();
     assertThat(Scenarios.settingWarnings(load(effective, ".services.db.database.failover=9s")))
         .hasSize(1);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          services.apy.replicas=2 | services.apy | api
-          services.api.endpoints.gett.cpu=1ms | services.api.endpoints.gett | get
-          monitoring.alerts.Eror.above=5% | monitoring.alerts.Eror | Error
-          services.apy={ replicas: 2 } | |
-          services.payments.replicas=2 | |
-          services.apy.replicas=null | |
-          services.api.readinessProbe.periodSeconds=2 | |
-          """)
-  void anOverrideInsideAMisspelledNameGetsAWarning(
-      String override, @Nullable String added, @Nullable String meant) {
-    List<String> remarks = new ArrayList<>();
-    new ScenarioLoader(PROTOCOLS, remarks::add)
-        .parse(
-            SCENARIO,
-            "test",
-            Stream.of("monitoring.alerts={ Error: {} }", "services.api.livenessProbe={}", override)
-                .map("system.config."::concat)
-                .toList());
-
-    assertThat(remarks)
-        .isEqualTo(
-            added == null
-                ? List.of()
-                : List.of(
-                    "warning: system.config."
-                        + added
-                        + " is not in the scenario, so the override adds it; did you mean '"
-                        + meant
-                        + "'?"));
-  }
-
-  @Test
-  void onlyANameThatIsDeclaredAtAnOuterLevelIsNoTypo() {
-    String yaml =
-"""
-system:
-  protocol: services
-  config:
-    services:
-      orders: { endpoints: { order: { calls: [db1, db2] } }, edges: { db1: { timeout: 1s } } }
-      db1: {}
-      db2: {}
-""";
-    List<String> remarks = new ArrayList<>();
-
-    new ScenarioLoader(PROTOCOLS, remarks::add)
-        .parse(
-            yaml,
-            "test",
-            List.of(
-                "system.config.services.orders.edges.db2.timeout=1s",
-                "system.config.services.order.replicas=3"));
-
-    assertThat(remarks)
-        .filteredOn(remark -> remark.contains("did you mean"))
-        .singleElement()
-        .asString()
-        .contains("'orders'");
   }
 
   @Test
