@@ -70,6 +70,52 @@ public final class CampaignFolder implements AutoCloseable {
     return new CampaignFolder(folder, FolderLock.take(folder, "campaign"), output);
   }
 
+  /** Also opens a folder beside the usual one if that belongs to another scenario of this name. */
+  static CampaignFolder open(Path out, String scenario, CampaignSource source, OutputFiles output)
+      throws IOException {
+    Path folder = find(RunFolder.ofScenario(out, scenario), source, output);
+    FolderLock lock = FolderLock.take(folder, "campaign");
+    try {
+      source.recordIn(folder, output);
+    } catch (IOException e) {
+      lock.close();
+      throw e;
+    }
+    return new CampaignFolder(folder, lock, output);
+  }
+
+  private static Path find(Path parent, CampaignSource source, OutputFiles output)
+      throws IOException {
+    List<Path> existing = new ArrayList<>();
+    if (Files.isDirectory(parent)) {
+      try (Stream<Path> entries = Files.list(parent)) {
+        entries
+            .filter(entry -> String.valueOf(entry.getFileName()).matches(NAME + "(-[0-9]+)?"))
+            .filter(
+                entry -> output.avoidingInputs(entry, CampaignFolder::isInFinding).equals(entry))
+            .sorted()
+            .forEach(existing::add);
+      }
+    }
+    for (Path folder : existing) {
+      if (source.owns(folder)) {
+        return folder;
+      }
+    }
+    for (Path folder : existing) {
+      List<Path> failures = new ArrayList<>(new RegressionCorpus(folder).scenarios());
+      failures.addAll(new RegressionCorpus(folder.resolve(GRAVEYARD)).scenarios());
+      if (source.mayAdopt(folder, failures)) {
+        return folder;
+      }
+    }
+    Path unused = parent.resolve(NAME);
+    for (int number = 2; Files.exists(unused); number++) {
+      unused = parent.resolve(NAME + "-" + number);
+    }
+    return unused;
+  }
+
   private static boolean isInFinding(Path file) {
     Path parent = file.resolveSibling("");
     return isFinding(parent) && !parent.resolveSibling("").endsWith(GRAVEYARD);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -15,6 +16,10 @@ public final class CampaignFolders implements AutoCloseable {
   private final Map<String, CampaignFolder> folders = new TreeMap<>();
 
   private Optional<Path> temporaryRoot = Optional.empty();
+
+  private interface Opener {
+    CampaignFolder open(String scenario) throws IOException;
+  }
 
   private CampaignFolders() {}
 
@@ -30,10 +35,28 @@ public final class CampaignFolders implements AutoCloseable {
    */
   public static CampaignFolders open(Path out, Collection<String> scenarios, OutputFiles files)
       throws IOException {
+    return open(scenarios, scenario -> CampaignFolder.open(out, scenario, files));
+  }
+
+  /**
+   * Like {@link #open(Path, Collection, OutputFiles)}, but never opens the folder of another
+   * scenario with the same name.
+   */
+  public static CampaignFolders open(
+      Path out, Map<String, CampaignSource> sourcesByName, OutputFiles files) throws IOException {
+    return open(
+        sourcesByName.keySet(),
+        scenario ->
+            CampaignFolder.open(
+                out, scenario, Objects.requireNonNull(sourcesByName.get(scenario)), files));
+  }
+
+  private static CampaignFolders open(Collection<String> scenarios, Opener opener)
+      throws IOException {
     CampaignFolders taken = new CampaignFolders();
     try {
       for (String scenario : scenarios) {
-        taken.folders.put(scenario, CampaignFolder.open(out, scenario, files));
+        taken.folders.put(scenario, opener.open(scenario));
       }
       return taken;
     } catch (IOException e) {

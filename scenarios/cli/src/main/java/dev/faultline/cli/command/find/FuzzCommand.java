@@ -21,6 +21,7 @@ import dev.faultline.cli.command.run.VerificationRerunCommand;
 import dev.faultline.cli.fuzz.CampaignFolder;
 import dev.faultline.cli.fuzz.CampaignFolders;
 import dev.faultline.cli.fuzz.CampaignJson;
+import dev.faultline.cli.fuzz.CampaignSource;
 import dev.faultline.cli.fuzz.CampaignSummary;
 import dev.faultline.cli.fuzz.ConciseCampaignSummary;
 import dev.faultline.cli.fuzz.CorpusAdvice;
@@ -64,6 +65,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,10 +147,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
     if (translated.isEmpty() && options.scenarios.isEmpty()) {
       throw FamilyOptions.missingScenario(spec);
     }
-    programOverrides =
-        options.classPath.withoutSecrets(
-            FamilyOptions.programOverrides(spec, options.scenarios, environment),
-            environment::warn);
+    programOverrides = FamilyOptions.programOverrides(spec, options.scenarios, environment);
     options.overrides =
         Stream.concat(programOverrides.stream(), options.overrides.stream()).toList();
     translated.ifPresent(any -> environment.listener().onTranslatedScenario());
@@ -274,7 +273,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
       Protocols protocols,
       CampaignRunner campaign)
       throws IOException {
-    try (CampaignFolders folders = open(scenarios.values())) {
+    try (CampaignFolders folders = open(scenarios)) {
       if (options.junitXml != null) {
         new JUnitXmlFile(options.junitXml, environment.files()).prepare();
       }
@@ -502,12 +501,21 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
             RunDeterminismVerifier::comparable));
   }
 
-  private CampaignFolders open(Collection<Scenario> scenarios) throws IOException {
+  private CampaignFolders open(Map<String, Scenario> scenarios) throws IOException {
+    Map<String, CampaignSource> sources = new LinkedHashMap<>();
+    scenarios.forEach((argument, scenario) -> {
+      String protocol = scenario.system().protocol();
+      sources.put(
+          scenario.name(),
+          translated.isPresent()
+              ? CampaignSource.ofOptions(protocol)
+              : CampaignSource.ofFile(
+                  protocol, environment.findScenario(argument), environment.library()));
+    });
     try {
-      List<String> names = scenarios.stream().map(Scenario::name).toList();
       return options.noFiles
-          ? CampaignFolders.temporary(names, environment.files())
-          : CampaignFolders.open(options.out, names, environment.files());
+          ? CampaignFolders.temporary(sources.keySet(), environment.files())
+          : CampaignFolders.open(options.out, sources, environment.files());
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(options.out, e);
     }
