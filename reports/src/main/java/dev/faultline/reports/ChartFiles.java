@@ -118,7 +118,8 @@ public final class ChartFiles {
       throw new ReportException(
           "no charts: Java finds no fonts on this machine;"
               + " install fontconfig and a font, for example DejaVu",
-          e);
+          e,
+          /* lacksFonts= */ true);
     }
   }
 

@@ -4,7 +4,19 @@ package dev.faultline.reports;
 public final class ReportException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
+  private final boolean lacksFonts;
+
   ReportException(String message, Throwable cause) {
+    this(message, cause, false);
+  }
+
+  ReportException(String message, Throwable cause, boolean lacksFonts) {
     super(message, cause);
+    this.lacksFonts = lacksFonts;
+  }
+
+  /** Returns whether the reason is that this machine has no fonts. */
+  public boolean lacksFonts() {
+    return lacksFonts;
   }
 }

@@ -78,7 +78,7 @@ public final class Faultline {
       environment.complain("faultline: not all output could be written");
     }
     environment.err().flush();
-    return lost ? ExitCode.INTERNAL_ERROR : code;
+    return lost ? ExitCode.INTERNAL_ERROR : ExitCode.afterWriting(code, environment.files());
   }
 
   /** Also catches JVM errors such as a stack overflow, which bypass picocli's handlers. */

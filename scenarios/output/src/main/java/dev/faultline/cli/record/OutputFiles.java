@@ -1,6 +1,7 @@
 package dev.faultline.cli.record;
 
 import dev.faultline.cli.record.AtomicDirectoryWriter.Contents;
+import dev.faultline.reports.ReportException;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -29,6 +31,7 @@ public final class OutputFiles {
 
   private final Set<Path> inputs = ConcurrentHashMap.newKeySet();
   private final Consumer<String> notes;
+  private final AtomicBoolean isIncomplete = new AtomicBoolean();
 
   /** Creates the output of a command, which tells the user of each renamed file in a sentence. */
   public OutputFiles(Consumer<String> notes) {
@@ -38,6 +41,36 @@ public final class OutputFiles {
   /** Returns the output of code that is no command, such as a test. */
   public static OutputFiles withNotesOnStandardError() {
     return new OutputFiles(note -> System.err.println("faultline: " + note));
+  }
+
+  /**
+   * Tells the user that a page or a chart is missing from the results, which the exit code shows.
+   */
+  public void reportMissing(String sentence) {
+    isIncomplete.set(true);
+    notes.accept(sentence);
+  }
+
+  /**
+   * Tells the user why there are no charts. A machine without fonts never has any, and nothing in
+   * the command could change that, so its results count as complete.
+   *
+   * @throws IOException if they were drawn, but could not be written
+   */
+  public void reportMissingCharts(ReportException failure, Consumer<String> complaints)
+      throws IOException {
+    if (failure.getCause() instanceof IOException full) {
+      throw full;
+    }
+    complaints.accept("faultline: " + failure.getMessage());
+    if (!failure.lacksFonts()) {
+      isIncomplete.set(true);
+    }
+  }
+
+  /** Returns whether a page or a chart is missing from the results. */
+  public boolean isIncomplete() {
+    return isIncomplete.get();
   }
 
   /** Protects a file that the command reads, and the symbolic link by which it may be named. */

@@ -1,6 +1,7 @@
 package dev.faultline.cli.support;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.execution.CompletedRun;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -38,6 +39,14 @@ public final class ExitCode {
     return run.result().verdict() == Verdict.UNDECIDED && run.errors().isEmpty()
         ? UNDECIDED
         : NOT_AS_EXPECTED;
+  }
+
+  /**
+   * Returns the exit code of a command that has written these files. A failure takes precedence
+   * over a missing page or chart: it fails a build too, and says more.
+   */
+  public static int afterWriting(int code, OutputFiles files) {
+    return code == AS_EXPECTED && files.isIncomplete() ? INTERNAL_ERROR : code;
   }
 
   /** Returns the most severe of several exit codes. */

@@ -16,10 +16,10 @@ public final class GitHubActionsPublisher {
   public static void publish(
       CliEnvironment environment, Supplier<List<String>> annotations, Supplier<String> summary)
       throws IOException {
-    if (!"true".equals(environment.variables().get("GITHUB_ACTIONS"))) {
+    if (!WorkflowCommandEscaper.isNeededWith(environment.variables())) {
       return;
     }
-    annotations.get().forEach(environment::complain);
+    annotations.get().forEach(environment::annotate);
     String file = environment.variables().get("GITHUB_STEP_SUMMARY");
     if (file != null && !file.isEmpty()) {
       Files.write(

@@ -226,10 +226,7 @@ public final class SweepFolder implements SweepStore {
                       fresh)));
       return drawn;
     } catch (ReportException e) {
-      if (e.getCause() instanceof IOException full) {
-        throw full;
-      }
-      complaints.accept("faultline: " + e.getMessage());
+      files.reportMissingCharts(e, complaints);
       return List.of();
     }
   }

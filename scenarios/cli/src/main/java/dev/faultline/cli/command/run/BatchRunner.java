@@ -182,9 +182,9 @@ final class BatchRunner {
       } catch (RuntimeException | StackOverflowError | OutOfMemoryError | LinkageError e) {
         code = fail(e, own);
       }
-      // That code also stands for a report for which no memory was left.
-      lackedMemory |= code == ExitCode.INTERNAL_ERROR;
-      return code;
+      // Either may mean that no memory was left for the results.
+      lackedMemory |= code == ExitCode.INTERNAL_ERROR || own.files().isIncomplete();
+      return ExitCode.afterWriting(code, own.files());
     }
 
     private void inspect(CompletedRun run) {

@@ -110,6 +110,10 @@ record ComparisonOutputFiles(
             .page()
             .ifPresent(page -> pages.add(PackedRun.of(page.labelled(label(side)), sides.size())));
         contents.nondeterminism().ifPresent(words -> divergences.add(side.name() + ": " + words));
+        if (contents.page().isEmpty() && contents.divergence().isEmpty()) {
+          RunOutputFiles.reportMissingPage(
+              side.name() + " is not in " + ReportPage.FILE, side.run(), environment);
+        }
         runs.put(place, contents.withoutPage());
       }
     }

@@ -91,10 +91,7 @@ public record RunOutputFiles(CliEnvironment environment, NextSteps next, boolean
           .flatMap(shown -> shown.state().get().failure())
           .ifPresent(words -> environment.complain("faultline: " + words));
     } else if (!diverged) {
-      environment.complain(
-          "faultline: no "
-              + ReportPage.FILE
-              + ": out of memory; raise the limit with FAULTLINE_JAVA_OPTS=-Xmx4g");
+      reportMissingPage("no " + ReportPage.FILE, run, environment);
     }
     if (!contents.logs().isEmpty()) {
       next.add("logs", folder.path().resolve(NodeLogFileWriter.FOLDER).toString());
@@ -115,16 +112,24 @@ public record RunOutputFiles(CliEnvironment environment, NextSteps next, boolean
     return diverged ? ExitCode.NONDETERMINISM : ExitCode.AS_EXPECTED;
   }
 
-  /** Writes charts into a folder, and returns their files. A rendering failure is only printed. */
+  /** Reports that there was no memory for the page of a run. */
+  static void reportMissingPage(String what, CompletedRun run, CliEnvironment environment) {
+    String sentence = what + ": out of memory; raise the limit with FAULTLINE_JAVA_OPTS=-Xmx4g";
+    if (OutOfMemoryReserve.isNeededAfter(run.result())) {
+      // The system under test exhausted the heap, which is its verdict and may be expected.
+      environment.remark(sentence);
+    } else {
+      environment.files().reportMissing(sentence + ", or write no files with --no-files");
+    }
+  }
+
+  /** Writes charts into a folder, and returns their files; none if they could not be drawn. */
   static List<Path> writeCharts(ChartFiles charts, Path folder, CliEnvironment environment)
       throws IOException {
     try {
       return charts.write(folder);
     } catch (ReportException e) {
-      if (e.getCause() instanceof IOException full) {
-        throw full;
-      }
-      environment.complain("faultline: " + e.getMessage());
+      environment.files().reportMissingCharts(e, environment::complain);
       return List.of();
     }
   }
