@@ -6,7 +6,6 @@ import dev.faultline.scenario.ClassPathEntries;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.SecretExtractor;
 import dev.faultline.scenario.SecretVariables;
 import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.Protocol;
@@ -48,26 +47,6 @@ public final class ClassPathOption {
   /** Replaces the secrets of this process's environment in {@link #protocols}. */
   public void use(SecretVariables variables) {
     secrets = Optional.of(variables);
-  }
-
-  /**
-   * Returns overrides that a command derived from other options, with references in place of their
-   * secrets. From then on, {@link #protocols} knows the values.
-   */
-  public List<String> withoutSecrets(List<String> overrides, Consumer<String> warnings) {
-    SecretVariables known = secrets.orElse(SecretVariables.NONE);
-    SecretExtractor extractor = new SecretExtractor(this::protocols, known);
-    List<String> masked =
-        overrides.stream()
-            .map(override -> override.split("=", 2))
-            .map(parts -> parts[0] + "=" + extractor.extracted(parts[0], parts[1]))
-            .toList();
-    // A child JVM gets the same arguments and the variables, and must not warn again.
-    if (!extractor.variables().environment().equals(known.environment())) {
-      extractor.warnings().forEach(warnings);
-      use(extractor.variables());
-    }
-    return masked;
   }
 
   /** Lets the command's listener create the class loader, and reports the files that are read. */

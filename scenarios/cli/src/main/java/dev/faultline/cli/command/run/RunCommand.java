@@ -171,11 +171,7 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
     }
     List<String> program = FamilyOptions.programOverrides(spec, arguments, environment);
     ScenarioOptions first = ScenarioOptions.of(arguments.getFirst(), runOptions);
-    List<String> overrides =
-        Stream.concat(
-                first.classPath().withoutSecrets(program, environment::warn).stream(),
-                first.overrides().stream())
-            .toList();
+    List<String> overrides = Stream.concat(program.stream(), first.overrides().stream()).toList();
     if (!isBatch) {
       return run(first.withOverrides(overrides));
     }
