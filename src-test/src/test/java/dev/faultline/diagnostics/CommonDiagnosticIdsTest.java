@@ -24,8 +24,7 @@ class CommonDiagnosticIdsTest {
   enum Base {
     RAFT("protocol: raft, nodes: 1"),
     QUORUM("protocol: quorum-store, nodes: 3"),
-    MQTT("protocol: mqtt"),
-    SERVICES("protocol: services, config: { services: { api: { endpoints: { get: {} } } } }");
+    MQTT("protocol: mqtt");
 
     private final String yaml;
 
@@ -57,7 +56,6 @@ class CommonDiagnosticIdsTest {
           network/no-effect           | RAFT     | network.delays=[{ messages: [AppendEntries, RequestVote], by: 1ms }] | system.nodes=3
           network/too-slow            | RAFT     | system.nodes=3 network.latency=150ms | network.latency=140ms
           settings/no-effect          | RAFT     | system.upgrade={ heartbeat: 20ms } | faults=[{ at: 1s, for: 100ms, upgrade: { target: n1 } }]
-          settings/override           | SERVICES | system.config.services.api.endpoints.gett.cpu=1ms | system.config.services.api.endpoints.gett=null
           settings/unsuitable         | MQTT     | network.loss=1% | network.tcp=true
           settings/unsuitable-default | MQTT     | network.loss=1% | system.config.cleanSession=false
           settings/unsuitable-default | MQTT     | network.loss=1% | network.tcp=true

@@ -17,9 +17,6 @@ import java.util.Map;
  * <p>It works on bytes, so that it also covers what the system under test prints.
  */
 final class WorkflowCommandEscaper extends FilterOutputStream {
-  private static final byte[] COLON = unicodeEscape(':');
-  private static final byte[] BRACKET = unicodeEscape('[');
-
   private boolean isLineEmpty = true;
 
   /** The colons that begin the line, or -1 if it has other text. */
@@ -63,9 +60,9 @@ final class WorkflowCommandEscaper extends FilterOutputStream {
 
   private void append(byte next, ByteArrayOutputStream escaped) {
     if (next == ':' && leadingColons == 1) {
-      escaped.writeBytes(COLON);
+      escaped.writeBytes(unicodeEscape(':'));
     } else if (next == '[' && hashes == 2) {
-      escaped.writeBytes(BRACKET);
+      escaped.writeBytes(unicodeEscape('['));
     } else {
       escaped.write(next);
     }
