@@ -173,8 +173,7 @@ class CheckCommandTest {
 
   @Test
   void strictAcceptsOnlyAPassWithoutWarnings() {
-    assertThat(check(op(0, "write", 1), "--model register").code()).isZero();
-    assertThat(check(op(0, "write", 1), "--model register --strict").code()).isEqualTo(2);
+    assertThat(check(op(0, "read", 0), "--model register").code()).isZero();
     assertThat(check(op(0, "read", 0), "--model register --strict").code()).isEqualTo(2);
     assertThat(check(op(0, "read", 0), "--model register --strict --initial 0").code()).isZero();
   }
@@ -300,12 +299,17 @@ class CheckCommandTest {
     assertThat(result("report.html")).contains("\\\\u202e\\\\u0000\\\\ud800");
   }
 
-  @ParameterizedTest
-  @CsvSource({"write, read anything", "read, guessed the initial value"})
-  void aPassAnnouncesItsWarnings(String function, String warning) {
-    assertThat(check(op(0, function, 0), "--model register").out())
+  @Test
+  void aPassAnnouncesItsWarnings() {
+    assertThat(check(op(0, "read", 0), "--model register").out())
         .startsWith("PASS with warnings  linearizable");
-    assertThat(xml()).containsSubsequence("<system-out>", warning);
+    assertThat(xml()).containsSubsequence("<system-out>", "guessed the initial value");
+  }
+
+  @Test
+  void writesThatNothingReadAreUndecided() {
+    assertThat(check(op(0, "write", 0), "--model register").code()).isEqualTo(2);
+    assertThat(check(op(0, "write", 0), "--model register --jepsen-compatible").code()).isZero();
   }
 
   @Test

@@ -81,7 +81,10 @@ class ConciseCheckOutputTest {
 
   @Test
   void aWarningIsShown() {
-    String unread = shell.write("unread.edn", APPEND + APPEND.replace("x 1", "x 2")).toString();
+    String unread =
+        shell
+            .write("unread.edn", APPEND.replace(":append", ":r").replace("x 1", "x nil") + APPEND)
+            .toString();
 
     assertThat(check("serializable", unread).out())
         .contains("\n  warning ")

@@ -29,6 +29,12 @@ record HarnessSanityCheck(Optional<Model<?, ?, ?>> model, List<Operation> operat
     return !VacuousHistory.isVacuous(operations);
   }
 
+  /** Returns whether operations wrote, and none read. */
+  boolean onlyWrites() {
+    return accesses().anyMatch(each -> !each.isEmpty())
+        && accesses().flatMap(List::stream).allMatch(Access::writes);
+  }
+
   /**
    * Returns why a pass proves little. A model without reads, such as a lock, needs only results.
    */
@@ -41,7 +47,7 @@ record HarnessSanityCheck(Optional<Model<?, ?, ?>> model, List<Operation> operat
       return Optional.empty();
     }
     return Optional.of(
-        accesses().flatMap(List::stream).allMatch(Access::writes)
+        onlyWrites()
             ? "No successful operation read anything, so the writes were not checked."
             : "Writes were acknowledged, but no other operation observed their effect.");
   }

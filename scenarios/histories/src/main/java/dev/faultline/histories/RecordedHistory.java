@@ -194,12 +194,20 @@ public final class RecordedHistory {
     }
   }
 
-  /** Knossos passes a history without results, in which there is nothing to check. */
+  /**
+   * Knossos passes a history without results or without reads, in which there is nothing to check.
+   */
   private HistoryReport requireResults(HistoryReport report) {
-    return report.verdict() == Verdict.PASS && !observations.hasResults()
-        ? HistoryReport.undecided(
-            report.model(), report.operations(), "no operation returned a result")
-        : withObservations(report);
+    if (report.verdict() != Verdict.PASS
+        || (observations.hasResults() && !observations.onlyWrites())) {
+      return withObservations(report);
+    }
+    return HistoryReport.undecided(
+        report.model(),
+        report.operations(),
+        observations.hasResults()
+            ? "no successful operation read anything, so the writes were not checked; add reads to the test"
+            : "no operation returned a result");
   }
 
   private HistoryReport withObservations(HistoryReport report) {

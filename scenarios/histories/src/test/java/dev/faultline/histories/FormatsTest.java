@@ -65,7 +65,7 @@ class FormatsTest extends HistoryFileFixture {
   void aFailedCasComparedOnlyInEtcdLogs() {
     Path file = file(events("0 did write 1; 0 invoke cas [1 2]; 0 fail cas [1 2]"));
     HistoryReader reader = HistoryReader.of("cas-register");
-    assertThat(reader.read(file).check().verdict()).isEqualTo(Verdict.PASS);
+    assertThat(reader.read(file).check().verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(reader.withFormat(HistoryFormat.ETCD_LOG).read(file).check().verdict())
         .isEqualTo(Verdict.VIOLATION);
   }

@@ -2,6 +2,8 @@ package dev.faultline.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.check.HistoryReport;
+import dev.faultline.check.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +26,9 @@ class HarnessSanityCheckTest extends HistoryFileFixture {
           rw-register    | txn [[:w 1 2]]      | txn [[:r 1 nil]] | txn [[:r 1 2]]
           """)
   void aPassWarnsUnlessAWriteWasObserved(String model, String write, String before, String after) {
-    assertThat(warnings(model, write)).anyMatch(each -> each.contains("read anything"));
+    HistoryReport unread = read(model, events("0 did " + write)).check();
+    assertThat(unread.verdict()).isEqualTo(Verdict.UNDECIDED);
+    assertThat(unread.reason().orElseThrow()).contains("read anything", "add reads");
     assertThat(warnings(model, before, write)).anyMatch(each -> each.contains("their effect"));
     assertThat(warnings(model, before, write, after)).isEmpty();
   }

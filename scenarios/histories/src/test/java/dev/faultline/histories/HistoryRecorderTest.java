@@ -68,18 +68,19 @@ class HistoryRecorderTest {
   void theAssertionExplainsAnythingButAPass() {
     HistoryRecorder recorder = HistoryReader.of("register").strict().recorder();
     Runnable assertion = () -> recorder.history().assertSatisfies(ConsistencyModel.LINEARIZABLE);
+    recorder.invoke(0, "read", null).ok(null);
     recorder.invoke(0, "write", false).ok();
     HistoryRecorder.Call read = recorder.invoke(1, "read", null);
     assertThatThrownBy(assertion::run)
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll(
-            "UNDECIDED linearizable", "a strict check", "read anything", "never completed");
+            "UNDECIDED linearizable", "a strict check", "their effect", "never completed");
     read.ok(false);
     assertion.run();
     recorder.invoke(0, "write", true).ok();
     recorder.invoke(1, "read", null).ok(false);
     assertThatThrownBy(assertion::run)
-        .hasMessageContainingAll("Stale read", "process 1  event 7  read false", "O1 precedes O2");
+        .hasMessageContainingAll("Stale read", "process 1  event 9  read false", "O1 precedes O2");
   }
 
   private static void assertRejected(String model, Consumer<HistoryRecorder> use, String problem) {
