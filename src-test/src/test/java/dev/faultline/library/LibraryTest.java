@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.compat.PinnedFingerprints;
+import dev.faultline.execution.UntestedRuns;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -70,7 +71,7 @@ class LibraryTest {
   @MethodSource("selected")
   void endsAsItSays(Path file) throws IOException {
     PreparedRun prepared = load(file).prepare(PROTOCOLS);
-    RunResult result = run(prepared);
+    RunResult result = UntestedRuns.judge(load(file), run(prepared), prepared.deployment().names());
     if (Boolean.getBoolean("faultline.compat.update")) {
       PINNED.update(
           name(file), result.fingerprint(), System.getProperty("faultline.compat.reason", ""));

@@ -79,9 +79,18 @@ public record CompletedRun(
 
   /** Returns a copy with other diagnostics of its scenario. */
   public CompletedRun withScenarioDiagnostics(Diagnostics other) {
+    return with(result, () -> other);
+  }
+
+  /** Returns a copy of a pass that is undecided for these reasons. */
+  public CompletedRun asUndecided(List<String> reasons) {
+    return with(result.asUndecided(reasons), ofScenario);
+  }
+
+  private CompletedRun with(RunResult other, Supplier<Diagnostics> known) {
     return new CompletedRun(
         scenario,
-        result,
+        other,
         checkpoints,
         keepGoing,
         wallNanos,
@@ -91,7 +100,7 @@ public record CompletedRun(
         invariants,
         retransmits,
         scope,
-        () -> other);
+        known);
   }
 
   /** Returns every warning and note about the scenario and this run. */
@@ -126,7 +135,12 @@ public record CompletedRun(
 
   /** Returns whether the run has the verdict that the scenario expects, and no {@link #errors}. */
   public boolean asExpected() {
-    return scenario.expect().metBy(result) && errors().isEmpty();
+    return meetsExpectation() && errors().isEmpty();
+  }
+
+  /** Returns whether the run has the verdict that the scenario expects. */
+  public boolean meetsExpectation() {
+    return Expectations.areMet(scenario, result);
   }
 
   /** Returns why an invariant that passed was not checked in full; empty for any other check. */

@@ -41,6 +41,7 @@ public final class Execution {
   private final SimulationStartListener listener;
   private final Mode mode;
   private final Supplier<Diagnostics> diagnostics;
+  private final boolean requiresFaults;
 
   private enum Mode {
     /** Users' code may have static state, on which two threads would race. */
@@ -72,7 +73,8 @@ public final class Execution {
         keepGoing,
         SimulationStartListener.NONE,
         Mode.ANY_CODE,
-        new Lazy<>(() -> ScenarioDiagnostics.of(scenario, protocols, List.of())));
+        new Lazy<>(() -> ScenarioDiagnostics.of(scenario, protocols, List.of())),
+        /* requiresFaults= */ true);
   }
 
   private Execution(
@@ -81,23 +83,35 @@ public final class Execution {
       boolean keepGoing,
       SimulationStartListener listener,
       Mode mode,
-      Supplier<Diagnostics> diagnostics) {
+      Supplier<Diagnostics> diagnostics,
+      boolean requiresFaults) {
     this.scenario = scenario;
     this.protocols = protocols;
     this.keepGoing = keepGoing;
     this.listener = listener;
     this.mode = mode;
     this.diagnostics = diagnostics;
+    this.requiresFaults = requiresFaults;
   }
 
   /** Returns a copy whose runs have these diagnostics in place of those of the scenario alone. */
   public Execution withDiagnostics(Diagnostics known) {
-    return new Execution(scenario, protocols, keepGoing, listener, mode, () -> known);
+    return new Execution(
+        scenario, protocols, keepGoing, listener, mode, () -> known, requiresFaults);
+  }
+
+  /**
+   * Returns a copy whose {@linkplain UntestedRuns untested runs} keep their verdict: for a
+   * generated scenario, or for one of several seeds, which the caller judges together.
+   */
+  public Execution allowingUntestedRuns() {
+    return new Execution(
+        scenario, protocols, keepGoing, listener, mode, diagnostics, /* requiresFaults= */ false);
   }
 
   /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
   public Execution withListener(SimulationStartListener other) {
-    return new Execution(scenario, protocols, keepGoing, other, mode, diagnostics);
+    return new Execution(scenario, protocols, keepGoing, other, mode, diagnostics, requiresFaults);
   }
 
   /**
@@ -105,7 +119,8 @@ public final class Execution {
    * tested: its {@link FirstRun} can record itself and simulate its baseline in parallel.
    */
   public Execution ofBuiltInCode() {
-    return new Execution(scenario, protocols, keepGoing, listener, Mode.BUILT_IN, diagnostics);
+    return new Execution(
+        scenario, protocols, keepGoing, listener, Mode.BUILT_IN, diagnostics, requiresFaults);
   }
 
   /** Returns a copy that also passes each run to {@code action}, once it has been set up. */
@@ -127,7 +142,8 @@ public final class Execution {
                 keepGoing,
                 listener,
                 Mode.BUILT_IN_WITH_PARALLEL_BASELINE,
-                diagnostics))
+                diagnostics,
+                requiresFaults))
         : Optional.empty();
   }
 
@@ -311,6 +327,9 @@ public final class Execution {
     StallDiagnosis.redact(result, protocols.secrets()::redacted);
     checkpoints.add(new Checkpoint(result.end(), result.events(), result.fingerprint()));
     PreparedRun prepared = setup.prepared();
+    if (requiresFaults) {
+      result = UntestedRuns.judge(scenario, result, prepared.deployment().names());
+    }
     CompletedRun run =
         completed(result, prepared, checkpoints, continues, System.nanoTime() - began);
     return Optional.of(new PreparedResult(run, prepared));

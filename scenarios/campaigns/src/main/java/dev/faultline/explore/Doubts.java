@@ -11,9 +11,15 @@ import java.util.stream.Collectors;
  * Says why a search without a confirmed violation is undecided, and what to do about it.
  *
  * @param checks the names of those that it evaluated
+ * @param areNamed whether the user selected each of them, so that none may stay unevaluated
  * @param needsSuccess whether a pass requires that some operation succeeded
  */
-record Doubts(SearchResult search, SearchBounds bounds, List<String> checks, boolean needsSuccess) {
+record Doubts(
+    SearchResult search,
+    SearchBounds bounds,
+    List<String> checks,
+    boolean areNamed,
+    boolean needsSuccess) {
   /** Returns nothing if the search passes. */
   List<String> all() {
     List<String> doubts = new ArrayList<>();
@@ -46,6 +52,17 @@ record Doubts(SearchResult search, SearchBounds bounds, List<String> checks, boo
     } else if (checks.stream().noneMatch(search.checks()::wasEvaluated)
         && search.checks().undecided().isEmpty()) {
       return List.of("no check had anything to evaluate in any state; raise the bounds");
+    }
+    List<String> idle =
+        checks.stream()
+            .filter(check -> areNamed && !search.checks().wasEvaluated(check))
+            .filter(check -> !search.checks().undecided().containsKey(check))
+            .map(check ->
+                check
+                    + " had nothing to evaluate in any state; raise the bounds, or leave out its --check")
+            .toList();
+    if (!idle.isEmpty()) {
+      return idle;
     }
     return needsSuccess && !search.steps().hasSucceeded()
         ? List.of("no operation succeeded in any state; let more timers fire")

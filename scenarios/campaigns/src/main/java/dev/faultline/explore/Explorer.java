@@ -34,6 +34,7 @@ public final class Explorer {
   private final BoundedScenario bounded;
   private final PreparedRun run;
   private final SelectedChecks checks;
+  private final boolean namesChecks;
   private final boolean omitsOperations;
   private final boolean omitsAdminCommands;
   private final DiagnosticPolicy policy;
@@ -74,6 +75,7 @@ public final class Explorer {
     bounded.requireNodes(run.settings());
     SelectedChecks all = SelectedChecks.of(bounded.withChecksOf(scenario), protocols);
     requireContract();
+    this.namesChecks = !only.isEmpty();
     this.checks = only.isEmpty() ? all : all.only(only);
     watchdog.onIdle();
   }
@@ -104,7 +106,8 @@ public final class Explorer {
     requireContract();
     boolean hasSchedule = bounded.scenario().schedule().isPresent();
     boolean hasOperations = !bounded.scenario().operations().isEmpty();
-    Doubts doubts = new Doubts(search, bounds, checks.names(), hasOperations && !hasSchedule);
+    Doubts doubts =
+        new Doubts(search, bounds, checks.names(), namesChecks, hasOperations && !hasSchedule);
     // Some systems need no bound above 0, because their nodes send messages when they start.
     boolean isIdle =
         search.states() <= 1

@@ -8,6 +8,7 @@ import dev.faultline.metrics.OutageExtent;
 import dev.faultline.metrics.TimeTo;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.WorstSloGateMeasurement;
+import dev.faultline.scenario.Expectation;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -36,6 +37,14 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
       Comparator.comparing(PointResult::standing)
           .thenComparing(PointResult::isOpen)
           .thenComparingDouble(each -> each.hasTraffic() ? -each.availability().middle() : -1);
+
+  /** A trigger may fire in most seeds only, so a point is undecided only if no seed had a fault. */
+  public PointResult {
+    if (runs.size() == seeds && runs.stream().allMatch(run -> run.untested().isPresent())) {
+      boolean isExpected = point.scenario().expect() instanceof Expectation.Undecided;
+      runs = runs.stream().map(run -> run.asUndecided(isExpected)).toList();
+    }
+  }
 
   /** Orders points best first: by violated invariants, then p99 latency, then availability. */
   static int rank(PointResult one, PointResult other) {

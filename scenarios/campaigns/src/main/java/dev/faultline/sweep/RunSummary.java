@@ -7,6 +7,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.FaultTime;
 import dev.faultline.execution.LeaderAtFault;
 import dev.faultline.execution.RunDiagnosticFinder;
+import dev.faultline.execution.UntestedRuns;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
 import dev.faultline.history.Latencies;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * @param faultTimes the worst of each time that the system's family adds
  * @param diagnostics those that the result showed; the others follow from the scenario
  * @param leaders those at the faults of a stored scenario, whose faults name nodes
+ * @param untested why the run has {@linkplain UntestedRuns tested nothing}, although it passed
  */
 public record RunSummary(
     long seed,
@@ -82,7 +84,8 @@ public record RunSummary(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ErrorBudget.Usage> errorBudget,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FaultTime> faultTimes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<StoredDiagnostic> diagnostics,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LeaderAtFault> leaders) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LeaderAtFault> leaders,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<String> untested) {
 
   /** The percentiles at which the latency distribution is stored. */
   public static final List<Double> PERCENTILES =
@@ -133,6 +136,7 @@ public record RunSummary(
     faultTimes = List.copyOf(Objects.requireNonNullElse(faultTimes, List.of()));
     diagnostics = List.copyOf(Objects.requireNonNullElse(diagnostics, List.of()));
     leaders = List.copyOf(Objects.requireNonNullElse(leaders, List.of()));
+    untested = Objects.requireNonNullElse(untested, Optional.empty());
     log = sorted(log);
     staleness = sorted(staleness);
   }
@@ -188,7 +192,8 @@ public record RunSummary(
         Optional.empty(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** Creates the summary of a run without faults. */
@@ -269,7 +274,44 @@ public record RunSummary(
         ErrorBudget.of(result.ending()).flatMap(ErrorBudget::worst),
         FaultTime.of(result),
         RunDiagnosticFinder.all(run).stream().map(StoredDiagnostic::of).toList(),
-        run.scenario().isStored() ? LeaderAtFault.of(result) : List.of());
+        run.scenario().isStored() ? LeaderAtFault.of(result) : List.of(),
+        UntestedRuns.reason(run.scenario(), result, run.names()));
+  }
+
+  /** Returns a copy of a run that holds as undecided, because it is {@link #untested}. */
+  RunSummary asUndecided(boolean expectsThat) {
+    return standing != Standing.HOLD
+        ? this
+        : new RunSummary(
+            seed,
+            fingerprint,
+            Standing.UNDECIDED,
+            expectsThat,
+            failed,
+            untested.orElseThrow(),
+            due,
+            succeeded,
+            neverStarted,
+            measured,
+            latency,
+            tail,
+            outage,
+            longestOutage,
+            messages,
+            servers,
+            harm,
+            judged,
+            idleFaults,
+            log,
+            staleness,
+            figures,
+            problems,
+            outageShare,
+            errorBudget,
+            faultTimes,
+            diagnostics,
+            leaders,
+            untested);
   }
 
   /** Returns the diagnostics. The journals of earlier versions have only the notes on figures. */

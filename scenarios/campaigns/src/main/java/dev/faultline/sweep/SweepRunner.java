@@ -164,7 +164,8 @@ public final class SweepRunner {
   private Function<SimulationStartListener, RunSummary> task(Sweep sweep, Sweep.Run run) {
     return simulationListener -> {
       Execution execution =
-          new Execution(run.point().scenario().withSeed(run.seed()), protocols, true);
+          new Execution(run.point().scenario().withSeed(run.seed()), protocols, true)
+              .allowingUntestedRuns();
       return keep(
           sweep, run, execution.withListener(simulationListener).run(share -> stopIfCancelled()));
     };

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.Tag;
@@ -37,14 +38,18 @@ class ReplicaSweepTest {
   @TempDir private Path folder;
 
   private String sweep(String scenario, String... variations) {
+    Answer answer = answer(scenario, variations);
+    assertThat(answer.code()).as(answer.err() + answer.out()).isZero();
+    return answer.out();
+  }
+
+  private Answer answer(String scenario, String... variations) {
     Shell shell = Shell.in(folder);
     Stream<String> command =
         Stream.of(
             "sweep", shell.write("api.yaml", scenario).toString(), "--out", folder.toString());
     Stream<String> options = Stream.of(variations).flatMap(each -> Stream.of("--vary", each));
-    Answer answer = shell.run(Stream.concat(command, options).toArray(String[]::new));
-    assertThat(answer.code()).as(answer.err() + answer.out()).isZero();
-    return answer.out();
+    return shell.run(Stream.concat(command, options).toArray(String[]::new));
   }
 
   @Test
@@ -109,7 +114,9 @@ class ReplicaSweepTest {
 
   @Test
   void aPointWhoseFaultHitsNothingQualifiesTheAnswer() {
-    String summary = sweep(API, REPLICAS + "2,3", "faults[0].crash.target=api-1,api-3");
+    String scenario =
+        API.replace("target: a } }", "target: a } }, { at: 9s, slow: { target: api, by: 1ms } }");
+    String summary = sweep(scenario, REPLICAS + "2,3", "faults[0].crash.target=api-1,api-3");
     Path files = folder.resolve("api/sweep-replicas-target");
     String answer = "at every value tried, but a fault never acted";
     String idle = "crash api-3: no node matched the target (1 of 4 points)";
@@ -123,8 +130,18 @@ class ReplicaSweepTest {
     JsonNode json = JsonMapper.shared().readTree(files.resolve("sweep.json"));
     assertThat(json.at("/allCases/answer").asString()).isEqualTo(answer);
     assertThat(json.at("/neverActed/0").asString()).isEqualTo(idle);
-    assertThat(sweep(API, REPLICAS + "2,3", "faults[0].crash.target=api-1,api-3"))
+    assertThat(sweep(scenario, REPLICAS + "2,3", "faults[0].crash.target=api-1,api-3"))
         .contains("reused", idle);
+  }
+
+  @Test
+  void aPointWhoseOnlyFaultHitsNothingIsUndecided() {
+    for (String runs : List.of("progress", "reused")) {
+      Answer answer = answer(API, REPLICAS + "2,3", "faults[0].crash.target=api-3");
+
+      assertThat(answer.code()).isEqualTo(2);
+      assertThat(answer.err() + answer.out()).contains(runs, "'crash api-3' did not happen");
+    }
   }
 
   @Test
@@ -138,7 +155,7 @@ class ReplicaSweepTest {
 
   @Test
   void theChartOfFaultsAloneNamesTheWorstByAvailability() {
-    sweep(API.replace("crash", "pause"), "faults[0].pause.target=api-2,api-1");
+    answer(API.replace("crash", "pause"), "faults[0].pause.target=api-2,api-1");
 
     assertThat(folder.resolve("api/sweep-target/sweep.svg"))
         .content()

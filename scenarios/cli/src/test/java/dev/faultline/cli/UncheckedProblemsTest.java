@@ -438,8 +438,7 @@ class UncheckedProblemsTest {
 
   @Test
   void aFaultWithoutEffectIsOnTheFirstLineWithoutAGate() {
-    String scenario =
-        NO_MAJORITY.replace("at: 4s", "on: { fact: BecameLeader, nth: 50 }").replace("20s", "3s");
+    String scenario = NO_MAJORITY.replace("at: 4s", "random: 1/h, for: 1s").replace("20s", "3s");
 
     assertThat(run(scenario).out())
         .containsPattern("^PASS  but the fault '.*' had no effect\n")
@@ -465,7 +464,7 @@ class UncheckedProblemsTest {
         duration: 4s
         system: { protocol: raft, nodes: 3, spares: 1 }
         workload: { clients: 1, rate: 5/s }
-        faults: [%s]
+        faults: [%s, { at: 3950ms, for: 10ms, crash: { target: follower } }]
         """;
 
     assertThat(run(scenario.formatted(faults)).out()).startsWith(headline);

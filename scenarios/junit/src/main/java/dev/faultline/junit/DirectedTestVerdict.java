@@ -7,7 +7,10 @@ import dev.faultline.check.Verdict;
 import dev.faultline.cli.debug.NodeState;
 import dev.faultline.cli.terminal.Ink;
 import dev.faultline.cli.terminal.Rows;
+import dev.faultline.execution.UntestedRuns;
+import dev.faultline.fault.FailedAdminCommand;
 import dev.faultline.fault.IdleFault;
+import dev.faultline.fault.UntestedFaults;
 import dev.faultline.history.Operation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Healing;
@@ -32,6 +35,7 @@ final class DirectedTestVerdict {
   private final Optional<Throwable> thrown;
   private final List<String> states;
   private final List<IdleFault> idle;
+  private final Optional<UntestedFaults> untested;
   private final RunResult result;
 
   /**
@@ -42,6 +46,7 @@ final class DirectedTestVerdict {
     this.thrown = thrown;
     this.states = thrown.isPresent() && !run.simulation().isStopped() ? states() : List.of();
     this.idle = run.interventions().idleFaults();
+    this.untested = run.interventions().untestedFaults();
     this.result = run.finish();
   }
 
@@ -69,7 +74,8 @@ final class DirectedTestVerdict {
     Optional<String> problem =
         undecided()
             .or(() -> thrown.map(DirectedTestVerdict::describe))
-            .or(() -> unchecked(demanded));
+            .or(() -> unchecked(demanded))
+            .or(this::untested);
     if (problem.isPresent()) {
       throw failure(explain(problem.get()));
     }
@@ -90,6 +96,13 @@ final class DirectedTestVerdict {
                 .map(check -> check.name() + ": " + check.why().orElse("it gave up")))
         .findFirst()
         .map("undecided: "::concat);
+  }
+
+  /** The steps may well assert that an admin command changes nothing. */
+  private Optional<String> untested() {
+    return untested
+        .filter(any -> FailedAdminCommand.among(result.faults()).isEmpty())
+        .map(faults -> "undecided: " + UntestedRuns.describe(faults, run.names()));
   }
 
   private Stream<CheckResult> undecidedChecks() {

@@ -15,6 +15,7 @@ import dev.faultline.execution.DiagnosticRelevance;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.execution.UntestedRuns;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import java.time.Duration;
@@ -31,6 +32,8 @@ final class TestDiagnostics {
   private final Diagnostics beforeRuns;
   private final DiagnosticCounter ofRuns = new DiagnosticCounter();
   private boolean lostAvailability;
+  private boolean hasTestedRun;
+  private Optional<String> whyUntested = Optional.empty();
 
   /**
    * @param isDrawn whether most seeds get a generated scenario
@@ -59,6 +62,10 @@ final class TestDiagnostics {
     lostAvailability =
         lostAvailability || (isBeyondBudget() && DiagnosticRelevance.lostAvailability(completed));
     if (!isDrawn) {
+      Optional<String> reason =
+          UntestedRuns.reason(run.scenario(), run.result(), completed.names());
+      hasTestedRun |= reason.isEmpty();
+      whyUntested = whyUntested.or(() -> reason);
       List<Diagnostic> found =
           beforeRuns.policy().error().isEmpty()
               ? RunDiagnosticFinder.withoutSecondRun(completed)
@@ -66,6 +73,11 @@ final class TestDiagnostics {
       ofRuns.add(
           DiagnosticRelevance.filter(new Diagnostics(found, beforeRuns.policy()), completed).all());
     }
+  }
+
+  /** Returns why the first run has tested nothing, unless another one has. */
+  Optional<String> whyUntested() {
+    return whyUntested.filter(any -> !hasTestedRun);
   }
 
   private boolean isBeyondBudget() {

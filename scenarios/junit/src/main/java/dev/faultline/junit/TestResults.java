@@ -17,10 +17,13 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.cli.UnexpectedExitReporter;
+import dev.faultline.execution.Expectations;
+import dev.faultline.execution.UntestedRuns;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
+import dev.faultline.values.NodeNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,7 +179,8 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   static boolean failed(SeedRun run) {
     return run.scenario().expect() instanceof Expectation.Pass
         ? run.failed()
-        : !run.scenario().expect().metBy(run.result());
+        : !Expectations.areMet(
+            run.scenario(), UntestedRuns.judge(run.scenario(), run.result(), NodeNames.NONE));
   }
 
   private TestResult allSeeds() {
@@ -205,8 +209,10 @@ final class TestResults extends AbstractSpliterator<TestResult> {
                 report.coverage(),
                 tally.undecided(),
                 FuzzPlan.DEFAULT_MAX_UNDECIDED);
-    return doubts.isEmpty() || !failed.isEmpty() || !expectsPass
-        ? Optional.empty()
-        : Optional.of("undecided: " + String.join("; ", doubts));
+    return Optional.of(String.join("; ", doubts))
+        .filter(all -> !all.isEmpty())
+        .or(diagnostics::whyUntested)
+        .filter(any -> failed.isEmpty() && expectsPass)
+        .map("undecided: "::concat);
   }
 }

@@ -281,12 +281,28 @@ class DirectedTestTest {
   void healEndsADelay() {
     copies.run(cluster -> {
       cluster.inject("delay: { message: Copy, by: 1m, count: 100 }");
+      cluster.call("c1", WRITE);
+      cluster.runFor(SECOND);
+      assertThat(received(cluster)).doesNotContain("Copy");
       cluster.heal();
       cluster.call("c1", WRITE);
       cluster.runFor(SECOND);
 
       assertThat(received(cluster)).contains("Copy");
     });
+  }
+
+  @Test
+  void aTestWhoseOnlyFaultMatchesNothingIsUndecided() {
+    String message =
+        failureOf(
+            copies,
+            cluster -> {
+              cluster.drop(Messages.of("Copy"));
+              cluster.call("c1", READ);
+            });
+
+    assertThat(message).startsWith("undecided: the fault 'drop Copy all → all' did not happen");
   }
 
   static Stream<Arguments> mistakes() {

@@ -402,6 +402,10 @@ public final class Cluster {
     return leaders.add(node);
   }
 
+  boolean hasHadLeader() {
+    return !leaders.isEmpty();
+  }
+
   long leaderships() {
     return leaderships;
   }

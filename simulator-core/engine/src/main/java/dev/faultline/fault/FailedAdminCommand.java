@@ -37,6 +37,14 @@ public record FailedAdminCommand(String command, String outcome, Optional<String
     return byId.values().stream().flatMap(Optional::stream).toList();
   }
 
+  /** Returns how it ended, and what to change. */
+  String withRemedy() {
+    return "it was "
+        + outcome
+        + reason.map(why -> " (" + why + ")").orElse("")
+        + (outcome.equals(REFUSED) ? "; change the command" : "; raise its 'for', or 'duration'");
+  }
+
   /** Reads the label of a {@link FaultSpan}, which is all that stored runs have of the outcome. */
   static Optional<FailedAdminCommand> ofLabel(String text) {
     return Optional.of(LABEL.matcher(text))

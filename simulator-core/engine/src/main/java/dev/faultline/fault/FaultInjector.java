@@ -35,6 +35,9 @@ public final class FaultInjector {
   /** The pseudo-node to which fault events are attributed. */
   private static final NodeId FAULTS = NodeId.of("faults");
 
+  private static final String UNFINISHED_SET_UP =
+      "the fault phase ends before the nodes are set up";
+
   private final Cluster cluster;
   private final Engine engine;
   private final Recorder recorder;
@@ -641,12 +644,57 @@ public final class FaultInjector {
   /** Returns the scenario's faults that had no effect, in scenario order. */
   public List<IdleFault> idle() {
     if (postponed != null && records.isEmpty()) {
-      return unusedFaults.all("the fault phase ends before the nodes are set up");
+      return unusedFaults.all(UNFINISHED_SET_UP);
     }
     return unusedFaults.idle(
         records.stream()
             .map(each -> new IneffectiveFaultTracker.Occurrence(each.span.id(), whyIdle(each)))
             .toList());
+  }
+
+  /** Returns the scenario's faults if none took place, and none depends on chance. */
+  public Optional<UntestedFaults> untested() {
+    if (postponed != null && records.isEmpty()) {
+      return Optional.of(unusedFaults.all(UNFINISHED_SET_UP + "; raise 'duration'"))
+          .filter(all -> !all.isEmpty())
+          .map(UntestedFaults::new);
+    }
+    List<IneffectiveFaultTracker.Miss> misses = new ArrayList<>();
+    for (FaultRecord each : records) {
+      Optional<String> why = whyMissed(each);
+      if (why.isEmpty()) {
+        return Optional.empty();
+      }
+      misses.add(
+          new IneffectiveFaultTracker.Miss(
+              each.span.id(), why.get(), each.span.skipped().isEmpty()));
+    }
+    return unusedFaults.untested(misses, cluster.hasHadLeader());
+  }
+
+  /** Returns why a fault did not {@linkplain UntestedFaults take place}, and what to change. */
+  private Optional<String> whyMissed(FaultRecord fault) {
+    if (!fault.span.skipped().isEmpty()) {
+      return Optional.of(fault.span.skipped() + "; change its target or its time");
+    }
+    Record effect = CustomFaultEffect.unwrap(fault.recorded.effect());
+    if (effect instanceof Effect.MessageFault
+        || effect instanceof MessageClog
+        || effect instanceof ConnectionReset
+        || effect instanceof ThreadStall) {
+      return Optional.of(fault.undo.skipped())
+          .filter(why -> !why.isEmpty())
+          .map(why -> why + "; change what it selects, or its time");
+    }
+    if (effect instanceof Effect.Slow slow
+        && effects
+            .slowdowns()
+            .hasNothingToMultiply(fault.span.nodes(), slow.factor(), slow.by().toNanos())) {
+      return Optional.of(fault.undo.idle()).filter(why -> !why.isEmpty());
+    }
+    return effect instanceof Effect.Order || effect instanceof AddPartitions
+        ? fault.toSpan().failedCommand().map(FailedAdminCommand::withRemedy)
+        : Optional.empty();
   }
 
   /** Returns why a fault had no effect, or an empty string if it had one. */

@@ -60,11 +60,20 @@ record SlowdownFaultApplier(Effects effects, Cluster cluster, Engine engine) {
     }
   }
 
+  /**
+   * Returns whether a slowdown has only a factor, and the nodes take no time to handle messages.
+   */
+  boolean hasNothingToMultiply(List<NodeId> nodes, double factor, long byNanos) {
+    return factor > 1
+        && byNanos == 0
+        && cluster.machines(nodes).stream().noneMatch(Machine::takesTimeWhenSlowed);
+  }
+
   private String whyNothingSlowed(List<NodeId> nodes, double factor, long byNanos) {
     if (factor == 1 && byNanos == 0) {
       return "it needs a 'factor' above 1x, or a delay in 'by'";
     }
-    if (byNanos > 0 || cluster.machines(nodes).stream().anyMatch(Machine::takesTimeWhenSlowed)) {
+    if (!hasNothingToMultiply(nodes, factor, byNanos)) {
       return "the target had nothing to handle";
     }
     String cure = "the target has no processing time for 'factor' to multiply; add 'by: 10ms'";

@@ -19,6 +19,16 @@ public final class Problem {
   private final String limit;
   private final List<String> equivalentChecks;
   private final Optional<Count> count;
+  private final Optional<UnseenLoss> unseenLoss;
+
+  /**
+   * The size of a loss that occurs after the clients' operations have succeeded.
+   *
+   * @param share the part of the load that it affected
+   * @param outageNanos how long the system did no work; 0 if it is no outage
+   */
+  @API(status = API.Status.INTERNAL)
+  public record UnseenLoss(double share, long outageNanos) {}
 
   /** The parts of a summary such as {@code 3 results were lost}. */
   record Count(long amount, String noun, String fate) {
@@ -28,7 +38,7 @@ public final class Problem {
   }
 
   Problem(Metric metric, String summary, Optional<Count> count) {
-    this(metric, summary, Optional.empty(), "<= 0", List.of(), count);
+    this(metric, summary, Optional.empty(), "<= 0", List.of(), count, Optional.empty());
   }
 
   private Problem(
@@ -37,7 +47,9 @@ public final class Problem {
       Optional<String> cause,
       String limit,
       List<String> equivalentChecks,
-      Optional<Count> count) {
+      Optional<Count> count,
+      Optional<UnseenLoss> unseenLoss) {
+    this.unseenLoss = unseenLoss;
     this.metric = metric;
     this.summary = summary;
     this.cause = cause;
@@ -48,12 +60,13 @@ public final class Problem {
 
   /** Returns a copy with a sentence that explains it, with the settings involved. */
   public Problem withCause(String sentence) {
-    return new Problem(metric, summary, Optional.of(sentence), limit, equivalentChecks, count);
+    return new Problem(
+        metric, summary, Optional.of(sentence), limit, equivalentChecks, count, unseenLoss);
   }
 
   /** Returns a copy that suggests a limit such as {@code < 5s}, which this run has to violate. */
   public Problem withLimit(String comparison) {
-    return new Problem(metric, summary, cause, comparison, equivalentChecks, count);
+    return new Problem(metric, summary, cause, comparison, equivalentChecks, count, unseenLoss);
   }
 
   /** Suggests a round limit well below the measured count or duration, which must be positive. */
@@ -66,7 +79,7 @@ public final class Problem {
    * Each covers this problem too, and this problem replaces the one that would suggest it.
    */
   public Problem withEquivalentChecks(String... names) {
-    return new Problem(metric, summary, cause, limit, List.of(names), count);
+    return new Problem(metric, summary, cause, limit, List.of(names), count, unseenLoss);
   }
 
   /** Returns the number in the summary, if {@link Metric#problemIfAny} created this problem. */
@@ -80,7 +93,21 @@ public final class Problem {
   public Problem withCount(long amount) {
     Count old = count.orElseThrow();
     Count part = new Count(amount, old.noun(), old.fate());
-    return new Problem(metric, part.summary(), cause, limit, equivalentChecks, Optional.of(part));
+    return new Problem(
+        metric, part.summary(), cause, limit, equivalentChecks, Optional.of(part), unseenLoss);
+  }
+
+  /**
+   * Returns a copy with which gates on the clients' operations cannot pass a limit that it exceeds.
+   */
+  @API(status = API.Status.INTERNAL)
+  public Problem withUnseenLoss(UnseenLoss loss) {
+    return new Problem(metric, summary, cause, limit, equivalentChecks, count, Optional.of(loss));
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public Optional<UnseenLoss> unseenLoss() {
+    return unseenLoss;
   }
 
   public Metric metric() {

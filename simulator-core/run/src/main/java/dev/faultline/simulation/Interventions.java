@@ -2,6 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.IdleFault;
+import dev.faultline.fault.UntestedFaults;
 import dev.faultline.history.Operation;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
@@ -74,6 +75,11 @@ public record Interventions(Simulation simulation) {
   /** Returns the faults that have had no effect so far. */
   public List<IdleFault> idleFaults() {
     return simulation.faults().idle();
+  }
+
+  /** Returns the faults if none has taken place so far. */
+  public Optional<UntestedFaults> untestedFaults() {
+    return simulation.faults().untested();
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.history.Operation;
+import dev.faultline.metrics.ServiceLevelGates;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.service.ConvergenceValidation;
 import dev.faultline.workload.PlannedOperation;
@@ -127,6 +128,7 @@ final class RunPhaseDriver {
     figures.attach(new StallDiagnosis(diagnosis));
     simulation.schedule().ifPresent(runner -> figures.attach(runner.progress()));
     simulation.network().idleDelays().filter(any -> now >= planned).ifPresent(figures::attach);
+    simulation.faults().untested().filter(any -> now >= planned).ifPresent(figures::attach);
     return RunResult.builder(settings.seed(), verdict, ending)
         .findings(violations, checks, undecided)
         .duration(planned)
@@ -161,12 +163,16 @@ final class RunPhaseDriver {
             ? convergence.get()
             : validation.judge(ending);
     judgement.violation().ifPresent(invariantRunner::add);
+    Optional<String> unseen =
+        judgement.verdict() == Verdict.PASS
+            ? ServiceLevelGates.unseenLoss(validation, simulation.options().validations(), ending)
+            : Optional.empty();
     checks.add(
         new CheckResult(
             validation.name(),
-            judgement.verdict(),
+            unseen.isPresent() ? Verdict.UNDECIDED : judgement.verdict(),
             judgement.evaluations(),
-            judgement.why(),
+            unseen.or(judgement::why),
             judgement.worst()));
   }
 

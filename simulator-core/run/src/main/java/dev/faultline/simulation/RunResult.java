@@ -9,6 +9,7 @@ import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
+import dev.faultline.fault.UntestedFaults;
 import dev.faultline.figures.Measurements;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
@@ -302,6 +303,25 @@ public record RunResult(
   @API(status = API.Status.INTERNAL)
   public Optional<ScheduleProgress> schedule() {
     return attached(ScheduleProgress.class);
+  }
+
+  /** Returns the faults of the scenario if none took place, and none depends on chance. */
+  @API(status = API.Status.INTERNAL)
+  public Optional<UntestedFaults> untestedFaults() {
+    return attached(UntestedFaults.class);
+  }
+
+  /** Returns a copy of a pass that is undecided for these reasons. */
+  @API(status = API.Status.INTERNAL)
+  public RunResult asUndecided(List<String> reasons) {
+    return builder(seed, Verdict.UNDECIDED, ending())
+        .findings(violations, checks, reasons)
+        .duration(duration)
+        .events(events, fingerprint)
+        .recording(actions, operations)
+        .idleFaults(idleFaults)
+        .leaders(leaders)
+        .build();
   }
 
   private <T extends Record> Optional<T> attached(Class<T> type) {

@@ -75,6 +75,10 @@ public sealed interface Outcome {
     if (impossible.isString()) {
       return " (" + impossible.asString() + ")";
     }
+    JsonNode ofRun = result.path("undecided").path(0);
+    if (ofRun.isString()) {
+      return " (" + ofRun.asString() + ")";
+    }
     String checks =
         result.path("checks").values().stream()
             .filter(check -> check.path("verdict").asString("").equals("undecided"))

@@ -1,5 +1,6 @@
 package dev.faultline.cli.record;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.Checkpoint;
 import dev.faultline.execution.CompletedRun;
@@ -42,6 +43,17 @@ public final class RecordedRun {
             .filter(each -> !found.contains(each.id()))
             .toList();
     return replayed.withScenarioDiagnostics(replayed.ofScenario().get().and(stored));
+  }
+
+  /**
+   * Keeps a run undecided that was so because its faults did not happen. Its recording does not
+   * list them, so the replay alone would pass.
+   */
+  public static CompletedRun withStoredDoubts(CompletedRun replayed, Path scenario) {
+    List<String> reasons = ResultJson.readUndecided(scenario.resolveSibling(RunFolder.RESULT));
+    return replayed.result().verdict() == Verdict.PASS && !reasons.isEmpty()
+        ? replayed.asUndecided(reasons)
+        : replayed;
   }
 
   /** The lines of a file that a run wrote in ASCII. */

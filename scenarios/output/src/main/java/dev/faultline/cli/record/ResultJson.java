@@ -26,17 +26,23 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.schedule.ScheduleProgress;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The result of a run as one JSON object: what {@code run --json} prints and {@code result.json}
  * holds. Seeds and fingerprints are strings, because JavaScript numbers cannot hold 64 bits.
  */
 public final class ResultJson {
+  private static final String UNDECIDED = "undecided";
+
   private final CompletedRun run;
   private final RunResult result;
   private final JsonGenerator json;
@@ -50,6 +56,20 @@ public final class ResultJson {
   /** Returns the JSON object and a newline; {@code replay} is the command that replays the run. */
   public static String of(CompletedRun run, String version, String replay) {
     return JsonHelpers.document(json -> new ResultJson(run, json).write(version, replay));
+  }
+
+  /** Reads why a stored run as a whole was undecided; none if the file is missing or unusable. */
+  static List<String> readUndecided(Path result) {
+    try {
+      return JsonMapper.shared()
+          .readTree(result)
+          .path(UNDECIDED)
+          .valueStream()
+          .map(JsonNode::asString)
+          .toList();
+    } catch (JacksonException unusable) {
+      return List.of();
+    }
   }
 
   /** Returns a verdict as it is spelled in results and in {@code expect}. */
@@ -81,6 +101,9 @@ public final class ResultJson {
     result.schedule().ifPresentOrElse(this::schedule, this::figures);
     JsonHelpers.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
     JsonHelpers.objects(json, "violations", result.violations(), this::violation);
+    if (!result.undecided().isEmpty()) {
+      JsonHelpers.strings(json, UNDECIDED, result.undecided());
+    }
     if (!result.diagnosis().isEmpty()) {
       json.writeStringProperty("diagnosis", result.diagnosis());
     }

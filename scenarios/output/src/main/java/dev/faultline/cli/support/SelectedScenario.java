@@ -128,6 +128,8 @@ public final class SelectedScenario {
 
   /** Prepares the execution, whose runs have the {@link #diagnostics}. */
   public Execution execution(boolean keepGoing) {
-    return classPath.execution(scenario, protocols, keepGoing).withDiagnostics(diagnostics());
+    Execution execution =
+        classPath.execution(scenario, protocols, keepGoing).withDiagnostics(diagnostics());
+    return drawn ? execution.allowingUntestedRuns() : execution;
   }
 }

@@ -40,7 +40,7 @@ public final class ComparisonConclusion {
   }
 
   private static boolean isUnexpected(CompletedRun run, Verdict verdict) {
-    return run.result().verdict() == verdict && !run.scenario().expect().metBy(run.result());
+    return run.result().verdict() == verdict && !run.meetsExpectation();
   }
 
   /** Returns the sentence, for the runs that have ended of so many planned. */

@@ -3,6 +3,7 @@ package dev.faultline.cli.terminal;
 import dev.faultline.campaign.shrink.MissedGate;
 import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.execution.Expectations;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.metrics.MetricThreshold;
@@ -57,9 +58,13 @@ public final class ConciseRunSummary {
 
   private String expectation() {
     Expectation expected = run.scenario().expect();
-    return expected instanceof Expectation.Pass || expected.metBy(result)
+    return expected instanceof Expectation.Pass || run.meetsExpectation()
         ? ""
-        : "; expected " + expected.inWords();
+        : "; expected "
+            + expected.inWords()
+            + Expectations.unexcused(run.scenario(), result)
+                .map(bug -> ", which does not excuse " + bug.check() + ": fix that, or expect it")
+                .orElse("");
   }
 
   /** Returns whether the evidence is the steps that led to a violation, and not figures. */

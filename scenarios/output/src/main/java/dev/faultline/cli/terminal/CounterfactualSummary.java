@@ -60,7 +60,7 @@ public final class CounterfactualSummary {
                     + recorded.result().seed()
                     + (problem.isPresent() ? ", " + change : ""));
     Expectation expected = modified.scenario().expect();
-    if (!(expected instanceof Expectation.Pass) && !expected.metBy(modified.result())) {
+    if (!(expected instanceof Expectation.Pass) && !modified.meetsExpectation()) {
       layout.context("Expected " + expected.inWords());
     }
     boolean hasNoEffect =

@@ -176,7 +176,7 @@ public final class RunSummaryFormatter {
           why.add(check.name() + check.why().map(text -> ": " + text).orElse(""));
         }
       }
-      rows.row("undecided", why);
+      rows.sentences("undecided", why);
       if (!result.diagnosis().isEmpty()) {
         ProgramOutputFormatter.diagnosis(rows, 4, result.diagnosis());
         rows.gap();

@@ -64,8 +64,7 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
 
   /** A violation that was not expected needs no other reason, and is printed before the rest. */
   Optional<String> errors() {
-    if (!run.scenario().expect().metBy(run.result())
-        && run.result().verdict() == Verdict.VIOLATION) {
+    if (!run.meetsExpectation() && run.result().verdict() == Verdict.VIOLATION) {
       return Optional.empty();
     }
     String conjunction = run.result().verdict() == Verdict.PASS ? "but " : "";

@@ -222,9 +222,16 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
   }
 
   private List<Problem> problems(long lost, long duplicates, long end) {
+    long due = history.all().size();
     Optional<Problem> loss =
         LOST.problemIfAny(lost, "message", "lost")
-            .map(problem -> problem.withEquivalentChecks("figure." + SHARE.key()));
+            .map(problem -> problem.withEquivalentChecks("figure." + SHARE.key()))
+            // An operation ends at the broker, so it succeeds even if its message is lost later.
+            .map(problem ->
+                ProblemThresholds.isNotableShare(lost, due)
+                    ? problem.withUnseenLoss(
+                        new Problem.UnseenLoss((double) lost / (double) due, 0))
+                    : problem);
     Optional<Problem> wait =
         Optional.of(delay.nanos())
             .filter(nanos -> ProblemThresholds.isMost(nanos, Math.min(end, to) - from))

@@ -166,7 +166,18 @@ final class CheckpointMetricCollector {
         .filter(nanos -> nanos > 0)
         .flatMap(nanos ->
             describeOutage(nanos.longValue(), end)
-                .map(summary -> DOWNTIME.problem(summary).withLimitBelow(nanos)));
+                .map(summary ->
+                    DOWNTIME
+                        .problem(summary)
+                        .withLimitBelow(nanos)
+                        .withUnseenLoss(unseenLoss(nanos, end))));
+  }
+
+  /** The clients write to the input topic, so their operations succeed while the job is down. */
+  private Problem.UnseenLoss unseenLoss(double downtime, long end) {
+    return new Problem.UnseenLoss(
+        downtime / (double) period.overlap(0, end),
+        job.permanentFailure().isPresent() ? Long.MAX_VALUE : (long) downtime);
   }
 
   private Optional<String> describeOutage(long downtime, long end) {

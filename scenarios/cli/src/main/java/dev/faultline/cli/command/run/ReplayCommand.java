@@ -105,7 +105,10 @@ public final class ReplayCommand implements Callable<Integer> {
       return whatIf(file, first, same || !sameVersion, protocols);
     }
     CompletedRun replayed =
-        same ? RecordedRun.withStoredDiagnostics(first.run(), file) : first.run();
+        same
+            ? RecordedRun.withStoredDoubts(
+                RecordedRun.withStoredDiagnostics(first.run(), file), file)
+            : first.run();
     Rows rows = new Rows(environment.ink());
     rows.row("replayed", verdict(recording, replayed, same));
     if (!same) {

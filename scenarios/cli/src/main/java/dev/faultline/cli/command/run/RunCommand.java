@@ -265,11 +265,13 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
       ScenarioOptions options,
       SelectedScenario first,
       SingleSeedRunner runner) {
-    int code = runner.run(options, first);
+    int code = runner.run(options, first, testCount == 1);
     for (long i = 1; i < testCount && code == ExitCode.AS_EXPECTED; i++) {
       ScenarioOptions next = options.withSeed(first.scenario().seed() + i);
       own.print(verbosity.in(own) == Verbosity.QUIET ? "" : "\n");
-      code = runner.run(next, new SelectedScenario(own, next, hangTimeout.duration()));
+      code =
+          runner.run(
+              next, new SelectedScenario(own, next, hangTimeout.duration()), i == testCount - 1);
     }
     return code;
   }

@@ -22,11 +22,13 @@ import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
+import dev.faultline.execution.UntestedRuns;
 import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.story.Account;
+import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.Lazy;
@@ -64,6 +66,7 @@ final class SingleSeedRunner {
   private final Settings settings;
   private final Optional<RunTestCases> cases;
   private final Consumer<CompletedRun> onRun;
+  private boolean hasTestedRun;
 
   SingleSeedRunner(
       CliEnvironment environment,
@@ -77,18 +80,28 @@ final class SingleSeedRunner {
     this.settings = settings;
   }
 
-  /** Returns the exit code. */
-  int run(ScenarioOptions options, SelectedScenario selected) {
+  /**
+   * Returns the exit code. Of several seeds, only the last is undecided for its {@linkplain
+   * UntestedRuns faults not happening}, and only if they happened in no other.
+   */
+  int run(ScenarioOptions options, SelectedScenario selected, boolean isLastSeed) {
+    boolean mayBeUntested =
+        (hasTestedRun || !isLastSeed) && selected.scenario().expect() instanceof Expectation.Pass;
+    Execution execution = selected.execution(settings.keepGoing());
     try (ParallelTasks tasks = new ParallelTasks()) {
       if (!settings.noFiles()) {
         ChartFiles.loadFonts(tasks);
       }
-      return run(options, selected, tasks);
+      return run(
+          options, selected, mayBeUntested ? execution.allowingUntestedRuns() : execution, tasks);
     }
   }
 
-  private int run(ScenarioOptions options, SelectedScenario selected, ParallelTasks tasks) {
-    Execution execution = selected.execution(settings.keepGoing());
+  private int run(
+      ScenarioOptions options,
+      SelectedScenario selected,
+      Execution execution,
+      ParallelTasks tasks) {
     Optional<PartialLogWriter> logs = partialLogs(selected.scenario());
     RunResultPrinter printer =
         new RunResultPrinter(
@@ -109,6 +122,7 @@ final class SingleSeedRunner {
       return code;
     }
     CompletedRun run = first.run();
+    hasTestedRun |= UntestedRuns.reason(run.scenario(), run.result(), run.names()).isEmpty();
     String replay =
         ShellCommand.run(environment.command(), options, run.result().seed(), settings.keepGoing());
     Lazy<RunFolder.Contents> contents = new Lazy<>(() -> record(first, execution, replay));

@@ -1,0 +1,38 @@
+package dev.faultline.execution;
+
+import dev.faultline.check.Violation;
+import dev.faultline.metrics.ServiceLevelGates;
+import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.Scenario;
+import dev.faultline.simulation.RunResult;
+import java.util.Optional;
+
+/** Compares a result with what its scenario expects. */
+public final class Expectations {
+  private Expectations() {}
+
+  /** Returns whether the run ended as expected, and has no {@link #unexcused} violation. */
+  public static boolean areMet(Scenario scenario, RunResult result) {
+    return scenario.expect().metBy(result) && unexcused(scenario, result).isEmpty();
+  }
+
+  /**
+   * Returns a bug in a run that is only expected to miss a service level. An expected invariant
+   * excuses the other checks, because one bug often violates several.
+   */
+  public static Optional<Violation> unexcused(Scenario scenario, RunResult result) {
+    boolean expectsMiss =
+        scenario.expect() instanceof Expectation.Broken(Optional<String> name)
+            && name.isPresent()
+            && scenario.thresholds().stream()
+                .anyMatch(
+                    gate -> gate.name().equals(name.get()) && ServiceLevelGates.includes(gate));
+    return result.violations().stream()
+        .filter(violation ->
+            expectsMiss
+                && (DiagnosticRelevance.isSafetyCheck(violation.check(), scenario)
+                    || violation.check().equals(Violation.EXCEPTION)
+                    || violation.check().equals(Violation.DETERMINISM)))
+        .findFirst();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.faultline.metrics;
+
+import dev.faultline.check.Ending;
+import dev.faultline.check.Validation;
+import dev.faultline.figures.LazyMeasurements;
+import dev.faultline.figures.Problem;
+import java.util.List;
+import java.util.Optional;
+
+/** Rules for the gates that judge only how often and how fast the clients' operations succeed. */
+public final class ServiceLevelGates {
+  private ServiceLevelGates() {}
+
+  public static boolean includes(Validation check) {
+    Validation gate = WindowedThreshold.unscoped(check);
+    return gate instanceof AvailabilityThreshold
+        || gate instanceof LatencyThreshold
+        || gate instanceof ErrorBudgetThreshold
+        || gate instanceof OperationOutcomeThreshold
+        || gate instanceof ImpactThreshold.TimeToDetect
+        || gate instanceof ImpactThreshold.TimeToRecover
+        || gate instanceof ImpactThreshold.RequestsLost;
+  }
+
+  /**
+   * Returns why the pass of a gate proves nothing: the system lost more than the limit allows after
+   * the operations had succeeded, and no other gate judges that loss.
+   *
+   * @param all the checks of the run
+   */
+  public static Optional<String> unseenLoss(Validation check, List<Validation> all, Ending ending) {
+    Validation gate = WindowedThreshold.unscoped(check);
+    if (!(gate instanceof AvailabilityThreshold || gate instanceof ImpactThreshold.TimeToRecover)) {
+      return Optional.empty();
+    }
+    return ending.readings().measurements().problems().stream()
+        .filter(problem -> problem.unseenLoss().filter(loss -> exceeds(loss, gate)).isPresent())
+        .filter(problem -> !isGated(problem, all, ending))
+        .findFirst()
+        .map(problem ->
+            problem.summary()
+                + ", which the clients' operations do not show; add a gate such as "
+                + MetricThreshold.yaml(problem.metric(), problem.limit()));
+  }
+
+  private static boolean isGated(Problem problem, List<Validation> all, Ending ending) {
+    boolean isOfWrites =
+        ending
+            .readings()
+            .figures()
+            .flatMap(LazyMeasurements::writes)
+            .filter(writes -> writes.lost().equals(problem.metric()))
+            .isPresent();
+    return all.stream()
+        .anyMatch(gate ->
+            gate.name().equals(problem.metric().checkName())
+                || problem.equivalentChecks().contains(gate.name())
+                || (isOfWrites && gate instanceof ImpactThreshold.WritesLost));
+  }
+
+  private static boolean exceeds(Problem.UnseenLoss loss, Validation gate) {
+    return switch (gate) {
+      case AvailabilityThreshold availability -> 1 - loss.share() < availability.atLeast().value();
+      case ImpactThreshold.TimeToRecover recovery ->
+          loss.outageNanos() > 0 && !recovery.threshold().admits((double) loss.outageNanos());
+      default -> false;
+    };
+  }
+}

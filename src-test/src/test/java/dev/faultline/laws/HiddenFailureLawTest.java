@@ -1,0 +1,100 @@
+package dev.faultline.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.InProcess;
+import dev.faultline.cli.InProcess.Done;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Exit code 0 does not hide a failure behind a gate, an expectation or another check. */
+@Tag("system")
+class HiddenFailureLawTest {
+  private static final String FAILED_JOB =
+      """
+      duration: 60s
+      system: { protocol: stream }
+      workload: { clients: 2, rate: 10/s }
+      faults: [{ at: 15s, crash: { target: taskmanagers } }]
+      """;
+
+  private static final String LOST_MESSAGES =
+      """
+      duration: 20s
+      system: { protocol: mqtt, config: { cleanSession: true } }
+      workload: { clients: 2, rate: 20/s }
+      faults: [{ at: 5s, for: 8s, crash: { target: subscribers } }]
+      """;
+
+  private static final String STALE_READS =
+      """
+      duration: 15s
+      system: { protocol: raft, flaw: %s }
+      network: { latency: 1ms..5ms }
+      workload: { clients: 6, rate: 60/s, keys: { count: 2 } }
+      faults: [{ every: 5s, from: 2s, for: 2s, partition: { isolate: leader } }]
+      checks: [linearizable, { latency: { p99: "< 1ms" } }]
+      expect: { violation: latency.p99 }
+      """;
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{ availability: { atLeast: 99% } }",
+        "{ availability: { atLeast: 99%, window: 10s } }",
+        "{ timeToRecover: '< 5s' }"
+      })
+  void aGateOnTheInputIsUndecidedWhileTheJobIsDown(String gate) throws IOException {
+    assertEnds(
+        run(FAILED_JOB + "checks: [" + gate + "]"),
+        2,
+        "the job failed permanently, which the clients' operations do not show;"
+            + " add a gate such as { figure: { downtime:");
+  }
+
+  @Test
+  void availabilityIsUndecidedIfTheLostMessagesExceedItsLimit() throws IOException {
+    String strict = "{ availability: { atLeast: 99% } }";
+
+    assertEnds(run(LOST_MESSAGES + "checks: [" + strict + "]"), 2, "messages were lost, which");
+    assertEnds(run(LOST_MESSAGES + "checks: [{ availability: { atLeast: 20% } }]"), 0, "PASS");
+    assertEnds(
+        run(LOST_MESSAGES + "checks: [" + strict + ", { figure: { lost: '< 999' } }]"), 0, "PASS");
+    assertEnds(run(LOST_MESSAGES + "checks: [" + strict + ", { writesLost: '< 999' }]"), 0, "PASS");
+  }
+
+  @Test
+  void anExpectedMissDoesNotExcuseAStaleRead() throws IOException {
+    assertEnds(run(STALE_READS.formatted("none")), 0, "VIOLATION, as expected");
+    assertEnds(run(STALE_READS.formatted("R24")), 1, "which does not excuse");
+  }
+
+  @Test
+  void aSearchIsUndecidedIfANamedCheckHadNothingToEvaluate() {
+    String search = "explore raft/exhaustive --no-files --set explore.crashes=0 --check ";
+
+    assertEnds(InProcess.runConcise((search + "election-safety").split(" ", -1)), 0, "PASS");
+    assertEnds(
+        InProcess.runConcise((search + "election-safety --check linearizable").split(" ", -1)),
+        2,
+        "linearizable had nothing to evaluate in any state");
+  }
+
+  private static void assertEnds(Done done, int exit, String text) {
+    assertThat(done.output().replaceAll("\\s+", " ")).contains(text);
+    assertThat(done.exit()).as(done.output()).isEqualTo(exit);
+  }
+
+  private Done run(String yaml) throws IOException {
+    Path file = Files.writeString(folder.resolve("law.yaml"), yaml);
+    return InProcess.runConcise("run", file.toString(), "--no-files");
+  }
+}
