@@ -59,7 +59,7 @@ class WritesGateTest extends GateScenarios {
         """
         duration: 8s
         system: { protocol: primary-backup, nodes: 9, config: { groups: 3, whenUnreachable: diverge } }
-        workload: { service: kv, clients: 8, rate: 40/s, mix: { put: 100% }, timeout: 2s }
+        workload: { service: kv, clients: 8, rate: 40/s, mix: { put: 100% }, timeout: 2s, keys: { count: 100000 } }
         faults:
           - { at: 1s, for: 5s, crash: { target: group2 } }
           - { at: 4s, crash: { target: n1 } }

@@ -11,6 +11,8 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Deliver;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Delivered;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Noted;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Request;
+import dev.faultline.protocols.primarybackup.WriteOrderFact.Stored;
+import dev.faultline.service.KvOperation;
 import dev.faultline.values.NodeId;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -49,7 +51,8 @@ final class Primary {
       long index, long round, List<ExecutedWrite> writes, NodeId to, PrimaryBackupMessage answer) {}
 
   /** An executed write; {@code fresh} is false if the request was a duplicate. */
-  private record ExecutedWrite(WriteId id, Position position, boolean fresh) {}
+  private record ExecutedWrite(
+      WriteId id, Position position, boolean fresh, Optional<Stored> change) {}
 
   Primary(ServerContext node, Roster roster, SortedMap<NodeId, Position> ends) {
     this.node = node;
@@ -130,10 +133,23 @@ final class Primary {
 
   private ExecutedWrite execute(Command write) {
     boolean fresh = node.rules().executes(node.log().data().hasExecuted(write.id()));
+    Optional<Stored> change = fresh ? changeBy(write) : Optional.empty();
     if (fresh) {
       append(Optional.of(write));
     }
-    return new ExecutedWrite(write.id(), node.log().data().position(write.id()), fresh);
+    return new ExecutedWrite(write.id(), node.log().data().position(write.id()), fresh, change);
+  }
+
+  /** Describes what a write is about to store, if there can be hints that overwrite it. */
+  private Optional<Stored> changeBy(Command write) {
+    KvOperation operation = write.operation();
+    if (node.config().whenUnreachable() != PrimaryBackupConfig.Unreachable.DIVERGE
+        || (operation instanceof KvOperation.CompareAndSet swap
+            && !node.log().data().read(swap.key()).value().equals(Optional.of(swap.expected())))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Stored(write.id(), operation.key(), !(operation instanceof KvOperation.Append)));
   }
 
   private void append(Optional<Command> write) {
@@ -173,6 +189,7 @@ final class Primary {
       if (write.fresh()) {
         node.report(new Executed(write.id(), write.position()));
       }
+      write.change().ifPresent(node.context()::report);
       node.report(
           new Acknowledged(
               write.id(), epoch, write.position(), replication.copies(answer.index())));

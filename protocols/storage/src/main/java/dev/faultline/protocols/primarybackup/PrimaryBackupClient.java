@@ -121,6 +121,10 @@ public final class PrimaryBackupClient
     route.writes += operation instanceof KvOperation.Get ? 0 : 1;
     number++;
     pending = new Call(new Command(new WriteId(session, group, route.writes), operation), done);
+    if (config.whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE
+        && !pending.command.isRead()) {
+      context.report(new WriteOrderFact.Issued(pending.command.id()));
+    }
     send(pending);
   }
 

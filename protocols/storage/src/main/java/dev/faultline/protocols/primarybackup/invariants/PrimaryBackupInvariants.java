@@ -12,6 +12,7 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Confirm;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Grant;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Noted;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage.Stopped;
+import dev.faultline.protocols.primarybackup.WriteOrderFact;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -61,14 +62,16 @@ public final class PrimaryBackupInvariants {
             emitted.unsynced().contains(emitted.content() instanceof Hinted ? "hints/wal" : "wal"));
   }
 
-  /** Creates the counter of lost writes for one run, with the same definition as the invariants. */
+  /** Creates one run's counter of the writes that a failover loses, or an older hint overwrites. */
   public static LostWrites lostWrites() {
     LostWriteDetector<NodeId> lostWrites = new LostWriteDetector<>();
+    OverwrittenWriteDetector overwritten = new OverwrittenWriteDetector();
     Map<NodeId, Long> hints = new TreeMap<>();
     return new LostWrites() {
       @Override
       public List<Class<? extends Fact>> observes() {
-        return List.of(Promoted.class, Acknowledged.class, Hints.class);
+        return List.of(
+            Promoted.class, Acknowledged.class, Hints.class, Hinted.class, WriteOrderFact.class);
       }
 
       @Override
@@ -76,7 +79,9 @@ public final class PrimaryBackupInvariants {
         if (fact instanceof Hints(long held)) {
           hints.put(node, held);
         }
-        return lostWrites.on(fact, node).size();
+        List<LostWriteDetector.Loss<NodeId>> inFailover = lostWrites.on(fact, node);
+        inFailover.forEach(loss -> overwritten.forget(loss.write().write()));
+        return inFailover.size() + overwritten.on(fact);
       }
 
       @Override
