@@ -113,7 +113,13 @@ public final class ServiceLevelFormatter {
                 + NumberFormats.count(startUp.operations(), "operation")
                 + (startUp.lost() == 0
                     ? ""
-                    : ", " + NumberFormats.count(startUp.lost()) + " of them lost"));
+                    : ", " + NumberFormats.count(startUp.lost()) + " of them lost"))
+        .or(() ->
+            levels
+                .startUpAsOutage()
+                .map(startUp ->
+                    NumberFormats.duration(startUp.until())
+                        + " without a success is too long to leave out, and counts as an outage · set measure.from if that is intended"));
   }
 
   /** Counts the slow successes after the warm-up and the start-up. */

@@ -3,6 +3,7 @@ package dev.faultline.laws;
 import static java.util.Comparator.comparingLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
@@ -69,7 +70,10 @@ class FutureLawTest {
         && alone.recover().stayedOut()
         && !suffersAgain) {
       Threshold limit = Threshold.parse("< " + (early.recover().nanos() + SECOND) + "ns");
-      assertThat(new TimeToRecover(limit).warning(result.ending())).as(longer.yaml()).isPresent();
+      TimeToRecover gate = new TimeToRecover(limit);
+      if (gate.judge(result.ending()).verdict() == Verdict.PASS) {
+        assertThat(gate.warning(result.ending())).as(longer.yaml()).isPresent();
+      }
     }
     if (!hasRecovered(alone) || losesLate(longerResult)) {
       return;

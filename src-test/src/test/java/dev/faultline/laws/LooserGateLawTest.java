@@ -69,6 +69,10 @@ class LooserGateLawTest {
     if (scenario.seed() % 4 == 0) {
       settings.add("workload.rate=5/s");
     }
+    if (scenario.seed() % 4 == 1) {
+      String open = scenario.setup().workload();
+      settings.add("workload=" + open.replaceFirst("rate: .*?, open: unlimited", "think: 50ms"));
+    }
     Ending ending = Scenarios.run(scenario.load(settings.toArray(String[]::new))).ending();
 
     for (Limits limits : GATES) {

@@ -24,7 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A gate passes if it holds in the worst case, and warns if its sample is weak evidence. */
+/**
+ * A gate passes if it holds in the worst case, is undecided without evidence, and warns of a small
+ * sample.
+ */
 @Tag("system")
 class GateEvidenceTest {
   /** About 600 operations, 180 of them during the fault; none is lost. */
@@ -43,18 +46,6 @@ class GateEvidenceTest {
       system: { protocol: raft, nodes: 1 }
       workload: { service: kv, clients: 1, rate: 50/s, timeout: 300ms }
       faults: [{ at: 8s, for: 2s, pause: { target: n1 } }]
-      """;
-
-  private static final String CALL_GRAPH =
-      """
-      duration: 60s
-      system:
-        protocol: services
-        config:
-          services:
-            web: { replicas: 2, endpoints: { page: { calls: [store] } } }
-            store: { replicas: 2 }
-      workload: { clients: 1, rate: 20/s }
       """;
 
   @ParameterizedTest(name = "{0}")
@@ -139,56 +130,6 @@ class GateEvidenceTest {
     assertThat(summary(run(BLOCKED_CLIENT, gate))).contains(note);
   }
 
-  @ParameterizedTest(name = "{0}")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          edge: { from: web, to: store, availability: '>= 99%' }  | PASS      | fewer calls than expected were made
-          edge: { from: web, to: store, availability: '>= 50%' }  | PASS      | is 100%
-          service: { name: store, p99: '< 1s' }                   | PASS      | fewer calls than expected were made
-          service: { name: store, p99: '< 1us' }                  | VIOLATION | expected < 1us
-          service: { name: store, restarts: '<= 0' }              | PASS      | is 0
-          """)
-  void callsThatADeadCallerDidNotMakeCountAgainstTheLimit(
-      String gate, Verdict verdict, String why) {
-    assertGate(
-        run(CALL_GRAPH + "faults: [{ at: 45s, kill: { target: web } }]\n", gate), verdict, why);
-  }
-
-  @Test
-  void callsThatWereNotMadeInTheWarmUpDoNotCount() {
-    String scenario = CALL_GRAPH + "faults: [{ at: 5s, for: 15s, kill: { target: web } }]\n";
-    String gate = "edge: { from: web, to: store, availability: '>= 99%' }";
-
-    assertGate(run(scenario, gate), Verdict.PASS, "fewer calls than expected were made");
-    assertGate(run(scenario + "measure: { from: 40s }\n", gate), Verdict.PASS, "is 100%");
-  }
-
-  @Test
-  void aCallerWithASurvivingPodGivesEvidence() {
-    String scenario = CALL_GRAPH + "faults: [{ at: 20s, kill: { target: web-1 } }]\n";
-
-    assertGate(
-        run(scenario, "edge: { from: web, to: store, availability: '>= 99%' }"),
-        Verdict.PASS,
-        "is 100%");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "latency: { p50: '< 1s' }",
-        "latency: { p50: '< 1s', window: 10s }",
-        "service: { name: web, p50: '< 1s' }"
-      })
-  void aLatencyGateWarnsOfFastErrors(String gate) {
-    String scenario = CALL_GRAPH + "faults: [{ at: 3s, kill: { target: store } }]\n";
-
-    assertGate(run(scenario, gate), Verdict.PASS, "succeeded, and a latency limit needs");
-  }
-
   /** These are the gates of release 587f5d9e. */
   @ParameterizedTest
   @CsvSource({"raft/burst-loss, 97%", "raft/majority-lost, 65%", "raft/three-regions, 70%"})
@@ -244,7 +185,7 @@ class GateEvidenceTest {
         "outcomes: { openAtEnd: '<= 0' }",
         "requestsLost: '<= 0'"
       })
-  void successesThatNeededTheRecoveryPhaseAreWeakEvidence(String gate) {
+  void successesThatNeededTheRecoveryPhaseDecideNothing(String gate) {
     String endsInOutage =
         """
         duration: 6s
@@ -253,12 +194,12 @@ class GateEvidenceTest {
         faults: [{ at: 5300ms, pause: { target: n1 } }]
         """;
 
-    assertGate(run(endsInOutage, gate), Verdict.PASS, "succeeded only in the recovery phase");
+    assertGate(run(endsInOutage, gate), Verdict.UNDECIDED, "succeeded only in the recovery phase");
   }
 
   /** The second server gets 500 requests during the fault. The first always fails half of its. */
   @ParameterizedTest
-  @CsvSource({"10%, 25, VIOLATION, requests lost to", "1%, 0, PASS, too few to tell from chance"})
+  @CsvSource({"10%, 25, VIOLATION, requests lost to", "1%, 0, PASS, fault at 2s: 0"})
   void backgroundErrorsDoNotHideTheLossesOfAFault(
       String share, int limit, Verdict verdict, String why) {
     String noisy =
@@ -304,7 +245,7 @@ class GateEvidenceTest {
         faults: [{ at: 1s, for: 8s, slow: { target: s1, factor: 5x } }]
         """;
 
-    assertGate(run(noisy, "requestsLost: '<= 0'"), Verdict.PASS, "too few to tell from chance");
+    assertGate(run(noisy, "requestsLost: '<= 0'"), Verdict.PASS, "fault at 1s: 0");
   }
 
   /** The three remaining servers have 110 % of their capacity, and the queue varies widely. */
@@ -322,7 +263,9 @@ class GateEvidenceTest {
         """;
 
     assertGate(
-        run(overloaded.formatted(seed), "timeToRecover: '< 3s'"), Verdict.PASS, "waits had risen");
+        run(overloaded.formatted(seed), "timeToRecover: '< 3s'"),
+        Verdict.PASS,
+        "a queue that keeps growing");
   }
 
   @Test

@@ -87,9 +87,7 @@ public final class ClientLoadDiagnostics {
     Period period = result.readings().period();
     Span measured = new Span(period.from(), Math.min(period.until(), result.end()));
     double share =
-        loops == 0
-            ? 0
-            : result.traffic().serviceLevels().blockedClients().time().share(measured, loops);
+        loops == 0 ? 0 : result.traffic().serviceLevels().blockedTime().share(measured, loops);
     if (share < NOTABLE_WAIT) {
       return Optional.empty();
     }

@@ -134,7 +134,7 @@ class AttributionTest extends GatesFixture {
     assertThat(result.at("/faults/1/recoverMillis").asDouble()).isBetween(6000.0, 6200.0);
     assertThat(result.at("/faults/0/lost").asInt() + result.at("/faults/1/lost").asInt())
         .isEqualTo(result.at("/ledger/timedOut").asInt());
-    assertThat(Verdicts.of(result)).as("5 s and 1 s at 90/s").isEqualTo("weak");
+    assertThat(Verdicts.of(result)).as("5 s and 1 s at 90/s").isEqualTo("violation");
   }
 
   @Test
@@ -227,7 +227,7 @@ class AttributionTest extends GatesFixture {
 
     assertThat(result.at("/faults/0/outages/0/toMillis").asDouble()).isBetween(4000.0, 4200.0);
     assertThat(result.at("/faults/1/outages/0/toMillis").asDouble()).isBetween(9000.0, 9200.0);
-    assertThat(result.toString()).contains("those that began in 2s..3s");
+    assertThat(result.toString()).contains("the faults that began in 2s..3s");
   }
 
   @Test

@@ -25,8 +25,8 @@ class DetectionGateTest extends GateScenarios {
                 "faults=[{ at: 5s, for: 10s, crash: { target: [s1, s2] } }]",
                 setting,
                 "checks=[{ timeToDetect: \"< 3s\" }]"))
-        .is(Verdicts.WEAK_PASS)
-        .contains("only 1 of the 2 nodes");
+        .startsWith("VIOLATION")
+        .contains(", hit by the", "no detection");
   }
 
   @Test
@@ -111,7 +111,7 @@ class DetectionGateTest extends GateScenarios {
                 "workload={ clients: 2, rate: 200/s, work: 10ms, timeout: 300ms }",
                 "faults=[{ at: 3s, for: 25s, partition: [[s1, s2, s3], [b1]] }]",
                 "checks=[{ timeToDetect: \"< 2s\" }]"))
-        .is(Verdicts.WEAK_PASS)
-        .contains("was suspected only after");
+        .startsWith("VIOLATION")
+        .contains(", hit by the partition");
   }
 }

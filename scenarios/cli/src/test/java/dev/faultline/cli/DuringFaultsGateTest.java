@@ -25,7 +25,7 @@ class DuringFaultsGateTest extends GateScenarios {
       "checks=[" + check + "]"
     };
 
-    assertThat(run(PAIR, failover)).is(Verdicts.WEAK_PASS).contains("lasts to the end");
+    assertThat(run(PAIR, failover)).is(Verdicts.WEAK_PASS).contains("dilutes the figure");
     failover[3] = "faults=[{ at: 3s, for: 35s, crash: { target: n1 } }]";
     assertThat(run(PAIR, failover)).startsWith("PASS");
   }
@@ -53,7 +53,7 @@ class DuringFaultsGateTest extends GateScenarios {
                 "faults=[{ at: 2s, for: 2s, crash: { target: b1 } },"
                     + " { at: 15s, for: 2s, clock: { target: s1, jump: 1ms } }]",
                 "checks=[{ availability: { atLeast: 99%, during: faults } }]"))
-        .is(Verdicts.WEAK_PASS)
+        .startsWith("UNDECIDED")
         .contains("in the warm-up");
   }
 
@@ -100,13 +100,13 @@ class DuringFaultsGateTest extends GateScenarios {
 
     assertThat(
             withLongRequests(kill, "refused", "{ availability: { atLeast: 99%, during: faults } }"))
-        .is(Verdicts.WEAK_PASS)
-        .contains("open at the fault's start");
+        .startsWith("VIOLATION")
+        .contains("open at its start");
     assertThat(
             withLongRequests(
                 kill, "refused, reset", "{ latency: { max: '< 1.2s', during: faults } }"))
-        .is(Verdicts.WEAK_PASS)
-        .contains("open at the fault's start");
+        .startsWith("VIOLATION")
+        .contains("open at its start");
   }
 
   @Test
@@ -116,8 +116,8 @@ class DuringFaultsGateTest extends GateScenarios {
                 "{ at: 10s, for: 3s, kill: { target: s1 } }",
                 "refused",
                 "{ latency: { max: '< 8s', during: faults } }"))
-        .is(Verdicts.WEAK_PASS)
-        .contains("open at the fault's start");
+        .startsWith("UNDECIDED")
+        .contains("open at its start");
   }
 
   @Test

@@ -90,17 +90,15 @@ class ErrorBudgetTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2s", "2001ms"})
-  void theFaultsOfOneOutageWarnIfTheirTotalExceedsTheLimit(String second) {
+  void theFaultsOfOneOutageAreJudgedTogether(String second) {
     String both =
         "--set=faults=[{ at: 2s, for: 2s, crash: { target: s1 } }, { at: %s, for: 2s, crash: { target: s2 } }]"
             .formatted(second);
 
     assertThat(run(both, "--set=checks=[{ errorBudget: '< 2%' }]"))
-        .is(Verdicts.WEAK_PASS)
-        .containsPattern("together +used +2.31% +of +the +budget");
-    assertThat(run(both, "--set=checks=[{ errorBudget: '< 2.5%' }]"))
-        .startsWith("PASS")
-        .doesNotContain("together");
+        .startsWith("VIOLATION")
+        .containsPattern("(?s)the faults .* used\\s+2.31%");
+    assertThat(run(both, "--set=checks=[{ errorBudget: '< 2.5%' }]")).startsWith("PASS");
   }
 
   @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** When a gate on faults passes, but warns that it may have missed something. */
+/** The verdicts and warnings of gates on faults whose own figures are within the limit. */
 @Tag("system")
 class FaultGateWarningsTest extends GatesFixture {
 
@@ -23,9 +23,9 @@ class FaultGateWarningsTest extends GatesFixture {
             "faults=[{ at: 2s, for: 10s, slow: { target: s1, factor: 1.8x } }, { at: 2050ms, for: 200ms, clock: { target: s2, drift: 1% } }, { at: 8s, for: 4s, crash: { target: s2 } }]",
             "checks=[{ requestsLost: '< 400' }]");
 
-    assertThat(Verdicts.of(result)).isEqualTo("weak");
+    assertThat(Verdicts.of(result)).isEqualTo("violation");
     assertThat(result.toString())
-        .contains("together lost " + result.at("/ledger/timedOut").asInt());
+        .contains("between them: " + result.at("/ledger/timedOut").asInt());
   }
 
   @ParameterizedTest
@@ -41,8 +41,8 @@ class FaultGateWarningsTest extends GatesFixture {
 
   /** Either crash loses about 90 requests: 3 s at 30/s. */
   @ParameterizedTest
-  @CsvSource({"at: 17s, weak", "'at: 10s, for: 3s', pass"})
-  void lossesThatGoOnAtTheEndOfTheRunCauseAWarning(String when, String verdict) {
+  @CsvSource({"at: 17s, undecided", "'at: 10s, for: 3s', pass"})
+  void lossesThatGoOnAtTheEndOfTheRunLeaveTheGateUndecided(String when, String verdict) {
     assertThat(
             verdict(
                 THREE_SERVERS,

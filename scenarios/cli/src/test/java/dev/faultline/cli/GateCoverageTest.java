@@ -8,19 +8,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A gate warns of a part of the run that it did not see. */
+/** A gate does not pass if a part of the run that it did not see could decide it. */
 @Tag("system")
 class GateCoverageTest extends GateScenarios {
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "{ timeToRecover: \"< 5s\" }",
-        "{ requestsLost: \"< 300\" }",
-        "{ availability: { atLeast: 40%, during: faults } }"
-      })
-  void lossesThatBelongToNoFaultAreReported(String check) {
-    assertThat(run(LATE_READMISSION, "checks=[" + check + "]"))
-        .is(Verdicts.WEAK_PASS)
+  @Test
+  void lossesThatBelongToNoFaultLeaveALimitThatTheyMissUndecided() {
+    assertThat(run(LATE_READMISSION, "checks=[{ requestsLost: \"< 300\" }]"))
+        .startsWith("UNDECIDED")
         .contains("perhaps a late effect", "attributed to no fault");
   }
 
@@ -41,7 +35,7 @@ class GateCoverageTest extends GateScenarios {
       })
   void aBusinessThatOnlyRefusesTestsNothing(String check) {
     assertThat(run(SOLD_OUT, "checks=[" + check + "]"))
-        .is(Verdicts.WEAK_PASS)
+        .startsWith("UNDECIDED")
         .contains("none succeeded");
   }
 
@@ -95,7 +89,7 @@ class GateCoverageTest extends GateScenarios {
                 "system.config={ errors: { s1: 4% }, errorTime: 900ms }",
                 "workload={ clients: 2, work: 2ms }",
                 "checks=[{ availability: { atLeast: 98% } }]"))
-        .is(Verdicts.WEAK_PASS);
+        .startsWith("UNDECIDED");
   }
 
   @Test
@@ -106,7 +100,7 @@ class GateCoverageTest extends GateScenarios {
                 "workload={ clients: 2, work: 10ms }",
                 "faults=[{ at: 10s, for: 8s, slow: { target: all, factor: 10x } }]",
                 "checks=[{ latency: { p95: \"< 100ms\" } }]"))
-        .is(Verdicts.WEAK_PASS);
+        .startsWith("UNDECIDED");
   }
 
   @ParameterizedTest
@@ -157,8 +151,8 @@ class GateCoverageTest extends GateScenarios {
                 "workload={ clients: 4, work: 1ms }",
                 "faults=[{ at: 4s, for: 4s, kill: { target: [s1, s2] } }]",
                 "checks=[" + check + "]"))
-        .is(Verdicts.WEAK_PASS)
-        .contains("more of their time on errors");
+        .startsWith("UNDECIDED")
+        .contains("set workload.rate");
   }
 
   @Test
@@ -209,7 +203,7 @@ class GateCoverageTest extends GateScenarios {
                 "system.config={ errors: { s1: 2% }, errorTime: 80ms, workers: 4 }",
                 "workload={ clients: 2, work: 1ms }",
                 "checks=[{ availability: { atLeast: 98% } }]"))
-        .is(Verdicts.WEAK_PASS)
-        .contains("more of their time on errors");
+        .startsWith("UNDECIDED")
+        .contains("set workload.rate");
   }
 }

@@ -47,7 +47,7 @@ class GateLimitsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1%, weak", "60%, pass"})
+  @CsvSource({"1%, undecided", "60%, pass"})
   void theStrictestShareDecidesWhetherAClosedLoopHidesAnOutage(String share, String verdict) {
     assertThat(
             verdict(

@@ -137,7 +137,7 @@ class GatesTest extends GatesFixture {
   }
 
   @Test
-  void aGateWarnsIfTheClientsWereMostlyDown() {
+  void aClosedLoopIsNotBlockedWhileItsClientsAreDown() {
     assertThat(
             verdict(
                 BRIEF_SLOWNESS,
@@ -145,7 +145,7 @@ class GatesTest extends GatesFixture {
                 "workload={ clients: 2, work: 10ms }",
                 "faults=[{ at: 1s, for: 8s, crash: { target: [c1, c2] } }]",
                 "checks=[{ availability: { atLeast: 99% } }]"))
-        .isEqualTo("weak");
+        .isEqualTo("pass");
   }
 
   @ParameterizedTest
@@ -156,7 +156,7 @@ class GatesTest extends GatesFixture {
         "{ outcomes: { succeeded: \">= 99%\" } }",
         "{ outcomes: { timedOut: \"< 1%\" } }"
       })
-  void aGateWarnsOfAClosedLoopInAnOutage(String check) {
+  void aClosedLoopInAnOutageIsUndecided(String check) {
     String closedLoop =
         """
         duration: 10s
@@ -165,7 +165,7 @@ class GatesTest extends GatesFixture {
         faults: [{ at: 2s, for: 5s, pause: { target: s1 } }]
         """;
 
-    assertThat(verdict(closedLoop, "checks=[" + check + "]")).isEqualTo("weak");
+    assertThat(verdict(closedLoop, "checks=[" + check + "]")).isEqualTo("undecided");
   }
 
   @Test
@@ -197,18 +197,6 @@ class GatesTest extends GatesFixture {
     assertThat(result.at("/ledger/succeeded").asInt()).isGreaterThan(60);
     assertThat(result.at("/availability/outages")).isEmpty();
     assertThat(result.get("verdict").asString()).isEqualTo("pass");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"neverStarted: \"<= 0\"", "failed: \"<= 0\", timedOut: \"<= 0\""})
-  void outcomesWarnOfLoadThatWasLostWithItsClients(String bounds) {
-    assertThat(
-            verdict(
-                BRIEF_SLOWNESS,
-                "duration=10s",
-                "faults=[{ at: 1s, crash: { target: [c1, c2] } }]",
-                "checks=[{ outcomes: { " + bounds + " } }]"))
-        .isEqualTo("weak");
   }
 
   @ParameterizedTest

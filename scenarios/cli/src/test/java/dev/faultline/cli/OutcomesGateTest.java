@@ -7,7 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When {@code outcomes} holds, and when it does not. */
@@ -44,18 +43,6 @@ class OutcomesGateTest extends GateScenarios {
                 "checks=[{ outcomes: { compensated: \"<= 0\" } }]"))
         .startsWith("UNDECIDED")
         .contains("may count as 'compensated'");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, WEAK", "0%, PASS"})
-  void aLimitOnANumberWarnsOfMoreInTheWarmUp(String limit, String verdict) {
-    assertThat(
-            run(
-                FOUR_SERVERS,
-                "measure.from=10s",
-                "faults=[{ at: 2s, for: 3s, crash: { target: s1 } }]",
-                "checks=[{ outcomes: { timedOut: \"<= " + limit + "\" } }]"))
-        .matches(summary -> Verdicts.of(summary).equals(verdict), verdict);
   }
 
   @ParameterizedTest

@@ -71,9 +71,9 @@ class PartialFailureTest {
         "{ latency: { p90: \"< 50ms\", during: faults } }",
         "{ requestsLost: \"< 20\" }"
       })
-  void aGateWarnsWhileMostClientsOfAClosedLoopWait(String check) {
+  void aGateIsUndecidedWhileMostClientsOfAClosedLoopWait(String check) {
     assertThat(run(CLIENTS_CUT_OFF, "checks=[" + check + "]"))
-        .is(Verdicts.WEAK_PASS)
+        .startsWith("UNDECIDED")
         .contains("no operation succeeded on clients c1 c2 c3");
   }
 
@@ -220,7 +220,7 @@ class PartialFailureTest {
     String check = "checks=[{ latency: " + limit + " }]";
     String brownout = "faults=[{ at: 2s, for: 4s, slow: { target: all, factor: 30x } }]";
 
-    assertThat(run(CLIENTS_CUT_OFF, check, brownout)).is(Verdicts.WEAK_PASS);
+    assertThat(run(CLIENTS_CUT_OFF, check, brownout)).startsWith("UNDECIDED");
     assertThat(run(CLIENTS_CUT_OFF, check, "faults=[]")).startsWith("PASS");
   }
 
@@ -234,7 +234,7 @@ class PartialFailureTest {
                 "network.tcp=false",
                 "workload.timeout=2s",
                 "checks=[{ availability: { atLeast: 95% } }]"))
-        .is(Verdicts.WEAK_PASS);
+        .startsWith("UNDECIDED");
   }
 
   @Test

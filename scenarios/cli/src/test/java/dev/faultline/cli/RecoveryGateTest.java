@@ -93,8 +93,8 @@ class RecoveryGateTest extends GateScenarios {
   }
 
   @ParameterizedTest
-  @CsvSource({"5s, WEAK", "12s, PASS"})
-  void aGateWarnsWhileServiceStaysSlow(String limit, String verdict) {
+  @CsvSource({"5s, UNDECIDED", "12s, PASS"})
+  void aGateIsUndecidedWhileServiceStaysSlow(String limit, String verdict) {
     assertThat(
             run(
                 FOUR_SERVERS,
@@ -173,7 +173,7 @@ class RecoveryGateTest extends GateScenarios {
                 "workload={ clients: 4, work: 5ms }",
                 "faults=[{ at: 3s, network: { from: [c1, c2, c3], to: b1, latency: 500ms } }]",
                 "checks=[{ timeToRecover: \"< 2s\" }]"))
-        .is(Verdicts.WEAK_PASS)
+        .startsWith("UNDECIDED")
         .contains("operations took over 100ms");
   }
 

@@ -111,7 +111,7 @@ class ServiceLevelSummaryTest {
   }
 
   @Test
-  void aFallOfThroughputWithoutADipIsInTheFaultsLineAndWarnsTheGate() {
+  void aFallOfThroughputWithoutADipIsInTheFaultsLine() {
     String quick = QUICK_LOOP;
     String gate = "checks=[{ timeToRecover: < 1s }]";
     String slow = "faults=[{ at: 4s, for: 4s, slow: { target: s1, factor: 5x } }]";
@@ -119,20 +119,17 @@ class ServiceLevelSummaryTest {
 
     assertThat(concise(quick, gate, slow))
         .containsPattern("slow s1 .*throughput was 4\\d(\\.\\d)?/s instead of 200/s,")
-        .containsPattern("timeToRecover held on weak evidence: .* instead of 200/s for 4s");
-    assertThat(concise(quick, "checks=[{ timeToRecover: < 5s }]", slow)).doesNotContain("weak");
+        .startsWith("PASS case");
     String drift = slow.replace("[", "[{ at: 3s, for: 6s, clock: { target: s1, drift: 1% } }, ");
-    assertThat(concise(quick, "checks=[{ timeToRecover: < 5s }]", drift))
-        .contains("instead of 200/s during the fault at 4 s")
-        .doesNotContain("weak");
+    assertThat(concise(quick, drift)).contains("instead of 200/s during the fault at 4 s");
     for (String overlapping :
         List.of(
             "{ at: 5s, for: 200ms, crash: { target: s1 } }",
             "{ at: 5s, for: 1s, slow: { target: s1, factor: 8x } }")) {
       String both = slow.replace("[", "[" + overlapping + ", ");
-      assertThat(concise(quick, "checks=[{ timeToRecover: < 2s }]", both))
+      assertThat(concise(quick, both))
           .as(overlapping)
-          .containsPattern("the slow fault at 4s: throughput was .* instead of 200/s for 4s");
+          .contains("instead of 200/s during the fault at 4 s");
     }
     assertThat(concise(quick, crash)).contains("outage").doesNotContain("throughput was");
   }
@@ -144,9 +141,8 @@ class ServiceLevelSummaryTest {
         "faults=[{ at: 3s, for: 5s, clock: { target: s1, drift: 1% } },"
             + " { at: 3500ms, for: 2s, slow: { target: s1, factor: 5x } }";
 
-    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 1s }]", faults + further + "]"))
-        .contains(
-            "instead of 200/s during the fault at 3.5 s", "the slow fault at 3.5s: throughput was")
+    assertThat(concise(QUICK_LOOP, faults + further + "]"))
+        .contains("instead of 200/s during the fault at 3.5 s")
         .doesNotContain("the fault at 3 s", "the clock fault", "no effect on clients");
   }
 
@@ -170,8 +166,8 @@ class ServiceLevelSummaryTest {
         """
             .formatted(at, length, secondSlowFault);
 
-    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
-        .contains("weak evidence: the slow fault at 3s: throughput was")
+    assertThat(concise(QUICK_LOOP, faults))
+        .containsPattern("3–9 s slow s1 throughput was|/s during the fault at 3 s")
         .doesNotContain("the clock fault", "the fault at 2", "the fault at 3.05", "the fault at 4");
   }
 
@@ -182,9 +178,8 @@ class ServiceLevelSummaryTest {
         "faults=[{ at: 3s, for: 500ms, slow: { target: s1, factor: 5x } },"
             + " { at: %s, for: 4s, slow: { target: s1, factor: 5x } }]".formatted(at);
 
-    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
-        .containsPattern(
-            "the slow fault at 3.55?s: throughput was 4\\d[.\\d]*/s instead of 200/s for 4s");
+    assertThat(concise(QUICK_LOOP, faults))
+        .containsPattern("3.55?–7.55? s slow s1 throughput was 4\\d[.\\d]*/s instead of 200/s");
   }
 
   /** Together they at least halve the throughput. */
@@ -198,9 +193,8 @@ class ServiceLevelSummaryTest {
         """
             .formatted(outer, inner);
 
-    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
+    assertThat(concise(QUICK_LOOP, faults))
         .contains(
-            "weak evidence: the slow fault at %ds: throughput was".formatted(second),
             "after the fault at %d s".formatted(second),
             "during the fault at %d s".formatted(second));
   }
@@ -211,8 +205,7 @@ class ServiceLevelSummaryTest {
         "faults=[{ at: 3s, for: 5s, slow: { target: s1, factor: 2.2x } },"
             + " { at: 3050ms, for: 5s, network: { latency: 40ms } }]";
 
-    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
-        .contains("weak evidence: the network fault at 3.05s: throughput was");
+    assertThat(concise(QUICK_LOOP, faults)).contains("instead of 200/s during the fault at 3.05 s");
   }
 
   /** Requests then take 82 ms instead of 10 ms, and 102 ms with the network's fault too. */
@@ -235,8 +228,8 @@ class ServiceLevelSummaryTest {
           { at: 6.3s, for: 3s, slow: { target: s1, factor: 5x } }]
         """;
 
-    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
-        .contains("6.3–9.3 s slow s1", "weak evidence: the slow fault at 6.3s: throughput was")
+    assertThat(concise(QUICK_LOOP, faults))
+        .contains("6.3–9.3 s slow s1", "instead of 200/s during the fault at 6.3 s")
         .doesNotContain("the fault at 6 s");
   }
 

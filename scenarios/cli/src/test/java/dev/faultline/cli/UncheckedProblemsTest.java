@@ -298,7 +298,7 @@ class UncheckedProblemsTest {
       delimiter = '|',
       value = {
         "{ availability: { atLeast: 1% } } | PASS  case  seed 1",
-        "{ requestsLost: '< 1000' } | PASS  but"
+        "{ requestsLost: '< 1000' } | UNDECIDED"
       })
   void aGateCoversAProblemWhateverItsLimit(String gate, String verdict) {
     assertThat(run(NO_MAJORITY + "checks: [raft, " + gate + "]").out())

@@ -18,6 +18,7 @@ import dev.faultline.values.Rounding;
 import dev.faultline.values.Share;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * A gate that requires at least this share of the fault phase's operations to succeed. Those that
@@ -73,33 +74,30 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
     if (of.isEmpty() && reading.verdict() == Verdict.VIOLATION) {
       reading = reading.withText(reading.words() + longestOutage(traffic, ending));
     }
-    return reading
-        .withUnstarted(stats, ending.readings())
-        .judgement(name(), limitInWords(), ending);
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
+    return ThresholdResultBuilder.undecidedIf(
+        reading.withUnstarted(stats, ending.readings()).judgement(name(), limitInWords(), ending),
+        () ->
+            missingEvidence(served, omitted.measured(), omitted)
+                .or(() -> MissingEvidence.faultAmidRefusals(ending)));
   }
 
   @Override
   public Optional<String> warning(Ending ending) {
-    Traffic traffic = Traffic.of(ending);
-    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-    return warning(traffic.measured(), omitted.measured(), omitted)
-        .or(() -> GateWarnings.onlyRefusals(ending))
-        .or(() -> GateWarnings.servedOnlyInRecovery(ending, lost -> isMissedWith(lost, traffic)))
-        .or(() ->
-            served(traffic).flatMap(all -> sample().shortfall(all.due(), "operations", ending)));
+    return served(Traffic.of(ending))
+        .flatMap(all -> sample().shortfall(all.due(), "operations", ending));
   }
 
-  private boolean isMissedWith(long furtherLosses, Traffic traffic) {
-    return served(traffic)
-        .filter(all -> (double) (all.succeeded() - furtherLosses) / all.due() < atLeast.value())
-        .isPresent();
-  }
-
-  /** The time that closed-loop clients spend on errors is not tracked by kind of operation. */
-  private Optional<String> warning(OperationStats stats, Span span, CoordinatedOmission omitted) {
-    return GateWarnings.clientsDown(stats)
-        .or(() -> omitted.ofWaits(tolerated(), span))
-        .or(() -> of.isEmpty() ? omitted.ofErrors(tolerated(), span) : Optional.empty());
+  private Optional<String> missingEvidence(
+      Optional<Tally.Served> served, Span span, CoordinatedOmission omitted) {
+    LongPredicate isMissedWith =
+        lost ->
+            served
+                .filter(all -> (double) (all.succeeded() - lost) / all.due() < atLeast.value())
+                .isPresent();
+    return omitted
+        .ofWaitsAndErrors(tolerated(), span, of, 1)
+        .or(() -> MissingEvidence.servedOnlyInRecovery(omitted.ending(), span, of, isMissedWith));
   }
 
   /** Returns this limit in a form that can be evaluated on any time interval of a run. */
@@ -112,7 +110,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
             served(stats)
                 .map(
                     served -> read(served, stats, omitted.levels()).withUnstarted(stats, readings)),
-        (stats, span) -> warning(stats, span, omitted));
+        (stats, span) -> missingEvidence(served(stats), span, omitted));
   }
 
   private boolean covers(LedgerEntry entry, Readings readings) {

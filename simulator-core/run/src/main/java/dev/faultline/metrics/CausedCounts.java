@@ -5,6 +5,7 @@ import dev.faultline.history.Symptoms;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,37 +80,46 @@ final class CausedCounts {
         + withoutLater.succeeded(until, ends[fault]);
   }
 
-  /** A loss that is open when a fault starts counts from that start. */
-  long lost(int fault) {
-    long start = faults.get(fault).from();
+  /**
+   * Counts the losses of the faults from one to another, which start together, as those of one
+   * fault. A loss that is open when a fault starts counts from that start.
+   */
+  long lost(int first, int last) {
+    long start = faults.get(first).from();
     // A rerun shows which of the open operations would have been lost anyway.
     boolean isSeparated =
-        levels.lostWhileOpenAt(0, start) > 0 && earlier.hasOwnRerun(earlier.group(fault));
+        levels.lostWhileOpenAt(0, start) > 0 && earlier.hasOwnRerun(earlier.group(first));
     long since = isSeparated ? 0 : openSince(start);
     // Even a fault without a duration has the operations that it interrupted.
     return caused(
-        fault,
-        Math.max(ends[fault], start + 1),
+        first,
+        last,
+        Math.max(lastEnd(first, last), start + 1),
         (run, from, to) ->
             run.lost(from, to)
                 + run.lostWhileOpenAt(from == start ? since : openSince(from), from)
                 - run.lostWhileOpenAt(openSince(to), to),
-        (other, from, to) -> earlier.withoutLater(fault).lostInBoth(other, from, to));
+        (other, from, to) -> earlier.withoutLater(last).lostInBoth(other, from, to));
   }
 
   long slow(int fault) {
-    return caused(fault, ends[fault], levels::slowIn, UNPAIRED);
+    return caused(fault, fault, ends[fault], levels::slowIn, UNPAIRED);
   }
 
-  /** Counts also the successes that became slow because the fault began while they were open. */
-  long slowOrDelayed(int fault) {
-    long start = faults.get(fault).from();
+  /** Counts also the successes that became slow because the faults began while they were open. */
+  long slowOrDelayed(int first, int last) {
+    long start = faults.get(first).from();
     long since = Math.max(openSince(start), start - levels.objective().nanos());
     return caused(
-        fault,
-        ends[fault],
+        first,
+        last,
+        lastEnd(first, last),
         (run, from, to) -> levels.slowIn(run, from == start ? since : from, to),
         UNPAIRED);
+  }
+
+  private long lastEnd(int first, int last) {
+    return Arrays.stream(ends, first, last + 1).max().orElseThrow();
   }
 
   /** Counts until the next fault, or to the end if a rerun tells the later duplicates apart. */
@@ -121,8 +131,9 @@ final class CausedCounts {
     boolean isSeparated =
         inRun.between(next, Long.MAX_VALUE) > 0 && earlier.ownsLateDuplicates(fault);
     // Tested together, the background of a long run would hide the duplicates of the period.
-    return caused(fault, end, counter, UNPAIRED)
-        + excess(fault, end, isSeparated ? Long.MAX_VALUE : next, counter, Optional.of(UNPAIRED));
+    return caused(fault, fault, end, counter, UNPAIRED)
+        + excess(
+            fault, fault, end, isSeparated ? Long.MAX_VALUE : next, counter, Optional.of(UNPAIRED));
   }
 
   /**
@@ -156,37 +167,37 @@ final class CausedCounts {
   }
 
   /**
-   * Returns how much of a count a fault caused until a time. Outside its dips, only a significant
-   * difference counts.
+   * Returns how much of a count some faults caused until a time. Outside their dips, only a
+   * significant difference counts.
    *
    * @param shared counts what another run has in common with that without later faults
    */
-  private long caused(int fault, long until, Counter counter, Counter shared) {
-    long from = faults.get(fault).from();
-    long back = Math.clamp(dips.endOf(fault), from, until);
-    return excess(fault, from, back, counter, Optional.empty())
-        + excess(fault, back, until, counter, Optional.of(shared));
+  private long caused(int first, int last, long until, Counter counter, Counter shared) {
+    long from = faults.get(first).from();
+    long dipEnd = IntStream.rangeClosed(first, last).mapToLong(dips::endOf).max().orElseThrow();
+    long back = Math.clamp(dipEnd, from, until);
+    return excess(first, last, from, back, counter, Optional.empty())
+        + excess(first, last, back, until, counter, Optional.of(shared));
   }
 
   /**
-   * Compares the runs with and without a fault, both without later faults.
+   * Compares the runs with and without the faults from one to another, both without later faults.
    *
    * @param shared present if the difference must be significant
    */
-  private long excess(int fault, long from, long to, Counter counter, Optional<Counter> shared) {
-
+  private long excess(
+      int first, int last, long from, long to, Counter counter, Optional<Counter> shared) {
     // What the next fault adds in its dips must not make up for what it spares afterwards.
     long split =
         earlier
-            .nextWithRerun(fault)
+            .nextWithRerun(last)
             .map(next -> Math.max(from, Math.min(Math.min(dips.endOf(next), ends[next]), to)))
             .orElse(to);
-    long count =
-        withoutLater(fault, from, split, counter) + withoutLater(fault, split, to, counter);
+    long count = withoutLater(last, from, split, counter) + withoutLater(last, split, to, counter);
     if (count <= 0) {
       return 0;
     }
-    ServiceLevels without = earlier.before(earlier.group(fault)).orElseGet(levels::baseline);
+    ServiceLevels without = earlier.before(earlier.group(first)).orElseGet(levels::baseline);
     // A run that cannot be repeated is its own baseline.
     long usual = without == levels ? 0 : counter.count(without, from, to);
     if (levels.isClosedLoop() && operations(without, from, to) > operations(levels, from, to)) {

@@ -2,55 +2,70 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.history.Tally.Span;
+import dev.faultline.servicelevel.ClosedLoopTime;
 import dev.faultline.servicelevel.ServiceLevels;
+import dev.faultline.values.NumberFormats;
 import java.util.Optional;
 
 /**
- * Measures coordinated omission: the time in which closed-loop clients sent almost nothing because
- * of an outage or a blocked operation. Operation counts understate such time. An open loop has
- * none.
+ * Finds coordinated omission: closed-loop clients send nothing while they are blocked, so the
+ * counts of operations understate such time. An open loop has none.
  *
  * @param loops the number of closed-loop senders; 0 for an open loop
- * @param measured the part of the run after the warm-up and the start-up
  */
-record CoordinatedOmission(ServiceLevels levels, int loops, Span measured) {
-
-  static final String WHY =
-      "without workload.rate a client that waits sends nothing else (coordinated omission)";
+record CoordinatedOmission(Ending ending, ServiceLevels levels, int loops) {
+  static final String ADVICE = "a closed loop sends nothing while it waits; set workload.rate";
 
   static CoordinatedOmission of(Ending ending) {
-    ServiceLevels levels = Traffic.of(ending).serviceLevels();
     return new CoordinatedOmission(
-        levels,
-        ending.readings().ledger().closedLoops(),
-        new Span(levels.measuredFrom(), ending.duration()));
+        ending, Traffic.of(ending).serviceLevels(), ending.readings().ledger().closedLoops());
   }
 
-  /** Returns whether closed-loop clients waited for more than this share of a time interval. */
-  boolean exceeds(double share, Span span) {
-    return loops > 0 && span.from() < span.to() && blockedShare(span) > share;
+  /** Returns the part of the run after the warm-up and the start-up. */
+  Span measured() {
+    return new Span(levels.measuredFrom(), ending.duration());
   }
 
-  private double blockedShare(Span span) {
-    return levels.blockedClients().time().share(span, loops);
+  private Optional<ClosedLoopTime> timeIn(Span span) {
+    return loops == 0 || span.to() <= span.from()
+        ? Optional.empty()
+        : Optional.of(
+            RunAnalyses.once(
+                ClosedLoopTime.class, ending, () -> new ClosedLoopTime(levels, loops)));
   }
 
-  /** Returns a warning if closed-loop clients waited for too much of a time interval. */
-  Optional<String> ofWaits(double tolerated, Span span) {
-    return exceeds(tolerated, span) ? Optional.of(WHY) : Optional.empty();
+  /** Says so if clients waited for operations that were lost for over a share of their time. */
+  Optional<String> ofLosses(double tolerated, Span span) {
+    return timeIn(span).flatMap(time -> ifExceeds(time.lostShare(span), tolerated));
   }
 
-  /** Returns a warning if quick errors and waits took too much of the clients' time. */
-  Optional<String> ofErrors(double tolerated, Span span) {
-    if (loops == 0 || span.to() <= span.from()) {
-      return Optional.empty();
-    }
-    double briefErrorNanos = levels.blockedClients().briefErrorNanos(span);
-    double brief = briefErrorNanos / loops / (double) (span.to() - span.from());
-    return brief > 0 && brief + blockedShare(span) > tolerated
+  /**
+   * Says so if clients were blocked, or got brief errors, for over a share of their time.
+   *
+   * @param kind the only kind of operation whose brief errors count
+   * @param errorWeight the part of the errors that count against the limit, from 0 to 1
+   */
+  Optional<String> ofWaitsAndErrors(
+      double tolerated, Span span, Optional<String> kind, double errorWeight) {
+    return timeIn(span)
+        .flatMap(time ->
+            ifExceeds(
+                time.blockedShare(span) + errorWeight * time.briefErrorShare(span, kind),
+                tolerated));
+  }
+
+  /** Estimates the operations that blocked clients did not send in a period. */
+  long unsent(Span span) {
+    return timeIn(span).map(time -> time.unsent(span)).orElse(0L);
+  }
+
+  private static Optional<String> ifExceeds(double share, double tolerated) {
+    return share > tolerated
         ? Optional.of(
-            "clients spent more of their time on errors and waiting than the limit allows, and "
-                + WHY)
+            "clients spent "
+                + NumberFormats.compact(ErrorBudget.percent(Math.min(1, share)))
+                + " of their time on operations that hung or failed, and "
+                + ADVICE)
         : Optional.empty();
   }
 }

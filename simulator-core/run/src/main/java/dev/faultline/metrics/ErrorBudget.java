@@ -150,6 +150,25 @@ public final class ErrorBudget {
     return Optional.ofNullable(usages.get(impact));
   }
 
+  /** Returns what the faults of an incident used together. */
+  Usage usedBy(Incident incident) {
+    long bad =
+        incident.lost()
+            + (levels.objective().isStated()
+                ? FaultImpactAnalysis.of(ending).orElseThrow().slowOrDelayedBy(incident.faults())
+                : 0);
+    boolean isLowerBound =
+        incident.faults().stream()
+            .flatMap(each -> usedBy(each).stream())
+            .anyMatch(Usage::isLowerBound);
+    return new Usage(bad, (double) bad / operations, isLowerBound);
+  }
+
+  /** Counts the faults whose impact period had an operation. */
+  int faults() {
+    return usages.size();
+  }
+
   /** Returns what the worst fault used; empty if none affected an operation. */
   public Optional<Usage> worst() {
     return Usage.worst(usages.values());

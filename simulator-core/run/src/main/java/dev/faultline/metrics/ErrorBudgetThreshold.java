@@ -7,14 +7,14 @@ import dev.faultline.values.NumberFormats;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.LongPredicate;
 
-/** A gate on the share of the {@link ErrorBudget} that each fault uses. */
+/** A gate on the share of the {@link ErrorBudget} that each {@link Incident} uses. */
 @About("A limit on the share of the SLO's error budget that a fault uses; applies to each fault.")
 public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedLimit.OfThreshold {
   public static final String KEY = "errorBudget";
 
-  private record Measured(FaultImpact impact, Usage usage) {}
+  private record Measured(Incident incident, Usage usage) {}
 
   public ErrorBudgetThreshold {
     threshold.require(Threshold.Unit.SHARE);
@@ -31,18 +31,6 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedL
   }
 
   @Override
-  public Optional<String> warning(Ending ending) {
-    ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
-    return GateWarnings.untestedLoad(ending)
-        .or(() ->
-            GateWarnings.limitExceededInTotal(
-                ending,
-                impact -> budget.usedBy(impact).map(Usage::operations).orElse(0L),
-                bad -> threshold.admits((double) bad / budget.operations()),
-                bad -> "used " + inPercent((double) bad / budget.operations()) + " of the budget"));
-  }
-
-  @Override
   public Judgement judge(Ending ending) {
     return ErrorBudget.of(ending)
         .map(budget -> judge(budget, ending))
@@ -52,11 +40,9 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedL
   }
 
   private Judgement judge(ErrorBudget budget, Ending ending) {
-
     List<Measured> faults =
-        FaultImpact.of(ending).stream()
-            .flatMap(
-                impact -> budget.usedBy(impact).map(usage -> new Measured(impact, usage)).stream())
+        Incident.of(ending).stream()
+            .map(incident -> new Measured(incident, budget.usedBy(incident)))
             .toList();
     if (faults.isEmpty()) {
       return ThresholdResultBuilder.undecided("no fault affected an operation");
@@ -69,7 +55,7 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedL
                 .thenComparingDouble(fault -> fault.usage().share()));
     Usage usage = worst.usage();
     String words =
-        FaultImpactAnalysis.name(worst.impact(), ending)
+        worst.incident().name()
             + " used "
             + (usage.isLowerBound() ? "at least " : "")
             + inPercent(usage.share())
@@ -78,8 +64,16 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedL
       return ThresholdResultBuilder.undecided(
           words + "; its errors had not stopped when the run ended or the next fault began");
     }
-    return ThresholdResultBuilder.judgement(
-        name(), !misses(usage), faults.size(), words, threshold.toString(), ending);
+    LongPredicate isMissedWith =
+        lost ->
+            threshold.admits(0)
+                && !threshold.admits((double) (usage.operations() + lost) / budget.operations());
+    return ThresholdResultBuilder.undecidedIf(
+        ThresholdResultBuilder.judgement(
+            name(), !misses(usage), budget.faults(), words, threshold.toString(), ending),
+        () ->
+            MissingEvidence.unattributedLosses(ending, isMissedWith)
+                .or(() -> MissingEvidence.faultAmidRefusals(ending)));
   }
 
   private static String inPercent(double share) {

@@ -14,6 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToLongBiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Measures the impact period of each fault of a run. Times are virtual nanoseconds. */
@@ -167,7 +170,7 @@ public final class FaultImpactAnalysis {
 
   /** Counts also the successes that became slow because the fault began while they were open. */
   long slowOrDelayed(FaultImpact impact) {
-    return indexOf(impact.fault()).map(counts::slowOrDelayed).orElse(0L);
+    return indexOf(impact.fault()).map(fault -> counts.slowOrDelayed(fault, fault)).orElse(0L);
   }
 
   /**
@@ -180,15 +183,34 @@ public final class FaultImpactAnalysis {
         : impact.recover();
   }
 
-  /** Returns the impacts in groups, without those that only repeat the figures of another. */
+  /** Returns the faults that acted, grouped if they start together or share a dip. */
   List<List<FaultImpact>> incidents() {
     return Incidents.of(faults, dips).stream()
-        .map(incident -> incident.stream().filter(this::isFirstOfGroup).map(impacts::get).toList())
+        .map(incident -> incident.stream().map(impacts::get).toList())
         .toList();
   }
 
-  private boolean isFirstOfGroup(int fault) {
-    return earlier.group(fault) == fault;
+  /** Returns the losses of some faults, of which those that start together count as one. */
+  long lostTo(List<FaultImpact> some) {
+    return sumByStart(some, counts::lost);
+  }
+
+  /** Like {@link #lostTo}, for the operations that are {@link #slowOrDelayed}. */
+  long slowOrDelayedBy(List<FaultImpact> some) {
+    return sumByStart(some, counts::slowOrDelayed);
+  }
+
+  /** Each fault's own count leaves out what is not significant for it alone. */
+  private long sumByStart(List<FaultImpact> some, ToLongBiFunction<Integer, Integer> count) {
+    return some.stream()
+        .flatMap(impact -> indexOf(impact.fault()).stream())
+        .collect(
+            Collectors.groupingBy(
+                fault -> faults.get(fault).from(), TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .mapToLong(together -> count.applyAsLong(together.getFirst(), together.getLast()))
+        .sum();
   }
 
   /** Is empty for a fault that never acted. */
@@ -225,7 +247,7 @@ public final class FaultImpactAnalysis {
         until,
         overlaps,
         served,
-        counts.lost(index),
+        counts.lost(index, index),
         addedOutages.get(index).spans(),
         detection(index, recovery),
         recovery,
@@ -330,18 +352,6 @@ public final class FaultImpactAnalysis {
   }
 
   long unattributedLosses() {
-    return unattributed.count(chargedLosses());
-  }
-
-  /** Returns the losses beyond the baseline's that no fault is charged with, even if few. */
-  long unchargedExcess() {
-    return unattributed.rawExcess(chargedLosses());
-  }
-
-  private long chargedLosses() {
-    return IntStream.range(0, faults.size())
-        .filter(this::isFirstOfGroup)
-        .mapToLong(fault -> impacts.get(fault).lost())
-        .sum();
+    return unattributed.count(lostTo(impacts));
   }
 }

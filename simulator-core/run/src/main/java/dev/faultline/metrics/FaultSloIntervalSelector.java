@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Selects the time intervals on which a per-fault SLO gate ({@code during: faults}) is evaluated,
- * and finds reasons why a pass on them is weak evidence.
+ * and finds what they leave out.
  */
 record FaultSloIntervalSelector(
     Validation gate, SloGateIntervalEvaluator reader, List<FaultImpact> impacts, Ending ending) {
@@ -71,11 +71,14 @@ record FaultSloIntervalSelector(
     return span.from() < span.to() && span.to() < impact.until() ? Stream.of(span) : Stream.empty();
   }
 
+  /** Returns the first loss that no interval covers, although it may miss the limit. */
+  Optional<String> missingEvidence() {
+    return faultInWarmUp().or(this::dipOfNoFault);
+  }
+
   /** Returns the first reason why a pass is weak evidence. */
   Optional<String> warning(RequiredSampleSize sample) {
-    return faultInWarmUp()
-        .or(this::interrupted)
-        .or(this::dilution)
+    return dilution()
         .or(() -> sample.shortfall(operations(), "operations during the faults", "workload.rate"));
   }
 
@@ -97,20 +100,22 @@ record FaultSloIntervalSelector(
     return impacts.stream()
         .filter(impact -> impact.until() <= measuredFrom() && impact.lost() > 0)
         .findFirst()
-        .map(impact -> impact.inWords() + " lost operations in the warm-up, which is not measured");
+        .map(impact ->
+            impact.inWords()
+                + " lost operations in the warm-up, which is not measured; lower measure.from");
   }
 
-  /**
-   * Returns a warning if the gate does not pass once the operations that were open at a fault's
-   * start are included. They cannot cause a violation, because operations that hang for other
-   * reasons are over-represented among them.
-   */
-  private Optional<String> interrupted() {
-    return withOpen(spans())
+  /** The run without faults lacks such a dip, so it may be the late effect of one. */
+  private Optional<String> dipOfNoFault() {
+    return FaultImpactAnalysis.of(ending).stream()
+        .flatMap(analysis -> analysis.unexplained().stream())
+        .map(dip -> new Span(dip.from(), Math.max(dip.to(), dip.from() + MIN_INTERVAL)))
+        .flatMap(span -> reader.read(span).stream())
         .filter(reading -> reading.verdict() != Verdict.PASS)
-        .map(SloGateMeasurement::words)
         .findFirst()
-        .map(words -> "with those that were open at the fault's start: " + words);
+        .map(reading ->
+            reading.words()
+                + " in a dip that is attributed to no fault, perhaps a late effect; use window instead of during");
   }
 
   /**
@@ -122,24 +127,16 @@ record FaultSloIntervalSelector(
         .filter(impact -> impact.fault().spent() >= ending.duration())
         .flatMap(impact -> {
           long back = impact.fault().from() + impact.recover().nanos();
-          List<Span> dips = spans(impact, back, ending.duration()).toList();
-          return Stream.concat(
-                  dips.stream().flatMap(span -> reader.read(span).stream()),
-                  withOpen(dips.stream()))
+          return spans(impact, back, ending.duration())
+              .flatMap(span -> reader.read(span).stream())
               .filter(reading -> reading.verdict() == Verdict.VIOLATION)
               .map(SloGateMeasurement::words)
               .map(words ->
                   impact.inWords()
-                      + " lasts to the end of the run, which dilutes the figure ("
+                      + " was still active when the run ended, which dilutes the figure ("
                       + words
                       + "); end the fault sooner, or use window");
         })
         .findFirst();
-  }
-
-  private Stream<SloGateMeasurement> withOpen(Stream<Span> spans) {
-    return spans
-        .filter(span -> span.from() < span.to())
-        .flatMap(span -> reader.readWithOpen(span).stream());
   }
 }

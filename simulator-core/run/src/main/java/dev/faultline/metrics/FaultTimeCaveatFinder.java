@@ -2,25 +2,22 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
 import dev.faultline.values.NodeId;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the warnings of the gates on the time to detect or recover. */
+/** Finds what a fault's time to detect or recover leaves out, for a gate with a limit on it. */
 final class FaultTimeCaveatFinder {
   private static final long MILLISECOND = 1_000_000;
-  private static final long SECOND = 1_000_000_000;
 
   private final long limit;
   private final Ending ending;
@@ -54,69 +51,76 @@ final class FaultTimeCaveatFinder {
         .filter(nanos -> nanos > Math.max(limit, impact.recover().nanos()));
   }
 
-  /** Returns the first reason to doubt that service recovered in time from the selected faults. */
-  Optional<String> ofRecovery(Predicate<FaultImpact> which) {
-    List<FaultImpact> selected = impacts.stream().filter(which).toList();
-    if (selected.isEmpty()) {
-      return Optional.empty();
-    }
-    if (!levels.measuresOutages()) {
-      return Optional.of(ThresholdResultBuilder.NO_RECOVERY_TIME);
-    }
-    if (!levels.objective().isMissedBy(limit + 1)) {
-      return Optional.of(
-          "a stall of less than "
-              + ThresholdResultBuilder.time(levels.objective().nanos())
-              + " is not slow; lower slo.latency to measure it");
-    }
-    return selected.stream()
-        .flatMap(impact -> ofRecovery(impact).map(why -> impact.inWords() + ": " + why).stream())
+  /** Returns why the run cannot show that service recovered in time from the selected faults. */
+  Optional<String> missingEvidence(Predicate<FaultImpact> which) {
+    return first(
+        which,
+        impact ->
+            staysSlow(impact)
+                .or(() -> belowObjective(impact))
+                .or(() -> unobserved(impact, limit, levels)));
+  }
+
+  /** Returns that too few operations show the recovery from one of the selected faults. */
+  Optional<String> tooFewOperations(Predicate<FaultImpact> which) {
+    return first(which, this::tooFewOperations);
+  }
+
+  private Optional<String> first(
+      Predicate<FaultImpact> which, Function<FaultImpact, Optional<String>> reason) {
+    return impacts.stream()
+        .filter(which)
+        .flatMap(impact ->
+            reason.apply(impact).map(why -> "after " + impact.inWords() + ", " + why).stream())
         .findFirst();
   }
 
-  private Optional<String> ofRecovery(FaultImpact impact) {
+  private Optional<String> staysSlow(FaultImpact impact) {
+    return slowdown(impact, slowOperations)
+        .filter(nanos -> hasLastingSlowdown(impact))
+        .map(nanos ->
+            "operations took over "
+                + ThresholdResultBuilder.time(levels.objective().nanos())
+                + " for "
+                + ThresholdResultBuilder.time(nanos - nanos % MILLISECOND)
+                + "; state slo.latency to decide whether that counts");
+  }
+
+  /** Operations are slow in clusters, so a few of them, or a brief burst, can be due to chance. */
+  private boolean hasLastingSlowdown(FaultImpact impact) {
+    long start = impact.fault().from();
+    long deadline = start + Math.max(limit, impact.recover().nanos());
+    return levels.dipsAndSlowdowns(Optional.empty(), true).stream()
+        .filter(dip -> dip.to() > deadline)
+        .filter(dip ->
+            dip.to() - dip.from() >= Dip.BRIEF
+                || !levels.objective().isMissedBy(dip.from() - start))
+        .anyMatch(dip ->
+            levels.isClosedLoop() || levels.slow(dip.from(), dip.to()) >= Significance.CONCLUSIVE);
+  }
+
+  /** A stall that the latency objective allows is no dip, even if it outlasts the limit. */
+  private Optional<String> belowObjective(FaultImpact impact) {
+    return !levels.objective().isMissedBy(limit + 1)
+            && levels.hasSuccessSlowerThan(limit, impact.fault().from(), impact.until())
+        ? Optional.of(
+            "operations took longer than the limit, and a stall of less than "
+                + ThresholdResultBuilder.time(levels.objective().nanos())
+                + " is not measured; set slo.latency to at most the limit")
+        : Optional.empty();
+  }
+
+  private Optional<String> tooFewOperations(FaultImpact impact) {
     long deadline = impact.fault().from() + limit;
     // The next fault also holds up the operations that are in progress when it begins.
     long next = levels.faults().startAfter(impact.fault().from());
     long undisturbed = next == ending.duration() ? next : next - levels.objective().nanos();
-    if (CoordinatedOmission.of(ending)
-        .exceeds(0, new Span(deadline, Math.min(deadline + SECOND, undisturbed)))) {
-      return Optional.of(
-          "clients were still waiting when the time limit was reached, and "
-              + CoordinatedOmission.WHY);
-    }
-    Optional<Long> slowdown = slowdown(impact, slowOperations);
-    if (slowdown.isPresent()) {
-      return Optional.of(
-          "operations took over "
-              + ThresholdResultBuilder.time(levels.objective().nanos())
-              + " for "
-              + ThresholdResultBuilder.time(slowdown.get() - slowdown.get() % MILLISECOND)
-              + "; state slo.latency to decide whether that counts");
-    }
-    Optional<ThroughputFall> fall =
-        levels.objective().isStated() ? Optional.empty() : ThroughputFall.of(impact, ending);
-    if (fall.isPresent() && fall.get().exceedsOutages() && fall.get().nanos() > limit) {
-      return Optional.of(
-          "throughput was "
-              + fall.get().inWords()
-              + " for "
-              + ThresholdResultBuilder.time(fall.get().nanos())
-              + (impact.overlaps() && !FaultImpactAnalysis.canIsolate(impact, ending)
-                  ? ", perhaps due to a fault that overlaps it"
-                  : "")
-              + "; state slo.latency to decide whether the slower responses count");
-    }
     long served = levels.firstSuccessFrom(impact.fault().from()).orElse(Long.MAX_VALUE);
-    if (served > deadline && deadline < Math.min(impact.until(), undisturbed)) {
-      return Optional.of(
-          "no new operation succeeded within the time limit; raise workload.rate to see when service was back");
-    }
-    if (deadline < undisturbed && isThinlyObserved(impact, deadline)) {
-      return Optional.of(
-          "operations were still waiting at the time limit, and too few others show that service was back; raise workload.rate");
-    }
-    return unobserved(impact, limit, levels);
+    boolean isUnserved = served > deadline && deadline < impact.until();
+    return deadline < undisturbed && (isUnserved || isThinlyObserved(impact, deadline))
+        ? Optional.of(
+            "too few operations show that service was back at the time limit; raise workload.rate")
+        : Optional.empty();
   }
 
   /** At a low rate, a few successes can end the dip of a fault that spares some operations. */
@@ -147,81 +151,50 @@ final class FaultTimeCaveatFinder {
         && levels.isIdle(impact.fault().from() + limit, impact.until());
   }
 
-  /** Returns the first reason to doubt that each fault that needed it was detected in time. */
-  Optional<String> ofDetection() {
-    return partlySuspected().or(this::suspectedLate).or(this::unnoticedHarm);
-  }
-
-  /** A pass assumes that service recovered in time from the faults that went unnoticed. */
-  private Optional<String> unnoticedHarm() {
-    return ofRecovery(impact -> impact.detect().stayedOut() && impact.detect().nanos() > limit)
-        .map(why ->
-            "the fault was not detected, and recovery may have required its detection; " + why);
-  }
-
-  /** Finds a fault that degraded service to its end while some of its nodes were not suspected. */
-  private Optional<String> partlySuspected() {
+  /**
+   * Returns the waits for the nodes of a fault that were suspected late or never, while service
+   * stayed degraded. The fault's own time to detect misses them, whereas an entry for each node
+   * would not.
+   */
+  List<Wait> nodesNotSuspectedInTime() {
     return impacts.stream()
         .filter(impact -> affected(impact).size() > 1 && impact.detect().measured().isPresent())
-        .filter(impact -> dipsToItsEnd(impact) || isSlowAfterLimit(impact))
-        .filter(impact -> suspected(impact) < affected(impact).size())
-        .findFirst()
-        .map(impact ->
-            "only "
-                + suspected(impact)
-                + " of the "
-                + affected(impact).size()
-                + " nodes hit by "
-                + impact.inWords()
-                + " were suspected, and service stayed degraded");
+        .filter(impact -> impact.recover().nanos() > limit || isSlowAfterLimit(impact))
+        .flatMap(
+            impact -> affected(impact).stream().flatMap(node -> lateWait(impact, node).stream()))
+        .toList();
+  }
+
+  private Optional<Wait> lateWait(FaultImpact impact, NodeId node) {
+    long start = impact.fault().from();
+    Optional<TimeTo> time =
+        suspicions(impact)
+            .filter(each -> each.suspect().equals(node))
+            .findFirst()
+            .map(each -> TimeTo.took(each.time() - start));
+    // On a faulty link, it suffices that the node suspects the other end.
+    if (time.isEmpty()
+        && suspicions(impact).noneMatch(each -> each.node().equals(node))
+        && (dipsToItsEnd(impact) || isSlowAfterLimit(impact))) {
+      time = Optional.of(new TimeTo(TimeTo.Kind.UNNOTICED, impact.until() - start));
+    }
+    return time.filter(late -> late.nanos() > limit)
+        .map(late -> new Wait(() -> node + ", hit by " + impact.inWords(), late));
   }
 
   private static List<NodeId> affected(FaultImpact impact) {
     return impact.fault().affected().nodes();
   }
 
+  /** A dip that ends well before its fault shows that the suspicions so far sufficed. */
   private boolean dipsToItsEnd(FaultImpact impact) {
     long lasted = Math.min(impact.fault().to(), impact.until()) - impact.fault().from();
-    return impact.recover().nanos() > Math.max(limit, lasted - Disruptions.QUIET);
+    return impact.recover().nanos() > Math.max(limit, lasted - lasted / 4);
   }
 
   private Stream<Symptoms.Suspicion> suspicions(FaultImpact impact) {
     return suspicions.subMap(impact.fault().from(), true, impact.until(), true).values().stream()
         .flatMap(List::stream)
         .filter(each -> impact.fault().affected().explains(each.node(), each.suspect()));
-  }
-
-  /** Counts a fault's nodes that were suspected, or that suspected a peer across a faulty link. */
-  private long suspected(FaultImpact impact) {
-    return suspicions(impact)
-        .flatMap(each -> Stream.of(each.suspect(), each.node()))
-        .filter(affected(impact)::contains)
-        .distinct()
-        .count();
-  }
-
-  /**
-   * Finds an affected node that was suspected only after the time limit, while service was still
-   * degraded. The time to detect a link fault would miss it, because it counts only the first
-   * suspected node.
-   */
-  private Optional<String> suspectedLate() {
-    return impacts.stream()
-        .filter(impact -> affected(impact).size() > 1)
-        .filter(impact -> impact.recover().nanos() > limit || isSlowAfterLimit(impact))
-        .flatMap(impact -> {
-          Set<NodeId> seen = new HashSet<>();
-          return suspicions(impact)
-              .filter(each -> affected(impact).contains(each.suspect()) && seen.add(each.suspect()))
-              .filter(each -> each.time() - impact.fault().from() > limit)
-              .map(each ->
-                  each.suspect()
-                      + ", hit by "
-                      + impact.inWords()
-                      + ", was suspected only after "
-                      + ThresholdResultBuilder.time(each.time() - impact.fault().from())
-                      + ", and service was not back within the limit");
-        })
-        .findFirst();
   }
 }

@@ -5,12 +5,12 @@ import dev.faultline.check.Validation;
 import java.util.Optional;
 
 /**
- * A limit on a figure. It judges the run that happened, and is undecided only if the figure has no
- * value or is a bound. What a pass says little about is a warning, so that a looser limit passes
- * whenever a stricter one does.
+ * A limit on a figure. It is violated if the run shows that the limit was exceeded, and undecided
+ * if the verdict depends on what was not observed. A looser limit passes whenever a stricter one
+ * does.
  */
 public interface Gate extends Validation {
-  /** Returns why the pass of this gate on a run is weak evidence; empty if it is not. */
+  /** Returns that a pass rests on too few operations, or that a fault was active at the end. */
   default Optional<String> warning(Ending ending) {
     return Optional.empty();
   }

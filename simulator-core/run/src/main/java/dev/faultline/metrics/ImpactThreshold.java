@@ -6,15 +6,20 @@ import dev.faultline.fault.EffectKind;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
+import dev.faultline.history.Tally.Span;
 import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A gate on one metric of {@link FaultImpact}; it is undecided if the metric is unavailable. */
@@ -42,21 +47,38 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
     @Override
     public Judgement judge(Ending ending) {
       FaultTimeCaveatFinder caveats = new FaultTimeCaveatFinder(threshold, ending);
-      return Wait.judge(
-          this,
+      List<Wait> waits = new ArrayList<>();
+      Set<Long> startsWithDip =
           FaultImpact.of(ending).stream()
-              .map(impact ->
-                  Wait.of(
-                      impact,
-                      caveats.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending),
-                      ending)),
-          "detection",
-          ending);
+              .filter(impact -> !impact.recover().equals(TimeTo.NO_DIP))
+              .map(impact -> impact.fault().from())
+              .collect(Collectors.toSet());
+      for (FaultImpact impact : FaultImpact.of(ending)) {
+        TimeTo time = caveats.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
+        // The harmless one of two faults that start together says nothing about the pair.
+        if (!time.equals(TimeTo.NO_DIP) || !startsWithDip.contains(impact.fault().from())) {
+          waits.add(Wait.of(impact, time, ending));
+        }
+      }
+      if (threshold.admits(0)) {
+        waits.addAll(caveats.nodesNotSuspectedInTime());
+      }
+      // A pass assumes that service recovered in time from the faults that went unnoticed.
+      return ThresholdResultBuilder.undecidedIf(
+          Wait.judge(this, waits.stream(), "detection", ending),
+          () ->
+              threshold.admits(0) ? caveats.missingEvidence(this::isUnnoticed) : Optional.empty());
     }
 
     @Override
     public Optional<String> warning(Ending ending) {
-      return new FaultTimeCaveatFinder(threshold, ending).ofDetection();
+      return threshold.admits(0)
+          ? new FaultTimeCaveatFinder(threshold, ending).tooFewOperations(this::isUnnoticed)
+          : Optional.empty();
+    }
+
+    private boolean isUnnoticed(FaultImpact impact) {
+      return impact.detect().stayedOut() && (double) impact.detect().nanos() > threshold.limit();
     }
 
     /** Returns the time to detect; none if service recovered in time or was never affected. */
@@ -129,22 +151,27 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
         waits.addAll(Wait.withoutFault(ending));
       }
       Judgement judgement = Wait.judge(this, waits.stream(), "recovery", ending);
-      return judgement.verdict() == Verdict.VIOLATION
-          ? judgement
-          : unobserved.map(ThresholdResultBuilder::undecided).orElse(judgement);
+      if (judgement.verdict() != Verdict.VIOLATION && unobserved.isPresent()) {
+        return ThresholdResultBuilder.undecided(unobserved.get());
+      }
+      return ThresholdResultBuilder.undecidedIf(
+          judgement, () -> threshold.admits(0) ? missingEvidence(ending) : Optional.empty());
+    }
+
+    private Optional<String> missingEvidence(Ending ending) {
+      return new FaultTimeCaveatFinder(threshold, ending)
+          .missingEvidence(impact -> true)
+          .or(() -> MissingEvidence.faultAmidRefusals(ending));
     }
 
     @Override
     public Optional<String> warning(Ending ending) {
-      if (!threshold.admits(0)) {
-        return Optional.empty();
-      }
-      return GateWarnings.untestedLoad(ending)
-          .or(() -> GateWarnings.unattributedLosses(ending))
-          .or(() -> new FaultTimeCaveatFinder(threshold, ending).ofRecovery(impact -> true))
-          .or(() -> stillActive(ending))
-          .or(() -> risingWaits(ending))
-          .or(() -> untimedLosses(ending));
+      return threshold.admits(0)
+          ? new FaultTimeCaveatFinder(threshold, ending)
+              .tooFewOperations(impact -> true)
+              .or(() -> untimedLosses(ending))
+              .or(() -> stillActive(ending))
+          : Optional.empty();
     }
 
     /** At a low rate, a long overload can have too few operations to be significant as a dip. */
@@ -156,31 +183,31 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
           .map(period ->
               "losses were spread over "
                   + NumberFormats.duration(period.to() - period.from())
-                  + ", and too few to time them as one dip; limit availability instead");
+                  + ", and too few operations show whether they are one dip; raise workload.rate");
     }
 
-    private static Optional<String> risingWaits(Ending ending) {
-      return Traffic.of(ending).serviceLevels().endsWithRisingWaits()
-          ? Optional.of(
-              "waits had risen by the end of the run, although slo.latency allows them so far; a longer run would show whether a queue keeps growing")
-          : Optional.empty();
-    }
-
-    /** A lease or a buffer can hide a fault for longer than the run lasts. */
+    /**
+     * A lease, a buffer or a slowly growing queue can hide a fault for longer than the run lasts.
+     */
     private static Optional<String> stillActive(Ending ending) {
+      ServiceLevels levels = Traffic.of(ending).serviceLevels();
       return FaultImpact.of(ending).stream()
-          .filter(impact -> impact.recover().equals(TimeTo.NO_DIP) && !impact.fault().isOrder())
-          .filter(impact -> impact.fault().spent() >= ending.duration())
+          .filter(
+              impact -> impact.fault().spent() >= ending.duration() && !impact.fault().isOrder())
+          .filter(impact -> impact.recover().equals(TimeTo.NO_DIP) || levels.endsWithRisingWaits())
           .findFirst()
           .map(impact ->
               impact.inWords()
                   + " was still active when the run ended "
                   + ThresholdResultBuilder.time(ending.duration() - impact.fault().from())
-                  + " later; a longer run would show a late effect, such as a lease that expires");
+                  + " later; a longer run would show a late effect, such as "
+                  + (levels.endsWithRisingWaits()
+                      ? "a queue that keeps growing"
+                      : "a lease that expires"));
     }
   }
 
-  /** A gate on the number of operations that did not succeed because of the worst fault. */
+  /** A gate on the number of operations that were lost to the worst {@link Incident}. */
   @About("A limit on the number of operations lost to the worst fault.")
   record RequestsLost(Threshold threshold) implements ImpactThreshold {
     public RequestsLost {
@@ -204,45 +231,52 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
 
     @Override
     public Judgement judge(Ending ending) {
-      return worst(FaultImpact.of(ending), ending);
+      List<Incident> incidents = Incident.of(ending);
+      if (incidents.isEmpty()) {
+        return ThresholdResultBuilder.undecided("no fault affected an operation");
+      }
+      Incident worst = Collections.max(incidents, Comparator.comparingLong(Incident::lost));
+      return ThresholdResultBuilder.undecidedIf(
+          count(this, ending, worst.lost(), "requests lost to " + worst.name()),
+          () -> threshold.admits(0) ? missingEvidence(incidents, worst, ending) : Optional.empty());
     }
 
-    @Override
-    public Optional<String> warning(Ending ending) {
-      CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-      return GateWarnings.untestedLoad(ending)
-          .or(() ->
-              GateWarnings.limitExceededInTotal(
-                  ending,
-                  FaultImpact::lost,
-                  lost -> threshold.admits((double) lost),
-                  lost -> "lost " + lost + " operations"))
-          .or(() -> omitted.ofWaits(0, omitted.measured()))
-          .or(() -> stillLosing(ending));
-    }
-
-    private Optional<String> stillLosing(Ending ending) {
-      return FaultImpact.of(ending).stream()
-          .filter(impact -> threshold.admits(0) && impact.lost() > 0)
-          .filter(impact -> impact.recover().kind() == TimeTo.Kind.NEVER)
+    private Optional<String> missingEvidence(
+        List<Incident> incidents, Incident worst, Ending ending) {
+      LongPredicate isMissedWith = lost -> !threshold.admits((double) (worst.lost() + lost));
+      Span run = new Span(0, ending.duration());
+      return incidents.stream()
+          .flatMap(incident -> unsent(incident).stream())
           .findFirst()
+          .or(() -> stillLosing(ending))
+          .or(() ->
+              MissingEvidence.servedOnlyInRecovery(ending, run, Optional.empty(), isMissedWith))
+          .or(() -> MissingEvidence.unattributedLosses(ending, isMissedWith))
+          .or(() -> MissingEvidence.faultAmidRefusals(ending));
+    }
+
+    private Optional<String> unsent(Incident incident) {
+      long unsent = CoordinatedOmission.of(incident.ending()).unsent(incident.span());
+      return threshold.admits((double) (incident.lost() + unsent)) || !incident.affectedClients()
+          ? Optional.empty()
+          : Optional.of(
+              "about "
+                  + NumberFormats.count(unsent, "operation")
+                  + " were not sent after "
+                  + incident.name()
+                  + ", because "
+                  + CoordinatedOmission.ADVICE);
+    }
+
+    private static Optional<String> stillLosing(Ending ending) {
+      return FaultImpact.of(ending).stream()
+          .filter(impact -> impact.lost() > 0 && impact.recover().kind() == TimeTo.Kind.NEVER)
+          .findFirst()
+          .filter(impact -> !MissingEvidence.endsInUsualDip(ending))
           .map(impact ->
               "the run ended before service was back after "
                   + impact.inWords()
-                  + "; a longer run may lose more operations");
-    }
-
-    private Judgement worst(List<FaultImpact> impacts, Ending ending) {
-      return impacts.stream()
-          .filter(impact -> impact.share().isPresent())
-          .max(Comparator.comparingLong(FaultImpact::lost))
-          .map(worst ->
-              count(
-                  this,
-                  ending,
-                  worst.lost(),
-                  "requests lost to " + FaultImpactAnalysis.name(worst, ending)))
-          .orElse(ThresholdResultBuilder.undecided("no fault affected an operation"));
+                  + "; end the fault with 'for', or raise duration");
     }
   }
 

@@ -2,12 +2,11 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
-import dev.faultline.history.ClassCounts;
 import dev.faultline.history.Latencies;
-import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally.Span;
+import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
 import java.util.Locale;
@@ -84,11 +83,17 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
 
   @Override
   public Judgement judge(Ending ending) {
-    return read(Traffic.of(ending).measured(), ending.readings())
-        .map(reading -> reading.judgement(name(), threshold.toString(), ending))
-        .orElseGet(() ->
-            ThresholdResultBuilder.undecided(
-                "no operation succeeded" + ThresholdResultBuilder.afterWarmUp(ending)));
+    OperationStats stats = Traffic.of(ending).measured();
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
+    return ThresholdResultBuilder.undecidedIf(
+        read(stats, ending.readings())
+            .map(reading -> reading.judgement(name(), threshold.toString(), ending))
+            .orElseGet(() ->
+                ThresholdResultBuilder.undecided(
+                    "no operation succeeded" + ThresholdResultBuilder.afterWarmUp(ending))),
+        () ->
+            missingEvidence(stats, omitted.measured(), omitted)
+                .or(() -> MissingEvidence.faultAmidRefusals(ending)));
   }
 
   @Override
@@ -101,25 +106,31 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
 
   @Override
   public Optional<String> warning(Ending ending) {
-    OperationStats stats = Traffic.of(ending).measured();
-    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-    return warning(stats, omitted.measured(), omitted)
-        .or(() -> GateWarnings.untestedLoad(ending))
-        .or(() -> sample().shortfall(withUnanswered(stats).count(), "operations", ending));
+    return sample()
+        .shortfall(withUnanswered(Traffic.of(ending).measured()).count(), "operations", ending);
   }
 
-  private Optional<String> warning(OperationStats stats, Span span, CoordinatedOmission omitted) {
-    ClassCounts counts = stats.counts();
-    long succeeded = counts.of(OperationClass.SUCCEEDED);
-    long answered =
-        succeeded + counts.of(OperationClass.FAILED) + counts.of(OperationClass.REFUSED);
-    double loopNanos = (double) omitted.loops() * (double) (span.to() - span.from());
-    return GateWarnings.clientsDown(stats)
-        .or(() -> RequiredSampleSize.tooFewSuccesses(succeeded, answered, "answered operations"))
+  /** What was not observed can only be slow, so it cannot miss a lower limit. */
+  private Optional<String> missingEvidence(
+      OperationStats stats, Span span, CoordinatedOmission omitted) {
+    if (!threshold.admits(0)) {
+      return Optional.empty();
+    }
+    Latencies all = withUnanswered(stats);
+    return omitted
+        .ofLosses(tolerated(), span)
         .or(() ->
-            loopNanos > 0 && isMissedByOmitted(withUnanswered(stats), loopNanos)
-                ? Optional.of(CoordinatedOmission.WHY)
-                : omitted.ofWaits(tolerated(), span));
+            isMissedByOmitted(all, span, omitted)
+                ? Optional.of(
+                    "weighted by time, the operations miss the limit, and "
+                        + CoordinatedOmission.ADVICE)
+                : Optional.empty())
+        .or(() ->
+            MissingEvidence.servedOnlyInRecovery(
+                omitted.ending(),
+                span,
+                Optional.empty(),
+                waiting -> (double) waiting > tolerated() * (double) all.count()));
   }
 
   private static Latencies withUnanswered(OperationStats stats) {
@@ -136,7 +147,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
         sample(),
         entry -> true,
         stats -> read(stats, readings),
-        (stats, span) -> warning(stats, span, omitted));
+        (stats, span) -> missingEvidence(stats, span, omitted));
   }
 
   /** Returns the share of operations that may exceed the limit: 1 % for p99, and for the mean. */
@@ -178,17 +189,22 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
   /**
    * Returns whether the limit would be missed after correcting for coordinated omission. The
    * correction assumes that operations arrive at a steady rate, and that each is as slow as the
-   * operation then in progress (for a mean, that each ends when that operation does).
-   *
-   * @param loopNanos the measured time multiplied by the number of closed-loop senders
+   * operation then in progress (for a mean, that each ends when that operation does). Without a
+   * fault or an outage that does not hold, because operations are then slow independently.
    */
-  private boolean isMissedByOmitted(Latencies all, double loopNanos) {
-    if (!threshold.admits(0)) {
+  private boolean isMissedByOmitted(Latencies all, Span span, CoordinatedOmission omitted) {
+    double loopNanos = (double) omitted.loops() * (double) (span.to() - span.from());
+    if (loopNanos <= 0) {
       return false;
     }
-    return quantile == Quantile.MEAN
-        ? !threshold.admits(all.sum(nanos -> nanos * nanos / 2) / loopNanos)
-        : all.sum(nanos -> threshold.admits(nanos) ? 0 : nanos) > tolerated() * loopNanos;
+    boolean isMissed =
+        quantile == Quantile.MEAN
+            ? !threshold.admits(all.sum(nanos -> nanos * nanos / 2) / loopNanos)
+            : all.sum(nanos -> threshold.admits(nanos) ? 0 : nanos) > tolerated() * loopNanos;
+    ServiceLevels levels = omitted.levels();
+    return isMissed
+        && (levels.faults().first() < span.to()
+            || !levels.outages(span.from(), span.to()).isEmpty());
   }
 
   /**

@@ -108,23 +108,14 @@ public record MetricThreshold(
 
   @Override
   public Optional<String> warning(Ending ending) {
-    return alias
-        .flatMap(it -> it.warning(this, ending))
-        .or(() ->
-            ending
-                .readings()
-                .figures()
-                .flatMap(all -> all.value(metricName()))
-                .flatMap(value ->
-                    value
-                        .sample()
-                        .flatMap(
-                            sample -> shortfall(sample, value.metric().unit(), limits, ending))));
-  }
-
-  @Override
-  public Optional<String> assumption(Ending ending) {
-    return alias.flatMap(it -> it.assumption(this, ending));
+    return ending
+        .readings()
+        .figures()
+        .flatMap(all -> all.value(metricName()))
+        .flatMap(value ->
+            value
+                .sample()
+                .flatMap(sample -> shortfall(sample, value.metric().unit(), limits, ending)));
   }
 
   /**

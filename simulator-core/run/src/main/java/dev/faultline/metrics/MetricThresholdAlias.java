@@ -71,18 +71,8 @@ public interface MetricThresholdAlias {
     return key;
   }
 
-  /** See {@link Gate#warning}. */
-  default Optional<String> warning(MetricThreshold gate, Ending ending) {
-    return Optional.empty();
-  }
-
   /** Returns why a violation of this gate is inconclusive, if it is. */
   default Optional<String> doubtOfViolation(MetricThreshold gate, Ending ending) {
-    return Optional.empty();
-  }
-
-  /** See {@link Gate#assumption}. */
-  default Optional<String> assumption(MetricThreshold gate, Ending ending) {
     return Optional.empty();
   }
 

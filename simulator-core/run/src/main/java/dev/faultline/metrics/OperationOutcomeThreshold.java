@@ -173,7 +173,8 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, Sta
                 "the operations that never started might have counted as '" + bound.key() + "'");
       }
     }
-    return reading.judgement(name(), inWords(shown), ending);
+    return ThresholdResultBuilder.undecidedIf(
+        reading.judgement(name(), inWords(shown), ending), () -> missingEvidence(counts, ending));
   }
 
   @Override
@@ -215,48 +216,36 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, Sta
 
   @Override
   public Optional<String> warning(Ending ending) {
-    OperationStats stats = Traffic.of(ending).measured();
-    return unmeasured(ending)
-        .or(() -> GateWarnings.clientsDown(stats).filter(why -> !sees(OperationClass.CLIENT_DIED)))
-        .or(() ->
-            bounds.stream()
-                .flatMap(bound -> warning(bound, stats.counts(), ending).stream())
-                .findFirst())
-        .or(() -> GateWarnings.onlyRefusals(ending).filter(why -> !sees(OperationClass.REFUSED)))
-        .or(() ->
-            GateWarnings.servedOnlyInRecovery(
-                ending,
-                lost ->
-                    bounds.stream().anyMatch(bound -> bound.isMissedWith(lost, stats.counts()))));
-  }
-
-  private static Optional<String> warning(Bound bound, ClassCounts counts, Ending ending) {
-    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
-    double part = bound.partOfLosses(counts);
-    return omitted
-        .ofWaits(bound.tolerated(), omitted.measured())
-        .or(() ->
-            part > 0
-                ? omitted.ofErrors(bound.tolerated() / part, omitted.measured())
-                : Optional.empty())
-        .or(() ->
-            RequiredSampleSize.tolerating(bound.tolerated())
-                .shortfall(counts.total(), "operations", ending));
-  }
-
-  /** Finds a limit on a number that the total in the run's summary misses. */
-  private Optional<String> unmeasured(Ending ending) {
-    ClassCounts all = Traffic.of(ending).classes();
-    boolean hasStartUp = Traffic.of(ending).serviceLevels().startUp().isPresent();
+    long operations = Traffic.of(ending).measured().counts().total();
     return bounds.stream()
-        .filter(bound -> bound.threshold().unit() != Threshold.Unit.SHARE && !bound.holds(all, 0))
+        .map(bound -> RequiredSampleSize.tolerating(bound.tolerated()))
+        .flatMap(sample -> sample.shortfall(operations, "operations", ending).stream())
+        .findFirst();
+  }
+
+  private Optional<String> missingEvidence(ClassCounts counts, Ending ending) {
+    CoordinatedOmission omitted = CoordinatedOmission.of(ending);
+    return bounds.stream()
+        .filter(bound -> bound.tolerated() < 1)
+        .flatMap(bound ->
+            omitted
+                .ofWaitsAndErrors(
+                    bound.tolerated(),
+                    omitted.measured(),
+                    Optional.empty(),
+                    bound.partOfLosses(counts))
+                .stream())
         .findFirst()
-        .map(bound ->
-            bound.count(all)
-                + " were "
-                + bound.key()
-                + " including the "
-                + (hasStartUp ? "start-up" : "warm-up"));
+        .or(() ->
+            sees(OperationClass.REFUSED)
+                ? Optional.empty()
+                : MissingEvidence.faultAmidRefusals(ending))
+        .or(() ->
+            MissingEvidence.servedOnlyInRecovery(
+                ending,
+                omitted.measured(),
+                Optional.empty(),
+                lost -> bounds.stream().anyMatch(bound -> bound.isMissedWith(lost, counts))));
   }
 
   /** Counts the unanswered operations that might break this limit, unless another covers them. */

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Accumulates the operation counts and latencies of a run, with or without a history. */
 public final class OperationStatsAccumulator {
@@ -40,6 +41,7 @@ public final class OperationStatsAccumulator {
   private final StartUpFilter startUp;
   private Consumer<LedgerEntry> measure = measured::add;
   private Optional<Reruns> reruns = Optional.empty();
+  private LongSupplier progressBound = () -> Long.MAX_VALUE;
   private long unknown;
   private long queued;
   private long clientBusy;
@@ -75,6 +77,19 @@ public final class OperationStatsAccumulator {
   /** Sets what simulates the same seed with fewer faults, if a figure needs it. */
   public void use(Reruns others) {
     reruns = Optional.of(others);
+  }
+
+  /** Sets what gives the time within which the system promises to make progress, in nanoseconds. */
+  public void useProgressBound(LongSupplier bound) {
+    progressBound = bound;
+  }
+
+  /**
+   * A start-up is an outage if it takes a quarter of the run, whatever the settings explain, or
+   * twice the system's own bound, which assumes a fast network.
+   */
+  private long longestStartUp() {
+    return 2 * Math.min((period.until() - period.from()) / 8, progressBound.getAsLong());
   }
 
   /** Returns when an operation first succeeded, or the largest time while none has. */
@@ -134,7 +149,7 @@ public final class OperationStatsAccumulator {
     long ok = classes.of(OperationClass.SUCCEEDED) + classes.of(OperationClass.REFUSED);
     long waiting = clientBusy + queued;
     FaultTimeline timeline = new FaultTimeline(faults, Math.min(end, period.until()));
-    Optional<StartUp> unmeasured = startUp.end(timeline.first(), reruns);
+    Optional<StartUp> unmeasured = startUp.end(timeline.first(), reruns, this::longestStartUp);
     return Tally.Breakdown.deferred(
         classes,
         new Tally.Outcomes(ok, classes.total() - ok - unknown - waiting, unknown, waiting),

@@ -27,9 +27,6 @@ public record RequiredSampleSize(long required) {
   /** Hides the error of computing 1 - 0.9999 in binary. */
   private static final MathContext DIGITS = new MathContext(6);
 
-  /** A latency limit needs one success among this many responses. */
-  private static final int RESPONSES_PER_SUCCESS = 10;
-
   /** A limit that tolerates nothing is about the operations of the run, however few. */
   static RequiredSampleSize tolerating(double share) {
     return share <= 0
@@ -64,21 +61,5 @@ public record RequiredSampleSize(long required) {
                 + NumberFormats.count(size)
                 + "; raise "
                 + settings);
-  }
-
-  /** Returns why the latency of the successes is not that of the service, if they are so few. */
-  public static Optional<String> tooFewSuccesses(long succeeded, long responses, String unit) {
-    return responses < RESPONSES_PER_SUCCESS || succeeded * RESPONSES_PER_SUCCESS >= responses
-        ? Optional.empty()
-        : Optional.of(
-            "only "
-                + succeeded
-                + " of "
-                + responses
-                + " "
-                + unit
-                + " succeeded, and a latency limit needs "
-                + Math.ceilDiv(responses, RESPONSES_PER_SUCCESS)
-                + "; limit availability instead");
   }
 }

@@ -16,11 +16,11 @@ import java.util.function.Predicate;
  * @param sample the operations that the limit needs
  * @param covers selects the operations to which the limit applies
  * @param reader evaluates those operations; empty if they have no such metric
- * @param warning says why a pass on those operations is weak evidence, if it is
+ * @param missingEvidence says why those operations cannot show that the limit holds, if so
  */
 record SloGate(
     String expected,
     RequiredSampleSize sample,
     Predicate<LedgerEntry> covers,
     Function<OperationStats, Optional<SloGateMeasurement>> reader,
-    BiFunction<OperationStats, Span, Optional<String>> warning) {}
+    BiFunction<OperationStats, Span, Optional<String>> missingEvidence) {}

@@ -5,6 +5,7 @@ import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally.Span;
+import dev.faultline.servicelevel.LatencyObjective;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -16,12 +17,13 @@ import java.util.stream.Stream;
 final class SloGateIntervalEvaluator {
   private final NavigableMap<Long, List<LedgerEntry>> byDue;
   private final SloGate gate;
-
+  private final LatencyObjective objective;
   private final long longest;
 
   SloGateIntervalEvaluator(SloGate gate, Ending ending) {
     Readings readings = ending.readings();
     this.gate = gate;
+    this.objective = Traffic.of(ending).serviceLevels().objective();
     long from = Traffic.of(ending).serviceLevels().measuredFrom();
     this.byDue =
         ending.history().stream()
@@ -45,17 +47,23 @@ final class SloGateIntervalEvaluator {
     return read(span, dueIn(span.from(), span.to()));
   }
 
-  /** Like {@link #read(Span)}, but includes the operations that were open at the span's start. */
+  /**
+   * Like {@link #read(Span)}, but includes the operations that were open at the span's start and
+   * not yet slow. Among all open ones, those that hang for other reasons are over-represented.
+   */
   Optional<SloGateMeasurement> readWithOpen(Span span) {
     return read(
-        span,
-        dueIn(span.from() - longest, span.to())
-            .filter(entry -> entry.operation().completed() >= span.from()));
+            span,
+            dueIn(span.from() - longest, span.to())
+                .filter(entry -> entry.operation().completed() >= span.from())
+                .filter(entry -> !objective.isMissedBy(span.from() - entry.operation().intended())))
+        .map(reading ->
+            reading.withText(reading.words() + ", with those that were open at its start"));
   }
 
-  /** Returns why a pass on the operations of an interval is weak evidence, if it is. */
-  Optional<String> warning(Span span) {
-    return gate.warning()
+  /** Returns why the operations of an interval cannot show that the limit holds, if so. */
+  Optional<String> missingEvidence(Span span) {
+    return gate.missingEvidence()
         .apply(stats(dueIn(span.from(), span.to())), span)
         .map(why -> where(span) + why);
   }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
 /**
@@ -23,6 +24,11 @@ final class StartUpFilter {
 
   /** A system that fails more operations before its first success is down, and not starting. */
   private static final int MAX_HELD = 100_000;
+
+  /**
+   * Two rounds of an election with etcd's timeouts fit into this, so no seed exceeds it by chance.
+   */
+  private static final long ALWAYS_ALLOWED = 4_000_000_000L;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -86,20 +92,31 @@ final class StartUpFilter {
     return firstSuccess;
   }
 
-  /** Passes on what is not part of the start-up, and returns that, even if it is in the warm-up. */
-  Optional<StartUp> end(long firstFault, Optional<Reruns> reruns) {
+  /**
+   * Passes on what is not part of the start-up, and returns that, even if it is in the warm-up.
+   *
+   * @param longest returns for how long a start-up may outlast the warm-up before it is an outage
+   */
+  Optional<StartUp> end(long firstFault, Optional<Reruns> reruns, LongSupplier longest) {
     long end = isLongWait(firstSuccess) ? netOfFaults(firstFault, reruns) : 0;
     long until = isLongWait(end) ? end : 0;
     releaseFrom(until);
-    List<LedgerEntry> omitted = held.stream().filter(this::isAfterWarmUp).toList();
-    return until == 0
-        ? Optional.empty()
-        : Optional.of(
-            new StartUp(
-                until,
-                omitted.stream().filter(LedgerEntry::counted).count(),
-                omitted.stream().filter(LedgerEntry::isLost).count(),
-                until < firstSuccess));
+    if (until == 0) {
+      return Optional.empty();
+    }
+    long wait = until - Math.max(warmUp, firstScheduled);
+    List<LedgerEntry> own = held.stream().filter(this::isAfterWarmUp).toList();
+    StartUp startUp =
+        new StartUp(
+            until,
+            own.stream().filter(LedgerEntry::counted).count(),
+            own.stream().filter(LedgerEntry::isLost).count(),
+            until < firstSuccess,
+            wait > ALWAYS_ALLOWED && wait > longest.getAsLong());
+    if (startUp.isOutage()) {
+      releaseFrom(0);
+    }
+    return Optional.of(startUp);
   }
 
   /**

@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Builds the results of threshold checks. Their numbers are in the syntax of scenarios. */
 public final class ThresholdResultBuilder {
@@ -21,6 +22,16 @@ public final class ThresholdResultBuilder {
 
   public static Judgement undecided(String why) {
     return new Judgement(Verdict.UNDECIDED, 0, Optional.of(why), Optional.empty());
+  }
+
+  /** Makes a pass undecided if there is a reason, which names the evidence that is missing. */
+  static Judgement undecidedIf(Judgement judgement, Supplier<Optional<String>> reason) {
+    return judgement.verdict() != Verdict.PASS
+        ? judgement
+        : reason
+            .get()
+            .map(why -> undecided(judgement.why().orElseThrow() + ", but " + why))
+            .orElse(judgement);
   }
 
   /** Returns the phrase " after the warm-up" if the run has one. */

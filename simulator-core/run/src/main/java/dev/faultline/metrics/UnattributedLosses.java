@@ -44,14 +44,6 @@ final class UnattributedLosses {
         .orElseThrow();
   }
 
-  /** Returns by how much the uncharged losses exceed the baseline's, even if by chance. */
-  long rawExcess(long charged) {
-    long uncharged = levels.lost(firstStart(), measured) - charged;
-    return uncharged <= 0 || levels.baseline() == levels
-        ? 0
-        : Math.max(0, uncharged - levels.baseline().lost(firstStart(), measured));
-  }
-
   /** Returns by how much losses exceed those of the baseline; 0 unless that is significant. */
   private long excess(long lost, ToLongFunction<ServiceLevels> lostInBaseline) {
     if (lost < UnexplainedLoss.MIN_LOST) {

@@ -7,10 +7,12 @@ import dev.faultline.check.WorstSpan;
 import dev.faultline.history.Tally.Span;
 import dev.faultline.values.Require;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -72,29 +74,45 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
   public Judgement judge(Ending ending) {
     SloGate limit = limit(ending);
     SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit, ending);
-    return read(spans(reader, ending), reader).stream()
-        .max(Map.Entry.comparingByValue(SEVERITY))
-        .map(worst -> judgement(worst.getKey(), worst.getValue(), limit, ending))
-        .orElseGet(() ->
-            ThresholdResultBuilder.undecided(
-                window.isPresent()
-                    ? "no window has an operation to check"
-                    : "no fault affected an operation"));
+    List<Span> spans = spans(reader, ending).toList();
+    List<Map.Entry<Span, SloGateMeasurement>> readings =
+        new ArrayList<>(read(spans.stream(), reader::read));
+    if (window.isEmpty()
+        && readings.stream().noneMatch(each -> each.getValue().verdict() == Verdict.VIOLATION)) {
+      // The operations that a fault interrupted can show a miss, but no pass.
+      read(spans.stream().filter(span -> span.from() < span.to()), reader::readWithOpen).stream()
+          .filter(each -> each.getValue().verdict() != Verdict.PASS)
+          .forEach(readings::add);
+    }
+    Judgement judgement =
+        readings.stream()
+            .max(Map.Entry.comparingByValue(SEVERITY))
+            .map(worst -> judgement(worst.getKey(), worst.getValue(), limit, ending))
+            .orElseGet(() ->
+                ThresholdResultBuilder.undecided(
+                    window.isPresent()
+                        ? "no window has an operation to check"
+                        : "no fault affected an operation"));
+    return ThresholdResultBuilder.undecidedIf(
+        judgement,
+        () ->
+            spans.stream()
+                .flatMap(span -> reader.missingEvidence(span).stream())
+                .findFirst()
+                .or(() -> MissingEvidence.faultAmidRefusals(ending))
+                .or(() ->
+                    window.isPresent()
+                        ? Optional.empty()
+                        : faults(reader, ending).missingEvidence()));
   }
 
   @Override
   public Optional<String> warning(Ending ending) {
     SloGate limit = limit(ending);
     SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit, ending);
-    return spans(reader, ending)
-        .flatMap(span -> reader.warning(span).stream())
-        .findFirst()
-        .or(() -> GateWarnings.untestedLoad(ending))
-        .or(() ->
-            window.isPresent()
-                ? shortfall(limit, read(spans(reader, ending), reader))
-                : GateWarnings.unattributedLosses(ending)
-                    .or(() -> faults(reader, ending).warning(limit.sample())));
+    return window.isPresent()
+        ? shortfall(limit, read(spans(reader, ending), reader::read))
+        : faults(reader, ending).warning(limit.sample());
   }
 
   private SloGate limit(Ending ending) {
@@ -135,9 +153,9 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
   }
 
   private static List<Map.Entry<Span, SloGateMeasurement>> read(
-      Stream<Span> spans, SloGateIntervalEvaluator reader) {
+      Stream<Span> spans, Function<Span, Optional<SloGateMeasurement>> reader) {
     return spans
-        .flatMap(span -> reader.read(span).map(reading -> Map.entry(span, reading)).stream())
+        .flatMap(span -> reader.apply(span).map(reading -> Map.entry(span, reading)).stream())
         .toList();
   }
 

@@ -45,7 +45,7 @@ final class DisruptionsBuilder {
         levels.outageSpans(),
         buckets,
         servedAfter,
-        levels.blockedClients().time(),
+        levels.blockedTime(),
         levels.onlyRefusals());
   }
 

@@ -1,8 +1,10 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.service.Service;
 import dev.faultline.servicelevel.OperationDictionary.Loss;
 import dev.faultline.values.BinarySearch;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /** The rows of an {@link OperationLog}, in order of their scheduled time. */
@@ -95,6 +97,15 @@ final class OperationTable {
 
   String clientRegion(int row) {
     return dictionary.attributes().get(attributes[row]).client().region();
+  }
+
+  /** Returns whether an operation is of the kind with this name; without a name, any is. */
+  boolean isOfKind(int row, Optional<String> name) {
+    return name.isEmpty()
+        || name.equals(
+            dictionary
+                .kindOf(dictionary.attributes().get(attributes[row]))
+                .map(Service.Kind::name));
   }
 
   boolean isLost(int row) {

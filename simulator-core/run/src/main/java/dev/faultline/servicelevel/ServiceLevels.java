@@ -1,6 +1,7 @@
 package dev.faultline.servicelevel;
 
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.BlockedTime;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.Symptoms;
@@ -42,7 +43,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Lazy<List<Dip>> dipsOfBaseline = new Lazy<>(() -> dips.get().ofBaseline());
   private final Map<ServiceLevels, DipFinder> dipsByRerun = new HashMap<>();
   private final Lazy<List<String>> clientRegions = new Lazy<>(this::findClientRegions);
-  private final Lazy<BlockedClients> blocked = new Lazy<>(() -> new BlockedClients(this));
+  private final Lazy<BlockedTime> blocked = new Lazy<>(() -> BlockedClients.timeOf(this));
   private final Lazy<Disruptions> disruptions =
       new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
   private List<Symptoms.Suspicion> suspicions = List.of();
@@ -163,12 +164,17 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Returns the start-up, if the run has one that outlasts its warm-up. */
   public Optional<StartUp> startUp() {
-    return startUp.filter(phase -> phase.until() > settings.warmUp());
+    return startUp.filter(phase -> !phase.isOutage() && phase.until() > settings.warmUp());
+  }
+
+  /** Returns the start-up if it took too long to be left out of the figures. */
+  public Optional<StartUp> startUpAsOutage() {
+    return startUp.filter(StartUp::isOutage);
   }
 
   /** Returns the end of the start-up, even if it is in the warm-up; 0 without one. */
   public long startUpEnd() {
-    return startUp.map(StartUp::until).orElse(0L);
+    return startUp.filter(phase -> !phase.isOutage()).map(StartUp::until).orElse(0L);
   }
 
   /** Returns the end of the warm-up and the start-up, from which the clients' figures count. */
@@ -280,19 +286,40 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   /**
-   * Counts the successes that still waited in an outage or a growing backlog when the load ended.
+   * Counts the successes of a period that still waited in an outage or a growing backlog when the
+   * load ended.
+   *
+   * @param kind the name of the only kind of operation that counts
    */
-  public long succeededOnlyInRecovery() {
+  public long succeededOnlyInRecovery(Tally.Span span, Optional<String> kind) {
     OperationTable all = table();
     long until = faults.until();
     IntPredicate waited = row -> !all.isLost(row) && all.ended(row) >= until;
-    if (outages().stream().anyMatch(outage -> !outage.isOver())) {
-      return all.count(0, until, waited.and(outageFinder()::isUnserved));
+    IntPredicate counts = waited.and(row -> all.isOfKind(row, kind));
+    // Finding outages may take a second run, which most runs must not need.
+    if (!measuresOutages()
+        || all.count(
+                span.from(),
+                span.to(),
+                counts.and(row -> all.latency(row) >= objective.shortestOutage()))
+            == 0) {
+      return 0;
     }
-    long queued = all.count(0, until - LatencyObjective.MIN_DEFAULT, waited);
-    return queued >= Backlog.MIN_SIZE && measuresOutages() && dips.get().endsInGrowingBacklog()
-        ? queued
+    if (outages().stream().anyMatch(outage -> !outage.isOver())) {
+      return all.count(span.from(), span.to(), counts.and(outageFinder()::isUnserved));
+    }
+    long queuedUntil = until - LatencyObjective.MIN_DEFAULT;
+    return all.count(0, queuedUntil, waited) >= Backlog.MIN_SIZE
+            && dips.get().endsInGrowingBacklog()
+        ? all.count(span.from(), Math.min(span.to(), queuedUntil), counts)
         : 0;
+  }
+
+  /** Returns whether a success that was in progress in a period took longer than a time. */
+  public boolean hasSuccessSlowerThan(long nanos, long from, long to) {
+    OperationTable all = table();
+    return IntStream.range(all.firstOpenAt(from), all.rowAt(to))
+        .anyMatch(row -> !all.isLost(row) && all.ended(row) >= from && all.latency(row) > nanos);
   }
 
   /**
@@ -355,12 +382,14 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         .toList();
   }
 
-  /** Returns whether the first operations are all lost, and no start-up excuses them. */
+  /** Returns whether the first operations are all lost or held up, and no start-up excuses them. */
   boolean isDownAtFirst() {
     OperationTable all = table();
-    return startUp.isEmpty()
-        && all.size() >= MIN_LOSSES_AT_FIRST
-        && IntStream.range(0, MIN_LOSSES_AT_FIRST).allMatch(all::isLost);
+    return startUp
+        .map(StartUp::isOutage)
+        .orElseGet(() ->
+            all.size() >= MIN_LOSSES_AT_FIRST
+                && IntStream.range(0, MIN_LOSSES_AT_FIRST).allMatch(all::isLost));
   }
 
   private OutageFinder findOutages() {
@@ -446,7 +475,8 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         .orElseGet(dips);
   }
 
-  public BlockedClients blockedClients() {
+  /** Returns the time in which the clients of a closed loop waited for a bad operation. */
+  public BlockedTime blockedTime() {
     return blocked.get();
   }
 

@@ -8,5 +8,7 @@ package dev.faultline.servicelevel;
  * @param operations those that were scheduled in it and count for availability
  * @param lost those of them that did not succeed
  * @param isCutShort whether it ends before the first success
+ * @param isOutage whether it took too long to be left out, so that its operations are measured
  */
-public record StartUp(long until, long operations, long lost, boolean isCutShort) {}
+public record StartUp(
+    long until, long operations, long lost, boolean isCutShort, boolean isOutage) {}

@@ -7,7 +7,9 @@ import static dev.faultline.metrics.Behaviour.failing;
 import static dev.faultline.metrics.Behaviour.ordering;
 import static dev.faultline.metrics.Behaviour.stalling;
 import static dev.faultline.metrics.Behaviour.taking;
+import static dev.faultline.metrics.Behaviour.timingOut;
 import static dev.faultline.metrics.Gates.availability;
+import static dev.faultline.metrics.Gates.missingEvidence;
 import static dev.faultline.metrics.Gates.verdict;
 import static dev.faultline.metrics.Gates.warning;
 import static dev.faultline.metrics.Gates.why;
@@ -75,7 +77,7 @@ class AvailabilityThresholdTest {
   }
 
   @Test
-  void aClosedLoopWarnsIfItWasBlockedForMoreThanTheToleratedShareOfTheTime() {
+  void aClosedLoopIsUndecidedIfItWasBlockedForMoreThanTheToleratedShareOfTheTime() {
     Ending ending =
         run(taking(0, END, 50))
             .closedLoop(2)
@@ -83,31 +85,39 @@ class AvailabilityThresholdTest {
             .crash(6000, 7000, stalling(6000, 7000))
             .ending();
 
-    assertThat(warning(availability("80.1%"), ending)).isEqualTo(CoordinatedOmission.WHY);
-    assertThat(warning(availability("79.9%"), ending)).isEmpty();
+    assertThat(missingEvidence(availability("80.1%"), ending)).endsWith("set workload.rate");
+    assertThat(missingEvidence(availability("79.9%"), ending)).isEmpty();
   }
 
-  /** After the warm-up, errors take a tenth of the time, and the stall another tenth. */
+  @Test
+  void aClosedLoopPassesIfItsClientsOnlyWaitedOutABriefOutage() {
+    Ending ending =
+        run(taking(0, END, 50)).closedLoop(2).crash(6000, 7000, stalling(6000, 6900)).ending();
+
+    assertThat(verdict(availability("100%"), ending)).isEqualTo(PASS);
+  }
+
+  /** After the warm-up, errors take a tenth of the time, and timeouts another tenth. */
   @Test
   void theTimeOfQuickErrorsAddsToTheBlockedTime() {
     Ending ending =
         run(taking(0, END, 25), failing(0, 9000).every(400).after(50))
             .closedLoop(2)
             .warmUp(5000)
-            .crash(9100, 9600, stalling(9100, 9600))
+            .crash(9100, 9600, timingOut(9100, 9600, 500))
             .ending();
 
-    assertThat(warning(availability("81%"), ending)).contains("on errors");
-    assertThat(warning(availability("79%"), ending)).isEmpty();
-    assertThat(warning(availability("81%", "get"), ending)).isEmpty();
+    assertThat(missingEvidence(availability("81%"), ending)).contains("set workload.rate");
+    assertThat(missingEvidence(availability("79%"), ending)).isEmpty();
   }
 
   @Test
-  void successesInTheRecoveryPhaseWarnIfAsManyLossesWouldMissTheLimit() {
+  void successesInTheRecoveryPhaseDecideNoLimitThatAsManyLossesWouldMiss() {
     Ending ending =
         run().lasting(2000).withRecovery().crash(1500, 2000, stalling(1500, 2500)).ending();
 
-    assertThat(warning(availability("75.1%"), ending)).contains("50 operations", "recovery phase");
-    assertThat(warning(availability("75%"), ending)).isEmpty();
+    assertThat(missingEvidence(availability("75.1%"), ending))
+        .contains("50 operations", "recovery phase");
+    assertThat(missingEvidence(availability("75%"), ending)).isEmpty();
   }
 }

@@ -122,15 +122,16 @@ class ErrorBudgetTest {
   }
 
   @Test
-  void simultaneousFaultsWarnIfTheyMissTheLimitTogether() {
+  void simultaneousFaultsAreJudgedTogether() {
     Ending ending =
         budgeted()
             .crash(2000, 3000, failing(2000, 2300))
             .crash(2000, 3000, failing(2300, 2900))
             .ending();
 
-    assertThat(warning(errorBudget("< 9%"), ending)).contains("those at 2s", "used 9%");
-    assertThat(warning(errorBudget("<= 9%"), ending)).isEmpty();
+    assertThat(why(errorBudget("< 9%"), ending))
+        .contains("faults at 2s together used 9%", "expected");
+    assertThat(verdict(errorBudget("<= 9%"), ending)).isEqualTo(PASS);
   }
 
   @Test

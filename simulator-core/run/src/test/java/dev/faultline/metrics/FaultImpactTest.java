@@ -2,6 +2,8 @@ package dev.faultline.metrics;
 
 import static dev.faultline.fixtures.Faults.crash;
 import static dev.faultline.fixtures.Faults.fault;
+import static dev.faultline.metrics.Gates.missingEvidence;
+import static dev.faultline.metrics.Gates.timeToRecover;
 import static dev.faultline.metrics.Histories.millis;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -197,17 +199,14 @@ class FaultImpactTest extends ScriptedFatesFixture {
   }
 
   @Test
-  void aLimitBelowTheOutageThresholdHasAWarning() {
+  void aStallBelowTheOutageThresholdLeavesAShorterLimitUndecided() {
     takes = time -> during(2000, 2060).test(time) ? 2060 - time : 2;
     assertThat(crashFrom2To6())
         .returns(List.of(), FaultImpact::outages)
         .returns(TimeTo.NO_DIP, FaultImpact::recover);
     Ending ending = run(Retention.SUMMARY).ending();
-    assertThat(new TimeToRecover(Threshold.parse("< 50ms")).warning(ending))
-        .get()
-        .asString()
-        .contains("lower slo.latency");
-    assertThat(new TimeToRecover(Threshold.parse("< 100ms")).warning(ending)).isEmpty();
+    assertThat(missingEvidence(timeToRecover("< 50ms"), ending)).contains("set slo.latency");
+    assertThat(missingEvidence(timeToRecover("< 70ms"), ending)).isEmpty();
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.faultline.metrics;
 
 import static dev.faultline.metrics.Behaviour.answering;
-import static dev.faultline.metrics.Behaviour.clientDown;
 import static dev.faultline.metrics.Behaviour.neverStarting;
 import static dev.faultline.metrics.Behaviour.ordering;
 import static dev.faultline.metrics.Behaviour.serving;
@@ -10,12 +9,12 @@ import static dev.faultline.metrics.Gates.availability;
 import static dev.faultline.metrics.Gates.duringFaults;
 import static dev.faultline.metrics.Gates.errorBudget;
 import static dev.faultline.metrics.Gates.latency;
+import static dev.faultline.metrics.Gates.missingEvidence;
 import static dev.faultline.metrics.Gates.outcomes;
 import static dev.faultline.metrics.Gates.perWindow;
 import static dev.faultline.metrics.Gates.requestsLost;
 import static dev.faultline.metrics.Gates.timeToDetect;
 import static dev.faultline.metrics.Gates.timeToRecover;
-import static dev.faultline.metrics.Gates.warning;
 import static dev.faultline.metrics.Histories.millis;
 import static dev.faultline.metrics.ScriptedRun.END;
 import static dev.faultline.metrics.ScriptedRun.run;
@@ -121,30 +120,22 @@ class GateContractTest {
   }
 
   @Test
-  void gatesWarnIfClientCrashesRemovedMoreOperationsThanRemain() {
-    Ending most = run(clientDown(490, END)).lasting(1000).ending();
-    Ending half = run(clientDown(500, END)).lasting(1000).ending();
-
-    for (Gate gate : ON_OPERATIONS) {
-      assertThat(warning(gate, most)).contains("51 more");
-      assertThat(warning(gate, half)).isEmpty();
-    }
-    assertThat(warning(outcomes("clientDied < 99"), most)).isEmpty();
-  }
-
-  @Test
-  void gatesWarnOfAPeriodWithOnlyRefusals() {
-    Ending ending =
+  void aFaultThatBeginsAmidOnlyRefusalsLeavesGatesUndecided() {
+    ScriptedRun run =
         run(ordering(1000, END, BusinessOutcome.REFUSED))
             .lasting(2000)
             .sloAvailability("99%", Duration.ofDays(1))
-            .crash(200, 300)
-            .ending();
+            .crash(200, 300);
+    Ending tested = run.ending();
+    Ending untested = run.crash(1500, 1600).ending();
 
     assertThat(Stream.concat(ON_OPERATIONS.stream(), ON_FAULTS.stream()))
-        .allSatisfy(
-            gate -> assertThat(warning(gate, ending)).contains("1.002s..1.992s", "refused"));
-    assertThat(warning(outcomes("refused < 101"), ending)).isEmpty();
+        .allSatisfy(gate -> {
+          assertThat(missingEvidence(gate, tested)).isEmpty();
+          assertThat(missingEvidence(gate, untested))
+              .contains("refused", "1.002s..1.992s", "at 1.5s");
+        });
+    assertThat(missingEvidence(outcomes("refused < 101"), untested)).isEmpty();
   }
 
   /** A hundred refusals take 990 ms. */
@@ -170,10 +161,16 @@ class GateContractTest {
   }
 
   @Test
-  void gatesOnFaultsWarnOfSuccessesThatOnlyTheRecoveryPhaseBrought() {
+  void successesThatOnlyTheRecoveryPhaseBroughtLeaveLimitsThatTheyDecideUndecided() {
     Ending ending =
         run().lasting(2000).withRecovery().crash(1500, 2000, stalling(1500, 2500)).ending();
 
-    assertThat(warning(requestsLost("< 5"), ending)).contains("50 operations", "recovery phase");
+    assertThat(missingEvidence(requestsLost("< 50"), ending))
+        .contains("50 operations", "raise duration");
+    assertThat(missingEvidence(requestsLost("<= 50"), ending)).isEmpty();
+    assertThat(missingEvidence(latency(Quantile.P90, "< 5s"), ending)).contains("recovery phase");
+    assertThat(missingEvidence(latency(Quantile.P50, "< 5s"), ending)).isEmpty();
+    assertThat(missingEvidence(perWindow(1000, availability("51%")), ending)).contains("1s..2s");
+    assertThat(missingEvidence(perWindow(1000, availability("50%")), ending)).isEmpty();
   }
 }

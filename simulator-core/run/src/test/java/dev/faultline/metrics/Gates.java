@@ -87,6 +87,13 @@ final class Gates {
     return gate.warning(ending).orElse("");
   }
 
+  /** Returns why a gate that must not be violated is undecided, or else an empty text. */
+  static String missingEvidence(Validation gate, Ending ending) {
+    Judgement judgement = gate.judge(ending);
+    assertThat(judgement.verdict()).as("%s", judgement.why()).isNotEqualTo(VIOLATION);
+    return judgement.verdict() == PASS ? "" : judgement.why().orElseThrow();
+  }
+
   /** Asserts that a gate measures exactly an amount. */
   static void assertMeasures(Function<String, Validation> gate, Ending ending, String amount) {
     assertThat(

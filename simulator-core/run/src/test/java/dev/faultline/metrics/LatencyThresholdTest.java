@@ -3,13 +3,12 @@ package dev.faultline.metrics;
 import static dev.faultline.check.Verdict.PASS;
 import static dev.faultline.check.Verdict.UNDECIDED;
 import static dev.faultline.check.Verdict.VIOLATION;
-import static dev.faultline.metrics.Behaviour.failing;
-import static dev.faultline.metrics.Behaviour.ordering;
 import static dev.faultline.metrics.Behaviour.stalling;
 import static dev.faultline.metrics.Behaviour.taking;
 import static dev.faultline.metrics.Behaviour.timingOut;
 import static dev.faultline.metrics.Gates.assertMeasures;
 import static dev.faultline.metrics.Gates.latency;
+import static dev.faultline.metrics.Gates.missingEvidence;
 import static dev.faultline.metrics.Gates.verdict;
 import static dev.faultline.metrics.Gates.warning;
 import static dev.faultline.metrics.Gates.why;
@@ -19,14 +18,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
-import dev.faultline.history.BusinessOutcome;
 import dev.faultline.metrics.LatencyThreshold.Quantile;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class LatencyThresholdTest {
   /** An unanswered operation would have taken anything from its wait to forever. */
@@ -85,53 +81,61 @@ class LatencyThresholdTest {
     assertThat(warning(latency(Quantile.MAX, "< 1s"), few)).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({"2, 9, 9, false", "2, 10, 9, true", "1, 5, 4, false"})
-  void aTenthOfTenOrMoreResponsesMustBeSuccesses(
-      int successes, int failed, int refused, boolean warns) {
-    long refusals = 10L * (successes + failed);
-    Ending ending =
-        run(failing(10L * successes, refusals), ordering(refusals, END, BusinessOutcome.REFUSED))
-            .lasting(refusals + 10L * refused)
-            .ending();
-
-    assertThat(warning(latency(Quantile.MAX, "< 1s"), ending))
-        .matches(warns ? "only 2 of 21 .* needs 3;.*" : "");
-  }
-
   /** Of the measured 2 s, each client spends 160 ms on two operations. */
   @Test
-  void aClosedLoopWarnsIfThePercentileByTimeMissesTheLimit() {
+  void aClosedLoopIsUndecidedIfThePercentileByTimeMissesTheLimitAfterAFault() {
     Ending ending =
-        run(taking(0, END, 10), taking(2000, 2160, 80))
+        run(taking(0, END, 10))
+            .crash(2000, 2160, taking(2000, 2160, 80))
             .closedLoop(2)
             .warmUp(1000)
             .lasting(3000)
             .ending();
 
-    assertThat(warning(latency(Quantile.P95, "< 50ms"), ending)).isEqualTo(CoordinatedOmission.WHY);
-    assertThat(warning(latency(Quantile.P90, "< 50ms"), ending)).isEmpty();
-    assertThat(warning(latency(Quantile.P95, "< 90ms"), ending)).isEmpty();
-    assertThat(warning(latency(Quantile.P95, "> 1ms"), ending)).isEmpty();
+    assertThat(missingEvidence(latency(Quantile.P95, "< 50ms"), ending))
+        .endsWith("set workload.rate");
+    assertThat(missingEvidence(latency(Quantile.P90, "< 50ms"), ending)).isEmpty();
+    assertThat(missingEvidence(latency(Quantile.P95, "< 90ms"), ending)).isEmpty();
+    assertThat(missingEvidence(latency(Quantile.P95, "> 1ms"), ending)).isEmpty();
   }
 
   /** A steady arrival would wait (40 × 5² + 10 × 80²) / 2 / 1 000 = 32.5 ms on average. */
   @Test
-  void aClosedLoopWarnsIfTheMeanResidualTimeMissesTheLimit() {
+  void aClosedLoopIsUndecidedIfTheMeanResidualTimeMissesTheLimit() {
     Ending ending =
-        run(taking(0, END, 5), taking(200, 1000, 80)).closedLoop(2).lasting(1000).ending();
+        run(taking(0, END, 5))
+            .crash(200, 1000, taking(200, 1000, 80))
+            .closedLoop(2)
+            .lasting(1000)
+            .ending();
 
-    assertThat(warning(latency(Quantile.MEAN, "< 32ms"), ending))
-        .isEqualTo(CoordinatedOmission.WHY);
-    assertThat(warning(latency(Quantile.MEAN, "< 33ms"), ending)).isEmpty();
+    assertThat(missingEvidence(latency(Quantile.MEAN, "< 32ms"), ending))
+        .endsWith("set workload.rate");
+    assertThat(missingEvidence(latency(Quantile.MEAN, "< 33ms"), ending)).isEmpty();
   }
 
   @Test
-  void aClosedLoopWarnsIfItWasBlockedAlthoughTheLimitAllowsTheWait() {
-    Ending ending =
-        run(taking(0, END, 50)).closedLoop(1).crash(2000, 2800, stalling(2000, 2800)).ending();
+  void aClosedLoopPassesIfTheLimitAllowsItsWaitsOrNoFaultOrOutageExplainsThem() {
+    Ending stalled =
+        run(taking(0, END, 50)).closedLoop(1).crash(2000, 4000, stalling(2000, 4000)).ending();
+    Ending scattered =
+        run(taking(0, END, 10), taking(0, END, 80).every(400)).closedLoop(1).ending();
 
-    assertThat(warning(latency(Quantile.P95, "< 1s"), ending)).isEqualTo(CoordinatedOmission.WHY);
-    assertThat(warning(latency(Quantile.P90, "< 1s"), ending)).isEmpty();
+    assertThat(verdict(latency(Quantile.P95, "< 3s"), stalled)).isEqualTo(PASS);
+    assertThat(verdict(latency(Quantile.P95, "< 1s"), stalled)).isEqualTo(UNDECIDED);
+    assertThat(verdict(latency(Quantile.P95, "< 50ms"), scattered)).isEqualTo(PASS);
+  }
+
+  @Test
+  void aClosedLoopIsUndecidedIfItWaitedForLossesForMoreThanTheToleratedShareOfTheTime() {
+    Ending ending =
+        run(taking(0, END, 50))
+            .closedLoop(1)
+            .crash(2000, 2800, timingOut(2000, 2800, 800))
+            .ending();
+
+    assertThat(missingEvidence(latency(Quantile.P95, "< 1s"), ending))
+        .endsWith("set workload.rate");
+    assertThat(missingEvidence(latency(Quantile.P90, "< 1s"), ending)).isEmpty();
   }
 }

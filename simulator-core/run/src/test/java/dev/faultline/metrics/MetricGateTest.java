@@ -68,16 +68,6 @@ class MetricGateTest {
     public OptionalLong evaluations(MetricThreshold gate, Ending ending) {
       return OptionalLong.of(7);
     }
-
-    @Override
-    public Optional<String> warning(MetricThreshold gate, Ending ending) {
-      return Optional.of("weak");
-    }
-
-    @Override
-    public Optional<String> assumption(MetricThreshold gate, Ending ending) {
-      return Optional.of("assumed");
-    }
   }
 
   private static List<MetricLimit> limits(String text) {
@@ -174,8 +164,6 @@ class MetricGateTest {
         .returns(VIOLATION, Judgement::verdict)
         .returns(7L, Judgement::evaluations);
     assertThat(verdict(queue.apply("< 3"), ending)).isEqualTo(UNDECIDED);
-    assertThat(warning(queue.apply("> 3"), ending)).isEqualTo("weak");
-    assertThat(queue.apply("> 3").assumption(ending)).contains("assumed");
     assertThat(queue.apply("> 3").readsHistory()).isFalse();
     assertThat(queue.apply("> 3").judge(run().lasting(20).ending()).evaluations()).isZero();
   }

@@ -13,6 +13,7 @@ import static dev.faultline.metrics.Behaviour.stalling;
 import static dev.faultline.metrics.Behaviour.taking;
 import static dev.faultline.metrics.Behaviour.timingOut;
 import static dev.faultline.metrics.Gates.assertMeasures;
+import static dev.faultline.metrics.Gates.missingEvidence;
 import static dev.faultline.metrics.Gates.outcomes;
 import static dev.faultline.metrics.Gates.verdict;
 import static dev.faultline.metrics.Gates.warning;
@@ -156,9 +157,7 @@ class OperationOutcomeThresholdTest {
     assertThat(why(outcomes("succeeded > 70"), ending))
         .contains("succeeded 69", "1 in the start-up", "expected > 70");
     assertThat(why(outcomes("succeeded >= 100%"), ending)).doesNotContain("start-up", "expected");
-    assertThat(warning(outcomes("failed < 30"), ending)).contains("30 were failed", "start-up");
-    assertThat(warning(outcomes("failed <= 30"), ending)).isEmpty();
-    assertThat(warning(outcomes("failed <= 10%"), ending)).isEmpty();
+    assertThat(warning(outcomes("failed < 1"), ending)).isEmpty();
   }
 
   @Test
@@ -167,7 +166,6 @@ class OperationOutcomeThresholdTest {
 
     assertThat(verdict(outcomes("succeeded >= 50"), ending)).isEqualTo(PASS);
     assertThat(verdict(outcomes("succeeded > 50"), ending)).isEqualTo(VIOLATION);
-    assertThat(warning(outcomes("failed < 20"), ending)).contains("20 were failed", "warm-up");
     assertThat(verdict(outcomes("failed < 1"), run().warmUp(1000).lasting(1000).ending()))
         .isEqualTo(UNDECIDED);
   }
@@ -181,7 +179,7 @@ class OperationOutcomeThresholdTest {
     "failed < 9%, failed < 9",
     "failed < 9%, refused < 9%"
   })
-  void aClosedLoopWarnsIfAShareOfItsTimeWouldMissTheLimit(String weak, String strong) {
+  void aClosedLoopIsUndecidedIfAShareOfItsTimeWouldMissTheLimit(String weak, String strong) {
     Ending ending =
         run(
                 taking(0, END, 10),
@@ -192,8 +190,8 @@ class OperationOutcomeThresholdTest {
             .lasting(2500)
             .ending();
 
-    assertThat(warning(outcomes(weak), ending)).contains("on errors");
-    assertThat(warning(outcomes(strong), ending)).isEmpty();
+    assertThat(missingEvidence(outcomes(weak), ending)).contains("set workload.rate");
+    assertThat(missingEvidence(outcomes(strong), ending)).isEmpty();
   }
 
   @ParameterizedTest
@@ -202,12 +200,13 @@ class OperationOutcomeThresholdTest {
     "timedOut < 50, timedOut <= 50",
     "openAtEnd < 50, refused < 50"
   })
-  void successesInTheRecoveryPhaseWarnIfAsManyLossesWouldMissTheLimit(String weak, String strong) {
+  void successesInTheRecoveryPhaseDecideNoLimitThatAsManyLossesWouldMiss(
+      String weak, String strong) {
     Ending ending =
         run().lasting(2000).withRecovery().crash(1500, 2000, stalling(1500, 2500)).ending();
 
-    assertThat(warning(outcomes(weak), ending)).contains("50 operations");
-    assertThat(warning(outcomes(strong), ending)).isEmpty();
+    assertThat(missingEvidence(outcomes(weak), ending)).contains("50 operations");
+    assertThat(missingEvidence(outcomes(strong), ending)).isEmpty();
   }
 
   @Test

@@ -1,13 +1,20 @@
 package dev.faultline.metrics;
 
+import static dev.faultline.check.Verdict.PASS;
+import static dev.faultline.check.Verdict.VIOLATION;
 import static dev.faultline.metrics.Behaviour.failing;
 import static dev.faultline.metrics.Behaviour.stalling;
 import static dev.faultline.metrics.Behaviour.taking;
+import static dev.faultline.metrics.Gates.availability;
+import static dev.faultline.metrics.Gates.timeToRecover;
+import static dev.faultline.metrics.Gates.verdict;
+import static dev.faultline.metrics.Gates.why;
 import static dev.faultline.metrics.Histories.millis;
 import static dev.faultline.metrics.ScriptedRun.END;
 import static dev.faultline.metrics.ScriptedRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.check.Ending;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.servicelevel.StartUp;
 import dev.faultline.work.Period;
@@ -15,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +40,7 @@ class StartUpFilterTest {
   @Test
   void itLastsUntilTheFirstSuccessAndCountsItsOperationsAfterTheWarmUp() {
     assertThat(startUp(run(failing(0, 300)).warmUp(100)))
-        .contains(new StartUp(millis(302), 21, 20, false));
+        .contains(new StartUp(millis(302), 21, 20, false, false));
     assertThat(Traffic.of(run(stalling(0, 300)).lasting(1000).ending()).measured().counts().total())
         .isEqualTo(70);
   }
@@ -57,7 +65,7 @@ class StartUpFilterTest {
   @Test
   void aFaultIsChargedWithTheTimeByWhichItProlongsTheStartUp() {
     assertThat(startUp(run(failing(0, 300)).crash(100, 900, failing(100, 900))))
-        .contains(new StartUp(millis(302), 31, 31, true));
+        .contains(new StartUp(millis(302), 31, 31, true, false));
     assertThat(end(run(failing(0, 300)).crash(100, 900))).contains(302L);
     assertThat(end(run().crash(0, 900, failing(0, 900)))).isEmpty();
   }
@@ -68,6 +76,36 @@ class StartUpFilterTest {
     assertThat(end(run(stalling(0, 300)).crash(200, 900, taking(150, 160, 251)))).contains(150L);
     assertThat(end(run(stalling(0, 300)).crash(200, 900, taking(150, 160, 250)))).contains(300L);
     assertThat(end(run(stalling(0, 300), taking(150, 160, 500)).crash(650, 900))).contains(300L);
+  }
+
+  @Test
+  void oneOfOverFourSecondsAndAQuarterOfTheRunIsAnOutage() {
+    Ending tooLong = run(failing(0, 4100)).lasting(16_000).ending();
+
+    assertThat(verdict(availability("75%"), tooLong)).isEqualTo(VIOLATION);
+    assertThat(why(timeToRecover("< 4s"), tooLong)).contains("recovery after 4.1");
+    assertThat(why(timeToRecover("< 4s"), run(stalling(0, 4100)).lasting(16_000).ending()))
+        .contains("recovery after 4.1");
+    assertThat(
+            Stream.of(
+                run(failing(0, 4100)).lasting(16_500),
+                run(failing(0, 3900)).lasting(5000),
+                run(failing(0, 4100)).lasting(8000).warmUp(200)))
+        .allSatisfy(run -> assertThat(verdict(availability("100%"), run.ending())).isEqualTo(PASS));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2400, true", "2600, false"})
+  void oneOfTwiceTheSystemsOwnBoundIsAnOutageInAnyRun(long bound, boolean isOutage) {
+    long end = millis(100_000);
+    OperationStatsAccumulator totals = new OperationStatsAccumulator(new Period(0, end, 1));
+    totals.useProgressBound(() -> millis(bound));
+    Histories history = new Histories().failed(0, 1);
+    IntStream.range(0, 10).forEach(i -> history.ok(5000 + 2 * i, 5001 + 2 * i));
+    history.list().forEach(operation -> totals.add(LedgerEntry.of(operation)));
+
+    assertThat(totals.breakdown(end, List.of(), List.of()).measured().counts().total())
+        .isEqualTo(isOutage ? 11 : 9);
   }
 
   @Test

@@ -5,7 +5,7 @@ import static dev.faultline.check.Verdict.UNDECIDED;
 import static dev.faultline.check.Verdict.VIOLATION;
 import static dev.faultline.metrics.Behaviour.failing;
 import static dev.faultline.metrics.Behaviour.taking;
-import static dev.faultline.metrics.Behaviour.timingOut;
+import static dev.faultline.metrics.Gates.missingEvidence;
 import static dev.faultline.metrics.Gates.timeToRecover;
 import static dev.faultline.metrics.Gates.verdict;
 import static dev.faultline.metrics.Gates.warning;
@@ -15,6 +15,7 @@ import static dev.faultline.metrics.ScriptedRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Ending;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -105,48 +106,41 @@ class TimeToRecoverTest {
   }
 
   @Test
-  void operationsThatStaySlowBeyondTheLimitWarnWithoutAStatedLatency() {
+  void operationsThatStaySlowBeyondTheLimitLeaveItUndecidedWithoutAStatedLatency() {
     ScriptedRun run = run().fault("slow", 2000, 6000, taking(2000, 5000, 150).every(20));
 
-    assertThat(warning(timeToRecover("< 2s"), run.ending()))
-        .containsPattern("at 2s: .* over 100ms for (2\\.9|3\\.[01])\\d{0,2}s");
-    assertThat(warning(timeToRecover("< 3500ms"), run.ending())).isEmpty();
+    assertThat(missingEvidence(timeToRecover("< 2s"), run.ending()))
+        .containsPattern("at 2s, .* over 100ms for (2\\.9|3\\.[01])\\d{0,2}s");
+    assertThat(missingEvidence(timeToRecover("< 3500ms"), run.ending())).isEmpty();
     assertThat(verdict(timeToRecover("< 2s"), run.sloLatency(100).ending())).isEqualTo(VIOLATION);
   }
 
   @Test
-  void aFaultThatOutlastsTheLimitAndHalvesTheThroughputOfAClosedLoopWarns() {
-    ScriptedRun run =
-        run(taking(0, END, 20))
-            .closedLoop(1)
-            .warmUp(1000)
-            .fault("slow", 2000, 5000, taking(2000, 5000, 50));
-
-    assertThat(warning(timeToRecover("< 2s"), run.ending()))
-        .containsPattern("throughput was (19|20).*/s instead of 50.*/s for 3s;");
-    assertThat(warning(timeToRecover("<= 3s"), run.ending())).isEmpty();
-    assertThat(warning(timeToRecover("< 2s"), run.sloLatency(100).ending())).isEmpty();
+  void aBriefBurstOfSlowOperationsOrAFewThatHangMayBeChance() {
+    for (Behaviour late : List.of(taking(5000, 5300, 150), taking(4000, 5500, 1000).every(250))) {
+      assertThat(verdict(timeToRecover("< 2s"), run().fault("slow", 2000, 8000, late).ending()))
+          .isEqualTo(PASS);
+    }
+    assertThat(
+            verdict(
+                timeToRecover("< 2s"),
+                run().fault("slow", 2000, 8000, taking(5000, 6500, 150)).ending()))
+        .isEqualTo(UNDECIDED);
   }
 
-  /** One client of the loop is blocked from 3.5 to 3.9 s, which the default objective allows. */
   @Test
-  void aClosedLoopThatIsBlockedInTheSecondAfterTheLimitWarns() {
+  void aLowerThroughputOfAClosedLoopWithinTheObjectivePasses() {
     ScriptedRun run =
-        run(taking(0, END, 20), timingOut(3500, 3510, 90)).closedLoop(1).crash(2000, 3000);
+        run(taking(0, END, 20)).closedLoop(1).fault("slow", 2000, 5000, taking(2000, 5000, 50));
 
-    assertThat(warning(timeToRecover("< 1s"), run.ending())).contains("still waiting");
-    assertThat(warning(timeToRecover("< 500ms"), run.ending())).isEmpty();
-    assertThat(warning(timeToRecover("< 1600ms"), run.ending())).isEmpty();
-    assertThat(warning(timeToRecover("< 1s"), run.crash(3600, 3700).ending()))
-        .as("perhaps held up by the next fault")
-        .isEmpty();
+    assertThat(warning(timeToRecover("< 2s"), run.ending())).isEmpty();
   }
 
   @Test
   void aLimitWithinWhichNoNewOperationSucceededWarns() {
     Ending ending = run().arrivalsEvery(1000).crash(2100, 4000).ending();
 
-    assertThat(warning(timeToRecover("<= 901ms"), ending)).contains("no new operation");
+    assertThat(warning(timeToRecover("<= 901ms"), ending)).contains("too few operations");
     assertThat(warning(timeToRecover("<= 902ms"), ending)).isEmpty();
     assertThat(
             warning(
@@ -161,7 +155,7 @@ class TimeToRecoverTest {
     Behaviour[] effects = {failing(2000, 3000), taking(2900, 2910, 2000)};
     Ending ending = run().arrivalsEvery(100).crash(2000, 6000, effects).ending();
 
-    assertThat(warning(timeToRecover("< 1650ms"), ending)).contains("too few others");
+    assertThat(warning(timeToRecover("< 1650ms"), ending)).contains("too few operations");
     assertThat(warning(timeToRecover("< 1750ms"), ending)).isEmpty();
     assertThat(
             warning(
@@ -186,15 +180,13 @@ class TimeToRecoverTest {
   }
 
   @Test
-  void aLimitBelowTheLatencyObjectiveWarns() {
-    Ending ending = run().lasting(1000).crash(200, 300).ending();
-
-    assertThat(warning(timeToRecover("< 99ms"), ending)).contains("lower slo.latency");
-    assertThat(warning(timeToRecover("< 100ms"), ending)).isEmpty();
+  void aLimitBelowTheLatencyObjectivePassesIfNoOperationTookThatLong() {
+    assertThat(warning(timeToRecover("< 50ms"), run().lasting(1000).crash(200, 300).ending()))
+        .isEmpty();
   }
 
   @Test
-  void dipsWithinTheLimitDoNotWarnOfThePeriodOverWhichTheyAreSpread() {
+  void dipsWithinTheLimitPassHoweverLongThePeriodOverWhichTheyAreSpread() {
     assertThat(
             warning(timeToRecover("< 1s"), run(failing(1000, 1300), failing(4000, 4300)).ending()))
         .isEmpty();

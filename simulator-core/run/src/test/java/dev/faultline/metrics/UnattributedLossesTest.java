@@ -7,8 +7,8 @@ import static dev.faultline.metrics.Behaviour.taking;
 import static dev.faultline.metrics.Behaviour.timingOut;
 import static dev.faultline.metrics.Gates.availability;
 import static dev.faultline.metrics.Gates.duringFaults;
+import static dev.faultline.metrics.Gates.missingEvidence;
 import static dev.faultline.metrics.Gates.requestsLost;
-import static dev.faultline.metrics.Gates.timeToRecover;
 import static dev.faultline.metrics.Gates.verdict;
 import static dev.faultline.metrics.Gates.warning;
 import static dev.faultline.metrics.Histories.millis;
@@ -20,7 +20,7 @@ import dev.faultline.check.Ending;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The losses that a gate on each fault does not count, and its warnings about them. */
+/** The losses that a gate on each fault does not count, and its verdict on them. */
 class UnattributedLossesTest {
   private static long unattributed(ScriptedRun run) {
     return FaultImpactAnalysis.of(run.ending()).orElseThrow().unattributedLosses();
@@ -34,8 +34,9 @@ class UnattributedLossesTest {
         .singleElement()
         .returns(millis(7000), UnexplainedLoss::from)
         .returns(10L, UnexplainedLoss::lost);
-    assertThat(warning(timeToRecover("< 1s"), ten)).contains("10 lost", "first in 7s");
-    assertThat(warning(duringFaults(availability("50%")), ten)).contains("10 lost");
+    assertThat(missingEvidence(duringFaults(availability("91%")), ten))
+        .contains("7s..8s", "use window");
+    assertThat(missingEvidence(duringFaults(availability("90%")), ten)).isEmpty();
     assertThat(
             ImpactReport.of(run().crash(500, 1000, failing(7000, 7180).every(20)).ending())
                 .unexplained())
@@ -59,36 +60,32 @@ class UnattributedLossesTest {
   }
 
   @Test
-  void requestsLostWarnsOfAnExcessOverTheBaselineEvenIfChanceExplainsIt() {
+  void requestsLostIgnoresAnExcessOverTheBaselineThatChanceExplains() {
     Ending ending =
         run(failing(8000, 8010))
             .crash(500, 1000, failing(500, 800), failing(9500, 9510), failing(7000, 7010))
             .ending();
 
-    assertThat(warning(requestsLost("< 32"), ending)).contains("2 operations more");
-    assertThat(warning(requestsLost("<= 32"), ending)).isEmpty();
-    assertThat(warning(requestsLost("> 1"), ending)).isEmpty();
+    assertThat(warning(requestsLost("<= 30"), ending)).isEmpty();
     assertThat(requestsLost("< 32").figureInWords(ending).orElseThrow()).endsWith("500ms: 30");
   }
 
   @Test
-  void requestsLostWarnsIfTheRunEndsBeforeTheRecovery() {
+  void requestsLostIsUndecidedIfTheRunEndsBeforeTheRecovery() {
     Ending ending = run().lasting(2000).crash(1500, 2000, failing(1500, END)).ending();
 
-    assertThat(warning(requestsLost("<= 50"), ending)).contains("may lose more");
-    assertThat(warning(requestsLost(">= 50"), ending)).isEmpty();
+    assertThat(missingEvidence(requestsLost("<= 50"), ending)).contains("raise duration");
+    assertThat(missingEvidence(requestsLost(">= 50"), ending)).isEmpty();
   }
 
+  /** The loop sends 20 operations a second. */
   @Test
-  void requestsLostToleratesNoBlockedTimeOfAClosedLoop() {
-    assertThat(
-            warning(
-                requestsLost("< 9"),
-                run(taking(0, END, 50))
-                    .closedLoop(1)
-                    .crash(2000, 2600, stalling(2000, 2600))
-                    .ending()))
-        .isEqualTo(CoordinatedOmission.WHY);
+  void requestsLostIsUndecidedIfWhatAClosedLoopDidNotSendWouldMissTheLimit() {
+    Ending ending =
+        run(taking(0, END, 50)).closedLoop(1).crash(2000, 4000, stalling(2000, 4000)).ending();
+
+    assertThat(missingEvidence(requestsLost("< 40"), ending)).contains("about 40", "workload.rate");
+    assertThat(missingEvidence(requestsLost("<= 40"), ending)).isEmpty();
   }
 
   @Test
@@ -116,7 +113,6 @@ class UnattributedLossesTest {
 
     assertThat(losses.count(40)).isEqualTo(10);
     assertThat(losses.count(41)).isZero();
-    assertThat(losses.rawExcess(49)).isOne();
   }
 
   @Test

@@ -3,14 +3,15 @@ package dev.faultline.metrics;
 import static dev.faultline.check.Verdict.PASS;
 import static dev.faultline.check.Verdict.UNDECIDED;
 import static dev.faultline.check.Verdict.VIOLATION;
-import static dev.faultline.metrics.Behaviour.clientDown;
 import static dev.faultline.metrics.Behaviour.failing;
 import static dev.faultline.metrics.Behaviour.serving;
+import static dev.faultline.metrics.Behaviour.stalling;
 import static dev.faultline.metrics.Behaviour.taking;
 import static dev.faultline.metrics.Behaviour.timingOut;
 import static dev.faultline.metrics.Gates.availability;
 import static dev.faultline.metrics.Gates.duringFaults;
 import static dev.faultline.metrics.Gates.latency;
+import static dev.faultline.metrics.Gates.missingEvidence;
 import static dev.faultline.metrics.Gates.perWindow;
 import static dev.faultline.metrics.Gates.requestsLost;
 import static dev.faultline.metrics.Gates.verdict;
@@ -96,12 +97,13 @@ class WindowedThresholdTest {
   }
 
   @Test
-  void oneWeakWindowCausesAWarning() {
-    Ending ending = run(clientDown(1000, 1300)).lasting(1500).ending();
+  void aClosedLoopIsUndecidedIfItWasBlockedInOneWindow() {
+    Ending ending =
+        run(taking(0, END, 50)).closedLoop(1).crash(2000, 4000, stalling(2000, 4000)).ending();
 
-    assertThat(warning(perWindow(500, availability("50%")), ending))
-        .contains("800ms..1.3s", "30 more");
-    assertThat(warning(perWindow(500, latency(Quantile.P50, "< 1s")), ending)).contains("30 more");
+    assertThat(missingEvidence(perWindow(3000, availability("50%")), ending))
+        .contains("workload.rate");
+    assertThat(missingEvidence(perWindow(5000, availability("50%")), ending)).isEmpty();
   }
 
   @Test
@@ -144,11 +146,11 @@ class WindowedThresholdTest {
   }
 
   @Test
-  void aFaultThatLostOperationsInTheWarmUpCausesAWarning() {
+  void aFaultThatLostOperationsInTheWarmUpLeavesTheGateUndecided() {
     WindowedThreshold gate = duringFaults(availability("50%"));
 
     assertThat(
-            warning(
+            missingEvidence(
                 gate,
                 run()
                     .warmUp(2000)
@@ -157,7 +159,7 @@ class WindowedThresholdTest {
                     .ending()))
         .contains("at 1s", "warm-up");
     assertThat(
-            warning(
+            missingEvidence(
                 gate,
                 run()
                     .warmUp(2000)
@@ -168,19 +170,20 @@ class WindowedThresholdTest {
   }
 
   @Test
-  void theOperationsThatAFaultInterruptsOnlyCauseAWarning() {
+  void theOperationsThatAFaultInterruptsCount() {
     Ending ending = run(failing(1900, 1950)).crash(2000, 3000, timingOut(1950, 2000, 50)).ending();
 
-    assertThat(warning(duringFaults(availability("96%")), ending)).contains("open at", "of 105");
-    assertThat(warning(duringFaults(availability("95%")), ending)).isEmpty();
+    assertThat(why(duringFaults(availability("96%")), ending))
+        .contains("open at", "of 105", "expected");
+    assertThat(verdict(duringFaults(availability("95%")), ending)).isEqualTo(PASS);
   }
 
   @Test
-  void operationsThatEndedBeforeAFaultDoNotDiluteThatWarning() {
+  void operationsThatHadEndedOrWereAlreadySlowAtAFaultsStartDoNotCount() {
     Ending ending =
-        run(taking(8000, 8010, 1500)).crash(2000, 3000, timingOut(1950, 2000, 50)).ending();
+        run(timingOut(1000, 1020, 1500)).crash(2000, 3000, timingOut(1950, 2000, 50)).ending();
 
-    assertThat(warning(duringFaults(availability("96%")), ending)).contains("open at", "of 105");
+    assertThat(why(duringFaults(availability("96%")), ending)).contains("95.23% of 105");
   }
 
   @Test

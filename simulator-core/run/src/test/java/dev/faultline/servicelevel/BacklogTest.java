@@ -8,6 +8,7 @@ import static dev.faultline.servicelevel.RecordedRun.steady;
 import static dev.faultline.servicelevel.RecordedRun.timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.RecordedRun.Fate;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,8 @@ class BacklogTest {
     assertThat(levels.hasBacklogAt(ms(9000))).isTrue();
     assertThat(levels.hasBacklogAt(ms(16_000))).isFalse();
     assertThat(levels.normalFrom(ms(9000))).isBetween(ms(14_970), ms(14_990));
-    assertThat(levels.succeededOnlyInRecovery()).isZero();
+    assertThat(levels.succeededOnlyInRecovery(new Tally.Span(0, Long.MAX_VALUE), Optional.empty()))
+        .isZero();
   }
 
   @Test
@@ -208,7 +210,8 @@ class BacklogTest {
             .levels();
 
     assertThat(levels.growingBacklogs()).hasSize(isDip ? 1 : 0);
-    assertThat(levels.succeededOnlyInRecovery()).isGreaterThan(400);
+    assertThat(levels.succeededOnlyInRecovery(new Tally.Span(0, Long.MAX_VALUE), Optional.empty()))
+        .isGreaterThan(400);
   }
 
   @Test

@@ -78,9 +78,6 @@ class DisruptionsBuilderTest {
 
     assertThat(blockedMillis(run)).as("an open loop").isZero();
     assertThat(blockedMillis(run.closedLoop())).isEqualTo(100 + 50 + 1000 + 200);
-    assertThat(run.levels().blockedClients().briefErrorNanos(new Tally.Span(0, ms(2000))))
-        .isEqualTo((double) ms(99));
-    assertThat(run.levels().blockedClients().briefErrorNanos(new Tally.Span(0, ms(500)))).isZero();
   }
 
   @Test

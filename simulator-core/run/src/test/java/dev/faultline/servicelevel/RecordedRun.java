@@ -181,7 +181,7 @@ final class RecordedRun {
   }
 
   RecordedRun startUp(long length) {
-    startUp = Optional.of(new StartUp(ms(length), 0, 0, false));
+    startUp = Optional.of(new StartUp(ms(length), 0, 0, false, false));
     return this;
   }
 

@@ -70,7 +70,11 @@ final class AvailabilityPrinter {
       rows.row("outage", AbbreviatedLists.inLine(others, SHOWN_OUTAGES, AvailabilityPrinter::span));
     }
     resolution().ifPresent(words -> rows.row("resolution", words));
-    if (levels.startUp().filter(startUp -> startUp.lost() > 0).isPresent()) {
+    if (levels
+        .startUp()
+        .filter(startUp -> startUp.lost() > 0)
+        .or(levels::startUpAsOutage)
+        .isPresent()) {
       texts.startUp().ifPresent(words -> rows.row("start-up", words));
     }
     if (availability.due() > 0) {

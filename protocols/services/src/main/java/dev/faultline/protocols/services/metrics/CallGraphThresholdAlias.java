@@ -9,13 +9,14 @@ import static dev.faultline.protocols.services.metrics.CallGraphMetrics.READY;
 import static dev.faultline.protocols.services.metrics.CallGraphMetrics.RESTARTS;
 
 import dev.faultline.callgraph.CallGraph;
+import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.check.Ending;
 import dev.faultline.figures.Metric;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
 import dev.faultline.metrics.Threshold;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -100,33 +101,18 @@ public sealed interface CallGraphThresholdAlias extends MetricThresholdAlias {
     return "has no call graph";
   }
 
-  @Override
-  default Optional<String> warning(MetricThreshold gate, Ending ending) {
-    return ThresholdCallSample.of(gate, ending).flatMap(ThresholdCallSample::warning);
-  }
-
-  @Override
-  default Optional<String> assumption(MetricThreshold gate, Ending ending) {
-    return ThresholdCallSample.of(gate, ending)
-        .flatMap(ThresholdCallSample::missing)
-        .map(missing -> missing.describe() + ", which the limit tolerates");
-  }
-
   /** Counts all calls, failed ones too, or else the changes of the service's replicas. */
   @Override
   default OptionalLong evaluations(MetricThreshold gate, Ending ending) {
-    return OptionalLong.of(
-        ThresholdCallSample.of(gate, ending)
-            .map(gated -> gated.calls().calls())
-            .orElseGet(() ->
-                (long)
-                    ending
-                        .readings()
-                        .callGraph()
-                        .flatMap(all -> all.service(gate.subject().getFirst()))
-                        .orElseThrow()
-                        .replicas()
-                        .size()));
+    CallGraphFigures figures = ending.readings().callGraph().orElseThrow();
+    List<String> names = gate.subject();
+    if (names.size() > 1) {
+      return OptionalLong.of(figures.edge(names.getFirst(), names.getLast()).orElseThrow().calls());
+    }
+    ServiceFigures service = figures.service(names.getFirst()).orElseThrow();
+    boolean isOfCalls =
+        CallGraphMetrics.OF_CALLS.stream().anyMatch(metric -> metric.key().equals(gate.key()));
+    return OptionalLong.of(isOfCalls ? service.calls().calls() : service.replicas().size());
   }
 
   private static List<Limit> limitsOfCalls(List<SubjectKey> keys) {

@@ -4,8 +4,10 @@ import static dev.faultline.check.Verdict.PASS;
 import static dev.faultline.check.Verdict.UNDECIDED;
 import static dev.faultline.check.Verdict.VIOLATION;
 import static dev.faultline.metrics.Behaviour.failing;
+import static dev.faultline.metrics.Behaviour.stalling;
 import static dev.faultline.metrics.Behaviour.suspecting;
 import static dev.faultline.metrics.Behaviour.taking;
+import static dev.faultline.metrics.Gates.missingEvidence;
 import static dev.faultline.metrics.Gates.timeToDetect;
 import static dev.faultline.metrics.Gates.verdict;
 import static dev.faultline.metrics.Gates.warning;
@@ -19,8 +21,8 @@ import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
 import org.junit.jupiter.api.Test;
 
-/** When {@code timeToDetect} needs a fault to be noticed, and when it warns. */
-class DetectionGateWarningsTest {
+/** When {@code timeToDetect} needs a fault, or each of its nodes, to be noticed. */
+class TimeToDetectTest {
   private static final FaultSpan ON_TWO_NODES = span("a", "network", 1000, 9000, "n1", "n2");
 
   @Test
@@ -62,67 +64,58 @@ class DetectionGateWarningsTest {
   }
 
   @Test
-  void anUnnoticedFaultHasTheWarningsAboutItsRecovery() {
-    Ending unnoticed = run().crash(2000, 2060).ending();
+  void anUnnoticedFaultIsUndecidedIfItsRecoveryIs() {
+    Behaviour stall = stalling(2000, 2060);
 
-    assertThat(warning(timeToDetect("< 50ms"), unnoticed)).contains("not detected", "slo.latency");
+    assertThat(missingEvidence(timeToDetect("< 50ms"), run().crash(2000, 2060, stall).ending()))
+        .contains("slo.latency");
     assertThat(
             warning(
-                timeToDetect("< 50ms"), run().crash(2000, 2060, suspecting(2010, "n1")).ending()))
+                timeToDetect("< 50ms"),
+                run().crash(2000, 2060, stall, suspecting(2010, "n1")).ending()))
         .isEmpty();
   }
 
   @Test
-  void aNodeThatIsNeverSuspectedWarnsIfServiceStaysDegraded() {
+  void aNodeThatIsNeverSuspectedMissesTheLimitIfServiceStaysDegraded() {
     Behaviour first = suspecting(1100, "n1");
-    Behaviour degraded = failing(1000, 4000);
+    Behaviour degraded = failing(1000, 7000);
 
-    assertThat(warningOf(first, degraded, suspecting(1200, "n3"))).contains("only 1 of the 2");
-    assertThat(warningOf(first, failing(1000, 3990))).as("back 5 s before its end").isEmpty();
-    assertThat(warningOf(first, taking(1000, 3000, 150).every(20))).contains("only 1 of the 2");
-    assertThat(warningOf(first, degraded, suspecting(1200, "n2"))).isEmpty();
-    assertThat(warningOf(suspecting(1100, "n2", "n1"), degraded))
+    assertThat(violationOf(first, degraded, suspecting(1200, "n3")))
+        .contains("n2, hit by", "no detection");
+    assertThat(violationOf(first, failing(1000, 6990)))
+        .as("back before its last quarter")
+        .isEmpty();
+    assertThat(violationOf(first, taking(1000, 3000, 150).every(20)))
+        .contains("n2, hit by", "no detection");
+    assertThat(violationOf(first, degraded, suspecting(1200, "n2"))).isEmpty();
+    assertThat(violationOf(suspecting(1100, "n2", "n1"), degraded))
         .as("both ends of a link")
         .isEmpty();
   }
 
   @Test
-  void aNodeThatIsFirstSuspectedAfterTheLimitWarnsIfServiceWasNotBack() {
+  void aNodeThatIsFirstSuspectedAfterTheLimitMissesTheLimitIfServiceWasNotBack() {
     Behaviour first = suspecting(1100, "n1");
     Behaviour degraded = failing(1000, 3000);
 
-    assertThat(warningOf(first, degraded, suspecting(2001, "n2"))).contains("n2", "after 1.001s");
-    assertThat(warningOf(first, degraded, suspecting(2000, "n2"), suspecting(2500, "n1")))
+    assertThat(violationOf(first, degraded, suspecting(2001, "n2"))).contains("n2", "after 1.001s");
+    assertThat(violationOf(first, degraded, suspecting(2000, "n2"), suspecting(2500, "n1")))
         .isEmpty();
-    assertThat(warningOf(first, failing(1000, 1500), suspecting(2001, "n2"))).isEmpty();
-    assertThat(warningOf(first, taking(1000, 3000, 150).every(20), suspecting(2001, "n2")))
+    assertThat(violationOf(first, failing(1000, 1500), suspecting(2001, "n2"))).isEmpty();
+    assertThat(violationOf(first, taking(1000, 3000, 150).every(20), suspecting(2001, "n2")))
         .contains("after 1.001s");
   }
 
-  @Test
-  void aFaultThatNobodyDetectedIsNotPartlyDetected() {
-    Ending ending = run().fault(ON_TWO_NODES, failing(1000, 9000)).ending();
-
-    assertThat(verdict(timeToDetect("<= 1s"), ending)).isEqualTo(VIOLATION);
-    assertThat(new FaultTimeCaveatFinder(Threshold.parse("<= 1s"), ending).ofDetection().orElse(""))
-        .doesNotContain("were suspected");
-  }
-
-  private static String warningOf(Behaviour... effects) {
-    return warning(timeToDetect("<= 1s"), run().fault(ON_TWO_NODES, effects).ending());
+  private static String violationOf(Behaviour... effects) {
+    Ending ending = run().fault(ON_TWO_NODES, effects).ending();
+    return verdict(timeToDetect("<= 1s"), ending) == VIOLATION
+        ? why(timeToDetect("<= 1s"), ending)
+        : warning(timeToDetect("<= 1s"), ending);
   }
 
   @Test
   void aFaultThatIsOverAtTheLimitNeededNoDetection() {
     assertThat(warning(timeToDetect("<= 60ms"), run().crash(2000, 2060).ending())).isEmpty();
-  }
-
-  @Test
-  void anUnnoticedFaultAmidLongOperationsIsNotKnownToBeHarmless() {
-    Ending ending = run().withLongOperations().crash(2000, 4000).ending();
-
-    assertThat(
-            new FaultTimeCaveatFinder(Threshold.parse("< 1s"), ending).ofDetection().orElseThrow())
-        .endsWith(ThresholdResultBuilder.NO_RECOVERY_TIME);
   }
 }

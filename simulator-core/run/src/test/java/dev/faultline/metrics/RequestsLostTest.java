@@ -2,21 +2,23 @@ package dev.faultline.metrics;
 
 import static dev.faultline.fixtures.Faults.crash;
 import static dev.faultline.fixtures.Faults.fault;
+import static dev.faultline.metrics.Gates.missingEvidence;
+import static dev.faultline.metrics.Gates.requestsLost;
+import static dev.faultline.metrics.Gates.why;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Ending;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fixtures.Faults;
-import dev.faultline.metrics.ImpactThreshold.RequestsLost;
 import dev.faultline.simulation.Retention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When {@code requestsLost} warns of losses that no single fault is charged with. */
-class RequestsLostWarningsTest extends ScriptedFatesFixture {
+/** How {@code requestsLost} judges losses that no single fault is charged with. */
+class RequestsLostTest extends ScriptedFatesFixture {
   /** The last two faults are beyond the limit of reruns, so they show the same losses. */
   @Test
   void lossesThatFaultsShareDoNotHideThoseOfNoFault() {
@@ -34,14 +36,12 @@ class RequestsLostWarningsTest extends ScriptedFatesFixture {
     assertThat(FaultImpact.of(ending))
         .extracting(FaultImpact::lost)
         .containsExactly(0L, 0L, 0L, 0L, 0L, 30L, 30L);
-    assertThat(new RequestsLost(Threshold.parse("< 80")).warning(ending))
-        .get()
-        .asString()
-        .startsWith("50 lost operations are attributed to no fault");
+    assertThat(missingEvidence(requestsLost("< 80"), ending))
+        .contains("50 more lost operations are attributed to no fault");
   }
 
   @Test
-  void lossesThatAFaultOnlyPostponesHaveAWarning() {
+  void lossesThatAFaultOnlyPostponesLeaveItUndecided() {
     failsWithFirstFault = during(4000, 4500);
     fails = during(6000, 6500);
 
@@ -49,25 +49,21 @@ class RequestsLostWarningsTest extends ScriptedFatesFixture {
         .extracting(FaultImpact::lost)
         .containsExactly(0L, 0L);
     Ending ending = run(Retention.SUMMARY).ending();
-    assertThat(new RequestsLost(Threshold.parse("< 50")).warning(ending))
-        .get()
-        .asString()
-        .startsWith("50 lost operations are attributed to no fault");
-    assertThat(new RequestsLost(Threshold.parse("<= 50")).warning(ending)).isEmpty();
+    assertThat(missingEvidence(requestsLost("< 50"), ending))
+        .contains("50 more lost operations are attributed to no fault");
+    assertThat(missingEvidence(requestsLost("<= 50"), ending)).isEmpty();
   }
 
   @Test
-  void faultsWithoutARecoveryBetweenThemWarnIfTheirTotalMissesTheLimit() {
+  void faultsWithoutARecoveryBetweenThemAreJudgedTogether() {
     fails = during(2000, 6000);
     failsWithFirstFault = during(2000, 5000);
     runs.faults(List.of(fault("a", 2000, 1000, crash("n1")), fault("b", 5000, 500, crash("n2"))));
     Ending ending = run(Retention.SUMMARY).ending();
 
-    assertThat(new RequestsLost(Threshold.parse("< 400")).warning(ending))
-        .get()
-        .asString()
-        .contains("2s..5s", "together lost 400 operations");
-    assertThat(new RequestsLost(Threshold.parse("<= 400")).warning(ending)).isEmpty();
+    assertThat(why(requestsLost("< 400"), ending))
+        .contains("2s..5s", "between them: 400, expected");
+    assertThat(missingEvidence(requestsLost("<= 400"), ending)).isEmpty();
   }
 
   @Test
@@ -82,10 +78,7 @@ class RequestsLostWarningsTest extends ScriptedFatesFixture {
     Ending ending = run(Retention.SUMMARY).ending();
 
     assertThat(FaultImpact.of(ending)).extracting(FaultImpact::lost).containsExactly(50L, 0L, 100L);
-    assertThat(new RequestsLost(Threshold.parse("< 120")).warning(ending))
-        .get()
-        .asString()
-        .contains("together lost 150 operations");
+    assertThat(why(requestsLost("< 120"), ending)).contains("between them: 150, expected");
   }
 
   @Test
@@ -96,11 +89,11 @@ class RequestsLostWarningsTest extends ScriptedFatesFixture {
     Ending ending = run(Retention.SUMMARY).ending();
 
     assertThat(FaultImpact.of(ending)).extracting(FaultImpact::lost).containsExactly(30L, 30L);
-    assertThat(new RequestsLost(Threshold.parse("< 40")).warning(ending)).isEmpty();
+    assertThat(missingEvidence(requestsLost("< 40"), ending)).isEmpty();
   }
 
   @Test
-  void aDipOfNoFaultWithinAnImpactPeriodHasAWarning() {
+  void aDipOfNoFaultWithinAnImpactPeriodLeavesItUndecided() {
     fails = during(7500, 9000).and(time -> time % 30 == 0);
     failsWithFirstFault = fails;
 
@@ -110,9 +103,7 @@ class RequestsLostWarningsTest extends ScriptedFatesFixture {
                 fault("active", 1500, crash("n1"))))
         .extracting(FaultImpact::lost)
         .containsExactly(0L, 0L);
-    assertThat(new RequestsLost(Threshold.parse("< 10")).warning(run(Retention.SUMMARY).ending()))
-        .get()
-        .asString()
-        .startsWith("50 lost operations are attributed to no fault");
+    assertThat(missingEvidence(requestsLost("< 10"), run(Retention.SUMMARY).ending()))
+        .contains("50 more lost operations are attributed to no fault");
   }
 }
