@@ -67,7 +67,9 @@ class HiddenFailureLawTest {
     assertEnds(run(LOST_MESSAGES + "checks: [" + strict + "]"), 2, "messages were lost, which");
     assertEnds(run(LOST_MESSAGES + "checks: [{ availability: { atLeast: 20% } }]"), 0, "PASS");
     assertEnds(
-        run(LOST_MESSAGES + "checks: [" + strict + ", { figure: { lost: '< 999' } }]"), 0, "PASS");
+        run(LOST_MESSAGES + "checks: [" + strict + ", { figure: { dropped: '<= 0' } }]"),
+        0,
+        "PASS");
     assertEnds(run(LOST_MESSAGES + "checks: [" + strict + ", { writesLost: '< 999' }]"), 0, "PASS");
   }
 

@@ -2,7 +2,6 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
-import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -24,18 +23,18 @@ public final class ServiceLevelGates {
 
   /**
    * Returns why the pass of a gate proves nothing: the system lost more than the limit allows after
-   * the operations had succeeded, and no other gate judges that loss.
+   * the operations had succeeded, and no gate is on the system's own figures.
    *
    * @param all the checks of the run
    */
   public static Optional<String> unseenLoss(Validation check, List<Validation> all, Ending ending) {
     Validation gate = WindowedThreshold.unscoped(check);
-    if (!(gate instanceof AvailabilityThreshold || gate instanceof ImpactThreshold.TimeToRecover)) {
+    if (!(gate instanceof AvailabilityThreshold || gate instanceof ImpactThreshold.TimeToRecover)
+        || all.stream().anyMatch(ServiceLevelGates::looksBeyondClients)) {
       return Optional.empty();
     }
     return ending.readings().measurements().problems().stream()
         .filter(problem -> problem.unseenLoss().filter(loss -> exceeds(loss, gate)).isPresent())
-        .filter(problem -> !isGated(problem, all, ending))
         .findFirst()
         .map(problem ->
             problem.summary()
@@ -43,19 +42,8 @@ public final class ServiceLevelGates {
                 + MetricThreshold.yaml(problem.metric(), problem.limit()));
   }
 
-  private static boolean isGated(Problem problem, List<Validation> all, Ending ending) {
-    boolean isOfWrites =
-        ending
-            .readings()
-            .figures()
-            .flatMap(LazyMeasurements::writes)
-            .filter(writes -> writes.lost().equals(problem.metric()))
-            .isPresent();
-    return all.stream()
-        .anyMatch(gate ->
-            gate.name().equals(problem.metric().checkName())
-                || problem.equivalentChecks().contains(gate.name())
-                || (isOfWrites && gate instanceof ImpactThreshold.WritesLost));
+  private static boolean looksBeyondClients(Validation gate) {
+    return gate instanceof MetricThreshold || gate instanceof ImpactThreshold.WritesLost;
   }
 
   private static boolean exceeds(Problem.UnseenLoss loss, Validation gate) {
