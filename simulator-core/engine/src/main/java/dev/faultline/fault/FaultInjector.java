@@ -675,7 +675,7 @@ public final class FaultInjector {
   /** Returns why a fault did not {@linkplain UntestedFaults take place}, and what to change. */
   private Optional<String> whyMissed(FaultRecord fault) {
     if (!fault.span.skipped().isEmpty()) {
-      return Optional.of(fault.span.skipped() + "; change its target or its time");
+      return Optional.of(fault.span.skipped() + "; change its target, its time or the servers");
     }
     Record effect = CustomFaultEffect.unwrap(fault.recorded.effect());
     if (effect instanceof Effect.MessageFault
