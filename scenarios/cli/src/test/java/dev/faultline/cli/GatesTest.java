@@ -165,7 +165,13 @@ class GatesTest extends GatesFixture {
         faults: [{ at: 2s, for: 5s, pause: { target: s1 } }]
         """;
 
-    assertThat(verdict(closedLoop, "checks=[" + check + "]")).isEqualTo("undecided");
+    JsonNode result = result(closedLoop, "checks=[" + check + "]");
+
+    assertThat(Verdicts.of(result)).isEqualTo("undecided");
+    assertThat(result.get("checks").findValuesAsString("reason"))
+        .singleElement()
+        .asString()
+        .endsWith("set workload.rate");
   }
 
   @Test

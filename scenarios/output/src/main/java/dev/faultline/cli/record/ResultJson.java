@@ -292,6 +292,9 @@ public final class ResultJson {
     json.writeStringProperty("name", check.name());
     json.writeStringProperty("verdict", word(check.verdict()));
     json.writeNumberProperty("evaluations", check.evaluations());
+    if (check.verdict() == Verdict.UNDECIDED) {
+      check.why().ifPresent(why -> json.writeStringProperty("reason", why));
+    }
     check.worst().ifPresent(this::worst);
   }
 

@@ -9,20 +9,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An acknowledged write that an older hint overwrites is lost. */
 class OverwrittenWritesTest {
-  /** The write of c2 becomes a hint, which reaches the primary after 7 s. */
-  private static final String PARTITIONED =
-      """
-      duration: 10s
-      system: { protocol: primary-backup, nodes: 3, config: { whenUnreachable: diverge } }
-      network: { regions: { eu: [n1, n2, m1, m2, c1], us: [n3, m3, c2] } }
-      workload: { service: kv, clients: 2, timeout: 3s }
-      operations:
-        - { at: 500ms, client: c1, put: { key: k, value: first } }
-        - { at: 2s, client: c2, %s: { key: k, value: hinted } }
-        - { at: %s, client: c1, %s }
-      faults: [{ at: 1s, for: 6s, partition: [eu, us] }]
-      """;
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -39,7 +25,21 @@ class OverwrittenWritesTest {
           """)
   void onlyAChangeThatWasIssuedAfterTheHintAndThenReplacedByItCounts(
       String hinted, String at, String write, long lost) {
-    RunResult result = Scenarios.run(Scenarios.parse(PARTITIONED.formatted(hinted, at, write)));
+    // The write of c2 becomes a hint, which reaches the primary after 7 s.
+    String scenario =
+        """
+        duration: 10s
+        system: { protocol: primary-backup, nodes: 3, config: { whenUnreachable: diverge } }
+        network: { regions: { eu: [n1, n2, m1, m2, c1], us: [n3, m3, c2] } }
+        workload: { service: kv, clients: 2, timeout: 3s }
+        operations:
+          - { at: 500ms, client: c1, put: { key: k, value: first } }
+          - { at: 2s, client: c2, %s: { key: k, value: hinted } }
+          - { at: %s, client: c1, %s }
+        faults: [{ at: 1s, for: 6s, partition: [eu, us] }]
+        """
+            .formatted(hinted, at, write);
+    RunResult result = Scenarios.run(Scenarios.parse(scenario));
 
     assertThat(result.readings().symptoms().writesLost().orElseThrow().total()).isEqualTo(lost);
   }
