@@ -5,5 +5,5 @@ seed: 1
 duration: 10s
 system: { protocol: counter, nodes: 3 }
 workload: { service: counters, clients: 5, rate: 100/s, keys: { count: 4 } }
-checks: [linearizable, counter, { availability: { atLeast: 99% } }]
+checks: [counter, { availability: { atLeast: 99% } }]
 expect: pass

@@ -22,12 +22,11 @@ workload: { clients: 2, rate: 20/s, keys: { count: 20 } }
 faults:
   - { on: { fact: CheckpointCompleted, nth: 2 }, for: 80s, kill: { target: t1 } }
 checks:
-  - stream/no-duplicates
-  - stream/transaction-recovery
-  - stream/catches-up
   - { figure: { lostResults: ">= 1" } }
   - { figure: { duplicateResults: "<= 0" } }
   - { figure: { downtime: { atLeast: 60s, atMost: 90s } } }
+# The loss is the point of this scenario.
+skipChecks: [stream/no-loss]
 # This run counts records and results. Processing takes no time, so its lag and delays are lower bounds.
 diagnostics: { ignore: [stream/zero-cost] }
 expect: pass

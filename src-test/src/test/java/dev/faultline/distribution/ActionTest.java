@@ -115,6 +115,28 @@ class ActionTest {
   }
 
   @Test
+  void aMissedGateAndADefaultCheckBesideAGateFailBothCommands() throws Exception {
+    String load = "duration: 3s\nworkload: { clients: 2, rate: 50/s }\n";
+    Files.writeString(
+        project.resolve("missed.yaml"),
+        load + "system: { protocol: raft }\nchecks: [{ latency: { p50: '< 1us' } }]\n");
+    Files.writeString(
+        project.resolve("flawed.yaml"),
+        load + "system: { protocol: raft, flaw: R24 }\nchecks: [{ latency: { p50: '< 1s' } }]\n");
+    String both = "missed.yaml\nflawed.yaml";
+
+    for (Map<String, String> inputs :
+        List.of(
+            Map.of("command", "run", "scenarios", both),
+            Map.of("scenarios", both, "options", "--seeds 2..2" + QUICK))) {
+      Result result = run(inputs);
+
+      assertThat(result.exit()).as(result.log()).isOne();
+      assertThat(result.summary()).contains("latency.p50", "raft/reads-current");
+    }
+  }
+
+  @Test
   void theNextRunReplaysAFailureFromTheCorpus() throws Exception {
     String scenario = "raft/minority-partition";
     String flawed = "--set system.flaw=R04 --seeds 2..20 --stop-after 1" + QUICK;

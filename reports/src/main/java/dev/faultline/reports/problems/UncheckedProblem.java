@@ -32,6 +32,9 @@ public record UncheckedProblem(
   /** The kind for admin commands that were refused or given up. No gate applies either. */
   static final String FAILED_COMMANDS = "failedCommands";
 
+  /** The kind for a default check that could not finish. */
+  public static final String NOT_CHECKED = "notChecked";
+
   /** The kind for gates that passed with a warning. */
   public static final String WEAK_EVIDENCE = "weakEvidence";
 
@@ -40,6 +43,12 @@ public record UncheckedProblem(
 
   UncheckedProblem(String kind, String summary, Optional<String> cause, Optional<String> gate) {
     this(kind, summary, cause, Optional.empty(), gate);
+  }
+
+  /** Returns the problem that a default check could not finish, for this reason. */
+  public static UncheckedProblem notChecked(String check, String why) {
+    return new UncheckedProblem(
+        NOT_CHECKED, check + " was not checked", Optional.of(why), Optional.empty());
   }
 
   /**
@@ -60,6 +69,7 @@ public record UncheckedProblem(
         switch (kind) {
           case IDLE_FAULTS -> CommonDiagnostics.FAULT_NO_EFFECT.of(sentence());
           case FAILED_COMMANDS -> CommonDiagnostics.COMMAND_FAILED.of(sentence());
+          case NOT_CHECKED -> CommonDiagnostics.NOT_CHECKED.of(sentence());
           case WEAK_EVIDENCE -> CommonDiagnostics.WEAK_EVIDENCE.of(sentence());
           case LONG_START_UP -> CommonDiagnostics.LONG_START_UP.of(sentence());
           default -> CommonDiagnostics.UNCHECKED.of(sentence()).withSubject(kind);

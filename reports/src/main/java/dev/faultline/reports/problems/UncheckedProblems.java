@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The unchecked problems of a run, worded for the terminal and the report page.
  *
  * @param all the most serious first
- * @param invariants the names of the scenario's checks if none of them is a gate
+ * @param invariants the checks that the scenario lists, if none of them is a gate
  * @param checksHistory whether the scenario's checks include a consistency model
  */
 public record UncheckedProblems(
@@ -58,8 +58,7 @@ public record UncheckedProblems(
 
   /**
    * Returns the lines to paste; none if no gate applies. A scenario without gates may have no list
-   * of checks, and a list of only the new gates would switch its invariants off, so it gets the
-   * whole list.
+   * of checks, so it gets the whole list.
    */
   public List<String> yaml() {
     if (gates().isEmpty()) {

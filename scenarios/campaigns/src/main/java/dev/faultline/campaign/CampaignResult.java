@@ -1,9 +1,14 @@
 package dev.faultline.campaign;
 
+import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.check.Verdict;
 import dev.faultline.execution.OutOfMemoryReserve;
+import dev.faultline.scenario.Protocols;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The result of a campaign. It does not depend on the number of threads, except for wall-clock
@@ -59,6 +64,34 @@ public record CampaignResult(
     return end instanceof CampaignEnd.Broke
         && groups.stream()
             .noneMatch(group -> OutOfMemoryReserve.isNeededAfter(group.smallest().result()));
+  }
+
+  /**
+   * Returns a copy that includes the run of the scenario's own seed: as a further seed if it
+   * failed, and otherwise for the gates that no seed has evaluated.
+   */
+  public CampaignResult withOwnSeed(SeedRun own, Protocols protocols) {
+    FailureGrouper failures = new FailureGrouper();
+    own.violation()
+        .ifPresent(first -> failures.add(FailedSeeds.of(own.seed(), own, first, protocols), own));
+    SortedMap<String, Long> checks = new TreeMap<>(coverage.checks());
+    own.scenario().thresholds().forEach(gate -> checks.merge(gate.name(), 1L, Math::max));
+    return new CampaignResult(
+        end,
+        own.failed() ? counts.plus(own.outcome()) : counts,
+        Stream.concat(groups.stream(), failures.all().stream()).toList(),
+        own.result().verdict() == Verdict.UNDECIDED
+            ? coverage
+            : new Coverage(coverage.facts(), coverage.signs(), checks),
+        sample,
+        events,
+        simulatedNanos,
+        wallNanos,
+        clientBusy,
+        recoveryNanos,
+        coveredBlocks,
+        undecided,
+        faults);
   }
 
   /** Returns a copy with another wall-clock time. */

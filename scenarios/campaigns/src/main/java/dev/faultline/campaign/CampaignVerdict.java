@@ -60,6 +60,14 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
               ? "no operation succeeded in any seed"
               : "no seed was decided" + example(undecided));
     }
+    if (doubts.isEmpty() && counts.idle() * 2 > counts.total()) {
+      doubts.add(
+          "no operation succeeded in "
+              + counts.idle()
+              + " of "
+              + counts.total()
+              + " seeds; make the timeout longer, or the faults milder");
+    }
     checkCoverage(coverage, doubts);
     return doubts;
   }

@@ -40,7 +40,7 @@ record BaselineCheckInheritor(Scenario scenario, List<String> dropped) {
               .isEmpty()) {
         kept.add(check);
       } else {
-        dropped.add(name(check));
+        dropped.add(check.name());
       }
     }
     return new BaselineCheckInheritor(adding(kept, variant), dropped.stream().distinct().toList());
@@ -63,14 +63,5 @@ record BaselineCheckInheritor(Scenario scenario, List<String> dropped) {
   private static Scenario adding(List<Check> checks, Scenario scenario) {
     return scenario.edited(draft ->
         draft.checks = Stream.concat(scenario.checks().stream(), checks.stream()).toList());
-  }
-
-  private static String name(Check check) {
-    return switch (check) {
-      case Check.Limit limit -> limit.threshold().name();
-      case Check.Rule rule -> rule.name();
-      case Check.Rules rules -> rules.protocol();
-      default -> check.consistencyModel().orElseThrow().key();
-    };
   }
 }

@@ -1,16 +1,20 @@
 package dev.faultline.execution;
 
+import dev.faultline.check.CheckResult;
 import dev.faultline.check.Validation;
+import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricCollector;
-import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Check;
+import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.SkippedChecks;
 import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.simulation.Retention;
+import dev.faultline.simulation.UnlistedChecks;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,33 +33,33 @@ final class CheckDiagnostics {
 
   /** Returns those that also hold for a run with a schedule, which has no figures. */
   static Stream<Diagnostic> ofSelection(Scenario scenario, PreparedRun run, Protocols protocols) {
-    return Stream.concat(
-        ConsistencyGuaranteeWarnings.of(scenario, run.deployment(), protocols).stream()
-            .flatMap(guarantees -> guarantees.diagnostics().stream()),
-        emptyRules(scenario, run, protocols).stream());
+    return ConsistencyGuaranteeWarnings.of(scenario, run.deployment(), protocols).stream()
+        .flatMap(guarantees -> guarantees.diagnostics().stream());
   }
 
-  /** Warns of a protocol's name in {@code checks} that seems to select checks of the service. */
-  private static Optional<Diagnostic> emptyRules(
-      Scenario scenario, PreparedRun run, Protocols protocols) {
-    String protocol = scenario.system().protocol();
-    if (scenario.isStored() || !scenario.checks().contains(new Check.Rules(protocol))) {
+  /** Says why a check counts that the scenario's list lacks, if it decided against the run. */
+  static Optional<Diagnostic> ofUnlisted(CompletedRun run) {
+    Scenario scenario = run.scenario();
+    UnlistedChecks unlisted = CheckSelection.unlisted(scenario);
+    Verdict verdict = run.result().verdict();
+    if (!unlisted.areOptional()
+        || verdict == Verdict.PASS
+        || (verdict == Verdict.UNDECIDED && !run.result().undecided().isEmpty())
+        || scenario.expect().metBy(run.result())) {
       return Optional.empty();
     }
-    AvailableChecks available =
-        AvailableChecks.of(protocol, run.deployment(), protocols.service(scenario));
-    List<String> alike =
-        available.ofService().stream().filter(name -> name.startsWith(protocol + "/")).toList();
-    boolean namesOne = alike.stream().map(Check.Rule::new).anyMatch(scenario.checks()::contains);
-    return alike.isEmpty() || namesOne || !available.rules().isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            CommonDiagnostics.CHECK_NO_EFFECT
-                .of("checks: '" + protocol + "' selects no check")
-                .withRemedy(
-                    "list "
-                        + String.join(" and ", alike)
-                        + " by name, or leave out 'checks' to get all"));
+    boolean addsInvariants = unlisted.added().contains(scenario.system().protocol());
+    List<String> listed = CheckSelection.listed(scenario).stream().map(Check::name).toList();
+    return run.result().checks().stream()
+        .filter(check -> check.verdict() == verdict && !listed.contains(check.name()))
+        .map(CheckResult::name)
+        .filter(name ->
+            unlisted.added().contains(name) || (addsInvariants && run.invariants().contains(name)))
+        .findFirst()
+        .map(name ->
+            CommonDiagnostics.CHECK_UNLISTED
+                .of("'checks' adds to the default checks, such as " + name)
+                .withRemedy("to leave one out, list it in " + SkippedChecks.KEY));
   }
 
   private static Optional<Diagnostic> keptHistory(Scenario scenario, PreparedRun run) {

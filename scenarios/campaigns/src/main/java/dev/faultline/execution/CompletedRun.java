@@ -1,8 +1,6 @@
 package dev.faultline.execution;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.ConsistencyModel;
-import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
@@ -14,13 +12,16 @@ import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblemFinder;
 import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.scenario.Check;
+import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
+import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A scenario and the result of running it.
@@ -154,7 +155,24 @@ public record CompletedRun(
   public List<UncheckedProblem> problems() {
     return scenario.schedule().isPresent()
         ? List.of()
-        : UncheckedProblemFinder.find(result, scenario.thresholds(), names);
+        : Stream.concat(
+                unfinishedChecks(),
+                UncheckedProblemFinder.find(result, scenario.thresholds(), names).stream())
+            .toList();
+  }
+
+  private Stream<UncheckedProblem> unfinishedChecks() {
+    String tooLarge =
+        "the load has over "
+            + NumberFormats.count(CheckSelection.MAX_HISTORY, "operation")
+            + "; to keep them all in memory for it, list it in checks";
+    return Stream.concat(
+        CheckSelection.unlisted(scenario).tooLarge().stream()
+            .map(check -> UncheckedProblem.notChecked(check, tooLarge)),
+        CheckSelection.gaveUp(result).stream()
+            .map(check ->
+                UncheckedProblem.notChecked(
+                    check, "it gave up; to make such a run undecided, list it in checks")));
   }
 
   /** Returns the {@link #problems} that the scenario does not ignore, worded for a summary. */
@@ -164,7 +182,7 @@ public record CompletedRun(
             .filter(problem -> policy().severity(problem.diagnostic()) != Severity.IGNORED)
             .toList(),
         scenario.thresholds().isEmpty()
-            ? Optional.of(scenario.checks().stream().map(CompletedRun::name).toList())
+            ? Optional.of(CheckSelection.listed(scenario).stream().map(Check::name).toList())
             : Optional.empty(),
         scenario.checks().stream().anyMatch(check -> check.consistencyModel().isPresent()));
   }
@@ -176,15 +194,5 @@ public record CompletedRun(
             .filter(all -> !all.isEmpty())
             .map(UncheckedProblems::headline)
         : Optional.empty();
-  }
-
-  private static String name(Check check) {
-    return switch (check) {
-      case Check.Linearizable linearizable -> ConsistencyModel.LINEARIZABLE.key();
-      case Check.Consistency(ConsistencyModel model) -> model.key();
-      case Check.Rules(String protocol) -> protocol;
-      case Check.Rule(String name) -> name;
-      case Check.Limit(Validation gate) -> gate.name();
-    };
   }
 }

@@ -202,10 +202,21 @@ public final class Execution {
             scenario.retention() == Retention.FULL
                 ? Optional.empty()
                 : Optional.of(run(progress).result()))
-        .filter(result -> !result.hasHistory())
+        .filter(this::needsOnlyTail)
         .ifPresent(
             result -> recording.keepOnlyEndOf(lastEvent(result), scenario.system().nodes().size()));
     return record(recording, recording, true, progress);
+  }
+
+  /**
+   * A history that only a check has kept needs its events to explain a violation. Without one, they
+   * are recorded only if they fit in memory.
+   */
+  private boolean needsOnlyTail(RunResult result) {
+    return !result.hasHistory()
+        || (scenario.retention() == Retention.SUMMARY
+            && result.events() > FirstRun.maxEvents(1)
+            && result.violations().stream().map(Violation::check).allMatch(scenario::hasGate));
   }
 
   /** Runs the scenario up to its first violation, and records only a part of it. */

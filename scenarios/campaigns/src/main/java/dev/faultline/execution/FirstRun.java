@@ -91,7 +91,7 @@ public record FirstRun(CompletedRun run, Optional<RunRecording> recording) {
     return of(recorded, !recording.isAbandoned());
   }
 
-  private static long maxEvents(int runs) {
+  static long maxEvents(int runs) {
     return Math.min(MAX_EVENTS, Runtime.getRuntime().maxMemory() / BYTES_PER_EVENT / runs);
   }
 

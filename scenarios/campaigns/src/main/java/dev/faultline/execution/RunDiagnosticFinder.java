@@ -42,6 +42,7 @@ public final class RunDiagnosticFinder {
       return weakPasses(run.result()).toList();
     }
     return Stream.of(
+            CheckDiagnostics.ofUnlisted(run).stream(),
             run.timeoutWarning().stream(),
             ClientLoadDiagnostics.ofBottlenecks(run),
             idleBandwidth(run.result()).stream(),

@@ -1,5 +1,6 @@
 package dev.faultline.execution;
 
+import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.diagnostic.Diagnostics;
@@ -10,6 +11,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScheduleOverrides;
 import dev.faultline.scenario.SettingDiagnostics;
 import dev.faultline.scenario.ShadowedLinks;
+import dev.faultline.scenario.SkippedChecks;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.ByzantineBudgetCheck;
@@ -19,6 +21,7 @@ import dev.faultline.scenario.budget.TimeoutPrecheck;
 import dev.faultline.simulation.PlacedReplicaSets;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -62,7 +65,21 @@ public final class ScenarioDiagnostics {
                 new ShadowedLinks(scenario.network().links()).diagnostics(),
                 WorkloadDiagnostics.of(scenario),
                 ofFaults(scenario, run, protocols));
-    return all.flatMap(each -> each).toList();
+    return Stream.concat(ofSkippedChecks(scenario).stream(), all.flatMap(each -> each)).toList();
+  }
+
+  /** Names the checks that the scenario skips, if any. */
+  public static Optional<Diagnostic> ofSkippedChecks(Scenario scenario) {
+    String protocol = scenario.system().protocol();
+    List<String> names =
+        SkippedChecks.in(scenario.extensions()).names().stream()
+            .map(name -> name.equals(protocol) ? "the invariants of " + name : name)
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            CommonDiagnostics.CHECK_SKIPPED.of(
+                SkippedChecks.KEY + " leaves out " + String.join(", ", names)));
   }
 
   /** Returns warnings about overrides of the load that a stored scenario replays unchanged. */

@@ -4,7 +4,6 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.metrics.Gate;
-import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
@@ -33,7 +32,8 @@ final class SweepRunClassifier {
     this.limit = run.result().readings().saturated().isPresent() ? SATURATED : TOO_FEW_CLIENTS;
     run.result()
         .violations()
-        .forEach(each -> (isOfThreshold(each) || isCollapse(each) ? missed : broken).add(each));
+        .forEach(each ->
+            (run.scenario().hasGate(each.check()) || isCollapse(each) ? missed : broken).add(each));
   }
 
   /**
@@ -50,13 +50,6 @@ final class SweepRunClassifier {
     return run.result().verdict() == Verdict.PASS
         && run.scenario().thresholds().stream()
             .anyMatch(check -> check instanceof Gate gate && gate.countsUnstarted());
-  }
-
-  private boolean isOfThreshold(Violation violation) {
-    return run.scenario().checks().stream()
-        .anyMatch(check ->
-            check instanceof Check.Limit limit
-                && limit.threshold().name().equals(violation.check()));
   }
 
   Standing standing() {

@@ -79,8 +79,9 @@ class CampaignVerdictTest {
   }
 
   @Test
-  void someSeedHasToAchieveSomething() {
-    assertThat(verdict(new SeedCounts(1, 0, 0, 99)).verdict()).isEqualTo(Verdict.PASS);
+  void atLeastHalfOfTheSeedsHaveToAchieveSomething() {
+    assertThat(verdict(new SeedCounts(50, 0, 0, 50)).verdict()).isEqualTo(Verdict.PASS);
+    assertThat(verdict(new SeedCounts(49, 0, 0, 51)).verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(verdict(new SeedCounts(0, 0, 0, 100)))
         .isEqualTo(
             new CampaignVerdict(Verdict.UNDECIDED, List.of("no operation succeeded in any seed")));

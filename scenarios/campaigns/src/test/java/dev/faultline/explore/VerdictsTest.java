@@ -443,8 +443,9 @@ class VerdictsTest {
     static SearchCase readBy(String reader, boolean waitsForCopy, String check) {
       return ToyProtocol.of(context -> new Replicas(context, waitsForCopy))
           .with(
-              "explore: {}, checks: [%s], operations: [%s, { at: 2ms, client: %s, read: {} }]"
-                  .formatted(check, WRITE, reader));
+              "explore: {}, checks: [%s], skipChecks: [%s], operations: [%s, { at: 2ms, client: %s, read: {} }]"
+                  .formatted(
+                      check, check.equals("linearizable") ? "" : "linearizable", WRITE, reader));
     }
 
     @Override

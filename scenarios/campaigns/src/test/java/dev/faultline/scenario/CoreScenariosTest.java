@@ -48,7 +48,7 @@ class CoreScenariosTest {
     Scenario scenario =
         load(
             flaw + ", config: { preVote: true, checkQuorum: true }",
-            faults + "checks: [linearizable]\n");
+            faults + "skipChecks: [raft]\n");
     return new SeedRunner(PROTOCOLS)
         .run(scenario).result().violations().stream().map(Violation::check).toList();
   }

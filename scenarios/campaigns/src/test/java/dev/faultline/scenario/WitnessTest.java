@@ -29,6 +29,7 @@ class WitnessTest {
       operations: [{ at: 100ms, client: c1, put: { key: k1, value: v1 } }]
       faults: [{ at: 0s, partition: [[c1], [n1, n2, n3]] }]
       checks: [raft/election-safety]
+      skipChecks: [raft, linearizable]
       recovery: false
       """;
 

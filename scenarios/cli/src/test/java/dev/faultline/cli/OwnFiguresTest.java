@@ -34,6 +34,7 @@ class OwnFiguresTest {
       checks:
         - figure: { bytesMoved: { atLeast: 1kB, atMost: 2KiB } }
         - figure: { writes: ">= 1" }
+      skipChecks: [linearizable]
       """;
 
   private static final String BY_NODE = "--set=system.config.byNode=true";

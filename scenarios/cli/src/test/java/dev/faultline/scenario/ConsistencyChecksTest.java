@@ -77,7 +77,7 @@ class ConsistencyChecksTest {
   @Test
   void finalReadsLeaveTheFingerprintAndTheFiguresUnchanged() {
     RunResult with = run(load(GOSSIP)).result();
-    RunResult without = run(load(GOSSIP, "checks=[counter]")).result();
+    RunResult without = run(load(GOSSIP, "skipChecks=[eventual]")).result();
     assertThat(with.verdict()).isEqualTo(Verdict.PASS);
     assertThat(with.history()).hasSize(without.history().size() + 6);
     assertThat(with.fingerprint()).isEqualTo(without.fingerprint());
@@ -86,7 +86,7 @@ class ConsistencyChecksTest {
 
   @Test
   void finalReadsShowLostIncrements() {
-    Scenario flawed = load(GOSSIP, "system.flaw=N22", "checks=[eventual]");
+    Scenario flawed = load(GOSSIP, "system.flaw=N22", "skipChecks=[counter]");
     assertThat(run(flawed).result().violations()).map(Violation::check).containsExactly("eventual");
     assertThat(run(load(GOSSIP, "checks=[eventual]", "recovery=false")).result().verdict())
         .isEqualTo(Verdict.UNDECIDED);
@@ -123,7 +123,7 @@ class ConsistencyChecksTest {
   void theDeterminismCheckCoversFinalReads() {
     assertThat(fingerprintWithContents(load(GOSSIP)))
         .isEqualTo(fingerprintWithContents(load(GOSSIP)))
-        .isNotEqualTo(fingerprintWithContents(load(GOSSIP, "checks=[counter]")));
+        .isNotEqualTo(fingerprintWithContents(load(GOSSIP, "skipChecks=[eventual]")));
   }
 
   @Test
@@ -135,11 +135,12 @@ class ConsistencyChecksTest {
         .containsExactly(
             "history: summary saves no memory, because these checks need every operation: eventual");
     assertThat(
-            ScenarioDiagnostics.of(load(GOSSIP, "history=summary", "checks=[counter]"), PROTOCOLS)
+            ScenarioDiagnostics.of(
+                    load(GOSSIP, "history=summary", "skipChecks=[eventual]"), PROTOCOLS)
                 .stream()
                 .map(Diagnostic::sentence)
                 .toList())
-        .isEmpty();
+        .containsExactly("skipChecks leaves out eventual");
   }
 
   @Test

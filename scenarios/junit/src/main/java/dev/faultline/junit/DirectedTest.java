@@ -2,6 +2,7 @@ package dev.faultline.junit;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.scenario.Check;
+import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
@@ -103,7 +104,7 @@ public final class DirectedTest {
   /** Returns the single checks that the test has selected itself. */
   private List<String> demanded(Scenario base) {
     List<Check> usual = new ScenarioWriter(subject.protocols()).defaults(base).checks();
-    return base.checks().stream()
+    return CheckSelection.listed(base).stream()
         .filter(check -> !base.checks().equals(usual))
         .flatMap(check ->
             check instanceof Check.Rule(String name)

@@ -1,9 +1,10 @@
 package dev.faultline.junit;
 
 import dev.faultline.campaign.CancellableTasks;
-import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.swarm.CampaignDiagnostics;
+import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.campaign.swarm.WrittenRun;
 import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
@@ -84,14 +85,15 @@ final class TestDiagnostics {
     return beforeRuns.all().stream().anyMatch(CommonDiagnostics.BEYOND_BUDGET::matches);
   }
 
-  /** Adds what {@code fuzz} reports after these seeds, if they were generated. */
-  void addAfter(Seeds passed, Duration hangTimeout) {
-    if (isDrawn) {
-      CancellableTasks tasks = new CancellableTasks(() -> false, 1, hangTimeout, Duration.ZERO);
-      ofRuns.add(
-          CampaignDiagnostics.afterSearch(
-              scenario, passed, /* beyondBudget= */ false, protocols, tasks));
+  /** Runs the scenario's own seed as {@code fuzz} does, if the test's seeds were generated. */
+  Optional<WrittenRun> runAsWritten(Duration hangTimeout) {
+    if (!isDrawn) {
+      return Optional.empty();
     }
+    CancellableTasks tasks = new CancellableTasks(() -> false, 1, hangTimeout, Duration.ZERO);
+    WrittenRun written = WrittenRun.of(scenario, new Swarm(protocols), protocols, tasks);
+    ofRuns.add(written.diagnostics());
+    return Optional.of(written);
   }
 
   /** Logs all that are not ignored, and returns the errors as the message of a failure. */

@@ -16,6 +16,7 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
+import dev.faultline.campaign.swarm.WrittenRun;
 import dev.faultline.cli.UnexpectedExitReporter;
 import dev.faultline.execution.Expectations;
 import dev.faultline.execution.UntestedRuns;
@@ -33,6 +34,8 @@ import java.util.Spliterator;
 import java.util.Spliterators.AbstractSpliterator;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,7 @@ final class TestResults extends AbstractSpliterator<TestResult> {
   private final List<Long> failed = new ArrayList<>();
   private final SeedOutcomeCounter tally = new SeedOutcomeCounter(List.of());
   private List<String> doubtsOfFirst = List.of();
+  private List<String> doubtsAsWritten = List.of();
   private boolean expectsPass = true;
   private boolean finished;
   private @Nullable SeedRun failedRun;
@@ -185,12 +189,19 @@ final class TestResults extends AbstractSpliterator<TestResult> {
 
   private TestResult allSeeds() {
     finished = true;
-    if (failed.isEmpty() && tally.counts().total() > 0 && !isDebugged) {
-      diagnostics.addAfter(seeds.first(tally.counts().total()), timeout);
-    }
+    Optional<WrittenRun> written =
+        failed.isEmpty() && tally.counts().total() > 0 && !isDebugged
+            ? diagnostics.runAsWritten(timeout)
+            : Optional.empty();
+    doubtsAsWritten = written.map(WrittenRun::doubts).orElse(List.of());
     SimulationReport report = new SimulationReport(tally.counts(), failed, tally.coverage());
-    return new TestResult(
-        title(), diagnostics.report().or(() -> doubts(report)), Optional.of(report));
+    Optional<String> failure =
+        written
+            .flatMap(WrittenRun::failure)
+            .map(text::of)
+            .or(diagnostics::report)
+            .or(() -> doubts(report));
+    return new TestResult(title(), failure, Optional.of(report));
   }
 
   private String title() {
@@ -209,7 +220,9 @@ final class TestResults extends AbstractSpliterator<TestResult> {
                 report.coverage(),
                 tally.undecided(),
                 FuzzPlan.DEFAULT_MAX_UNDECIDED);
-    return Optional.of(String.join("; ", doubts))
+    return Optional.of(
+            Stream.concat(doubts.stream(), doubtsAsWritten.stream())
+                .collect(Collectors.joining("; ")))
         .filter(all -> !all.isEmpty())
         .or(diagnostics::whyUntested)
         .filter(any -> failed.isEmpty() && expectsPass)

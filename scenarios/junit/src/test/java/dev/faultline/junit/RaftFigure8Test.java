@@ -33,7 +33,8 @@ class RaftFigure8Test {
 
   @Test
   void theEntryIsReallyLost() {
-    DirectedTest flawed = raft.with("system.flaw=R01", "checks=[raft/leader-completeness]");
+    DirectedTest flawed =
+        raft.with("system.flaw=R01", "checks=[raft/leader-completeness]", "skipChecks=[raft]");
 
     assertThatThrownBy(() -> flawed.run(RaftFigure8Test::figure8))
         .hasMessageContaining("entry 2 of term 1 was committed, and the later leader n5 does not");

@@ -85,7 +85,13 @@ public record AvailableChecks(
         guarantees.strongestOf(models));
   }
 
-  /** Returns the default checks, for a scenario that lists none. */
+  /** Returns the checks that are available in a scenario. */
+  public static AvailableChecks of(Scenario scenario, Protocols protocols) {
+    SystemSection system = scenario.system();
+    return of(system.protocol(), protocols.deploy(system), protocols.service(scenario));
+  }
+
+  /** Returns the default checks. */
   public List<Check> usual() {
     List<Check> checks = new ArrayList<>();
     guaranteed.forEach(model -> checks.add(Check.of(model)));

@@ -22,6 +22,18 @@ public sealed interface Check {
     };
   }
 
+  /** Returns the word that selects it in a scenario, or the name of a gate's result. */
+  @API(status = API.Status.INTERNAL)
+  default String name() {
+    return switch (this) {
+      case Linearizable linearizable -> ConsistencyModel.LINEARIZABLE.key();
+      case Consistency(ConsistencyModel model) -> model.key();
+      case Rules(String protocol) -> protocol;
+      case Rule(String name) -> name;
+      case Limit(Validation gate) -> gate.name();
+    };
+  }
+
   /** The client history is linearizable: {@code linearizable}. */
   record Linearizable() implements Check {}
 

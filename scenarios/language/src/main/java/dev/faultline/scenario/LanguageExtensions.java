@@ -65,6 +65,7 @@ public final class LanguageExtensions {
                         .record(DiagnosticPolicy.class)
                         .orElse("ignore", List.of())
                         .orElse("error", List.of()))
+            .withSection(SkippedChecks.KEY, SkippedChecks.class, codecs -> SkippedChecks.CODEC)
             .withSection(ExploreSection.KEY, ExploreSection.class, ExploreSection::codec)
             .withSection(Schedule.KEY, Schedule.class, ScheduleCodec::of)
             .withFault(AddPartitions.KEY, AddPartitions.class)

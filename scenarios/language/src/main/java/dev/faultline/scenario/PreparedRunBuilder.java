@@ -124,9 +124,11 @@ final class PreparedRunBuilder {
    */
   private static List<Invariant> invariants(Scenario scenario, List<Invariant> applicable) {
     List<Check> checks = scenario.checks();
-    boolean all = checks.stream().anyMatch(Check.Rules.class::isInstance);
+    boolean all = checksAllInvariants(scenario);
+    SkippedChecks skipped = SkippedChecks.in(scenario.extensions());
     boolean quiesces = scenario.recovery() != Healing.NONE && scenario.workload().isPresent();
     return applicable.stream()
+        .filter(invariant -> !skipped.includes(invariant.name()))
         .filter(invariant ->
             isNamed(invariant, checks)
                 || (SameRule.unwrap(invariant) instanceof CheckerBackedInvariant shared
@@ -140,6 +142,11 @@ final class PreparedRunBuilder {
                 ? new SameRule(invariant, false)
                 : invariant)
         .toList();
+  }
+
+  private static boolean checksAllInvariants(Scenario scenario) {
+    return scenario.checks().stream().anyMatch(Check.Rules.class::isInstance)
+        && !SkippedChecks.in(scenario.extensions()).includes(scenario.system().protocol());
   }
 
   private static boolean isNamed(Invariant invariant, List<Check> checks) {
@@ -220,9 +227,10 @@ final class PreparedRunBuilder {
                 .forEach(validations::add);
       }
     }
-    boolean all = scenario.checks().stream().anyMatch(Check.Rules.class::isInstance);
+    boolean all = checksAllInvariants(scenario);
     LayeredDeployment.checksOf(deployment, service).stream()
         .filter(check -> all || scenario.checks().contains(new Check.Rule(check.name())))
+        .filter(check -> !SkippedChecks.in(scenario.extensions()).includes(check.name()))
         .forEach(validations::add);
     return validations;
   }

@@ -131,7 +131,7 @@ public record ProtocolSwitchOverrides(
         paths.add(CONFIG + "." + spelling);
       }
     }
-    paths.addAll(List.of(FLAW, CHECKS, EXPECT));
+    paths.addAll(List.of(FLAW, CHECKS, SkippedChecks.KEY, EXPECT));
     return paths;
   }
 
@@ -171,12 +171,9 @@ public record ProtocolSwitchOverrides(
   /** A stored scenario also lists its default checks, which are its protocol's own guarantees. */
   private static List<Check> chosenChecks(Scenario scenario, Protocols protocols) {
     if (!scenario.isStored()) {
-      return scenario.checks();
+      return CheckSelection.listed(scenario);
     }
-    SystemSection system = scenario.system();
-    List<Check> defaults =
-        AvailableChecks.of(system.protocol(), protocols.deploy(system), protocols.service(scenario))
-            .usual();
+    List<Check> defaults = AvailableChecks.of(scenario, protocols).usual();
     return scenario.checks().stream().filter(check -> !defaults.contains(check)).toList();
   }
 

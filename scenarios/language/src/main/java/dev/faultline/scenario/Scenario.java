@@ -59,7 +59,8 @@ public record Scenario(
         Optional<Retention> history,
     @About("Explicit operations instead of generated ones.") List<PlannedOperation> operations,
     @About("The faults to inject.") List<Fault> faults,
-    @About("The checks to evaluate; all applicable ones if omitted.") List<Check> checks,
+    @About("Checks to evaluate in addition to the system's invariants and promised consistency.")
+        List<Check> checks,
     @About("The expected verdict of the run.") Expectation expect,
     @About(
             "Whether a fault-free recovery phase follows, in which the system must make progress."
@@ -311,6 +312,7 @@ public record Scenario(
       draft.faults = result.actions().stream().<Fault>map(Fault.Once::new).toList();
       draft.fuzz = Optional.empty();
       draft.extensions = draft.extensions.without(ExploreSection.class);
+      CheckSelection.listEvaluated(draft, result);
       draft.recorded =
           Optional.of(new Recording(system.withServers(version), result.fingerprint(), generated));
     });
@@ -344,6 +346,12 @@ public record Scenario(
    */
   public boolean isMisfit(Protocols protocols) {
     return PreparedRunBuilder.refusal(this, protocols).isPresent();
+  }
+
+  /** Returns whether a result with this name is that of a gate. */
+  @API(status = API.Status.INTERNAL)
+  public boolean hasGate(String name) {
+    return thresholds().stream().anyMatch(gate -> gate.name().equals(name));
   }
 
   /** Returns the checks that are thresholds on metrics. */

@@ -81,12 +81,26 @@ record ScenarioReader(Protocols protocols, Path folder) {
                   section));
     }
     // A stored run states the settings with which it ran.
-    return compatible(read.isStored() ? read : scaledToNetwork(read, keys, codecs), root);
+    Scenario scaled = read.isStored() ? read : scaledToNetwork(read, keys, codecs);
+    return withAllChecks(compatible(scaled, root), keys);
+  }
+
+  private Scenario withAllChecks(Scenario read, Keys keys) {
+    AvailableChecks available = AvailableChecks.of(read, protocols);
+    Optional<Value> skipped = keys.get(SkippedChecks.KEY);
+    skipped.ifPresent(section -> SkippedChecks.refuseUnknown(section, read, available));
+    Scenario complete =
+        CheckSelection.complete(
+            read, keys.get("checks").isPresent(), available, protocols.service(read));
+    if (complete.checks().isEmpty()) {
+      throw skipped.orElseThrow().error("this leaves none of the scenario's own 'checks'");
+    }
+    return complete;
   }
 
   /**
    * Like {@link #decode}, for what {@link ScenarioWriter} encoded in full. That has no misplaced
-   * keys and no defaults to scale, which saves half of the time.
+   * keys, no defaults to scale and no checks to add, which saves half of the time.
    */
   Scenario decodeComplete(Value root, String name) {
     Codecs codecs = formsWithoutNodes();

@@ -119,8 +119,9 @@ public final class ScenarioValidator {
   /** Returns why the scenario is not {@linkplain #accepts(Scenario) accepted}, in one line. */
   public Optional<String> problem(Scenario scenario) {
     Scenario checked =
-        scenario.edited(
-            draft -> draft.workload = draft.workload.map(ScenarioValidator::withFewArrivals));
+        CheckSelection.withAllListed(scenario)
+            .edited(
+                draft -> draft.workload = draft.workload.map(ScenarioValidator::withFewArrivals));
     try {
       Tree written = new ScenarioWriter(protocols).tree(checked);
       Scenario read =

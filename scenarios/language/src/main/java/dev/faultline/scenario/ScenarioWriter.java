@@ -4,6 +4,7 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlPrinter;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.UnlistedChecks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,12 +30,12 @@ public final class ScenarioWriter {
    */
   public String print(Scenario scenario, Optional<String> schema) {
     String modeline = schema.map(at -> "# yaml-language-server: $schema=" + at + "\n").orElse("");
-    return modeline + YamlPrinter.print(protocols.secrets().withReferences(tree(scenario)));
+    return modeline + YamlPrinter.print(protocols.secrets().withReferences(file(scenario)));
   }
 
   /** Prints a scenario in full and with the values of its secrets, for digests and workers. */
   public String printWithSecrets(Scenario scenario) {
-    return YamlPrinter.print(tree(scenario));
+    return YamlPrinter.print(file(scenario));
   }
 
   /** Prints a scenario without default values and without generated fault ids. */
@@ -45,7 +46,7 @@ public final class ScenarioWriter {
         protocols
             .secrets()
             .withReferences(
-                abbreviation.of(tree(scenario), tree(abbreviation.scaledDefaults()), usualIds)));
+                abbreviation.of(file(scenario), tree(abbreviation.scaledDefaults()), usualIds)));
   }
 
   /** Returns whether {@link #printBriefly} needs at most half the size limit of a scenario file. */
@@ -69,7 +70,7 @@ public final class ScenarioWriter {
    */
   public String printWithFormerKeys(Scenario scenario) {
     Optional<Protocol<?>> protocol = protocols.find(scenario.system().protocol());
-    return YamlPrinter.print((Tree.Mapping) withFormerKeys(tree(scenario), List.of(), protocol));
+    return YamlPrinter.print((Tree.Mapping) withFormerKeys(file(scenario), List.of(), protocol));
   }
 
   private static Tree withFormerKeys(Tree tree, List<String> path, Optional<Protocol<?>> protocol) {
@@ -96,7 +97,16 @@ public final class ScenarioWriter {
     return Stream.concat(path.stream(), Stream.of(step)).toList();
   }
 
-  /** Encodes a scenario with every default filled in. */
+  /** Like {@link #tree}, but with the checks as a file states them. */
+  private Tree.Mapping file(Scenario scenario) {
+    Scenario written = CheckSelection.asWritten(scenario, AvailableChecks.of(scenario, protocols));
+    return Tree.mapping(
+        tree(written).entries().stream()
+            .filter(entry -> !(entry.key().equals("checks") && written.checks().isEmpty()))
+            .toList());
+  }
+
+  /** Encodes a scenario with every default filled in, and every check listed. */
   Tree.Mapping tree(Scenario scenario) {
     ScenarioGrammar grammar =
         ScenarioGrammar.of(
@@ -115,7 +125,9 @@ public final class ScenarioWriter {
     Tree.Mapping components =
         (Tree.Mapping) grammar.scenario(violationNames, scenario.extensions()).write(scenario);
     List<Tree.Entry> sections =
-        grammar.language().writeSections(scenario.extensions(), grammar.codecs());
+        grammar
+            .language()
+            .writeSections(scenario.extensions().without(UnlistedChecks.class), grammar.codecs());
     return Tree.mapping(Stream.concat(components.entries().stream(), sections.stream()).toList());
   }
 }

@@ -42,14 +42,19 @@ class PreparedRunBuilderTest {
   }
 
   @Test
-  void onlyWhatIsAskedForIsJudged() throws IOException {
+  void onlyWhatIsSkippedIsNotJudged() throws IOException {
     PreparedRun all = prepare("workload: {}\n");
     assertThat(all.invariants())
         .extracting(Invariant::name)
         .containsExactly("toy/one-leader", "toy/no-loss");
     assertThat(all.validations()).extracting(Validation::name).containsExactly("linearizable");
     PreparedRun one =
-        prepare("checks: [toy/no-loss, { latency: { p99: \"< 1s\" } }]\nworkload: {}\n");
+        prepare(
+            """
+            checks: [toy/no-loss, { latency: { p99: "< 1s" } }]
+            skipChecks: [toy, linearizable]
+            workload: {}
+            """);
     assertThat(one.invariants()).extracting(Invariant::name).containsExactly("toy/no-loss");
     assertThat(one.validations()).extracting(Validation::name).containsExactly("latency.p99");
     assertThat(one.options().invariants()).contains(one.invariants());

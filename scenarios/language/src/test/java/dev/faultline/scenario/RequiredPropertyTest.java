@@ -63,7 +63,7 @@ class RequiredPropertyTest {
     Scenario scenario =
         new ScenarioLoader(protocols)
             .parse(
-                "{ duration: 1s, system: { protocol: outer }, checks: [inner/optional] }",
+                "{ duration: 1s, system: { protocol: outer }, checks: [inner/optional], skipChecks: [outer] }",
                 "a.yaml",
                 List.of());
 

@@ -130,6 +130,18 @@ public final class CommonDiagnostics {
           "checks/no-effect",
           Kind.NO_EFFECT,
           "An entry of `checks` has nothing to judge, or a check cancels `history: summary`.");
+  public static final DiagnosticType CHECK_UNLISTED =
+      new DiagnosticType(
+          "checks/unlisted",
+          Kind.EXPLANATION,
+          "A default check did not pass, and `checks` lists only others.");
+  public static final DiagnosticType CHECK_SKIPPED =
+      new DiagnosticType("checks/skipped", Kind.WEAK_EVIDENCE, "`skipChecks` leaves checks out.");
+  public static final DiagnosticType NOT_CHECKED =
+      new DiagnosticType(
+          "checks/not-checked",
+          Kind.WEAK_EVIDENCE,
+          "A default check that `checks` does not list could not finish on a run of this size.");
   public static final DiagnosticType GUARANTEES =
       new DiagnosticType(
           "checks/guarantees",
@@ -159,7 +171,7 @@ public final class CommonDiagnostics {
       new DiagnosticType(
           "fuzz/own-seed-fails",
           Kind.UNCHECKED_PROBLEM,
-          "A campaign passed, but the scenario's own seed hangs, has an unexpected violation, or ends before the listed errors can be judged. Gates count only if `fuzz.keep` has `checks`. It is an error unless this id is ignored.");
+          "A campaign passed, but the scenario's own seed hangs. It is an error unless this id is ignored.");
   public static final DiagnosticType SWEEP_NO_GATE =
       new DiagnosticType(
           "sweep/no-gate",

@@ -191,7 +191,12 @@ final class RunPhaseDriver {
     if (invariantRunner.hasViolations() || anyCheck(Verdict.VIOLATION)) {
       return Verdict.VIOLATION;
     }
-    return undecided.isEmpty() && !anyCheck(Verdict.UNDECIDED) ? Verdict.PASS : Verdict.UNDECIDED;
+    UnlistedChecks unlisted = UnlistedChecks.in(simulation.settings().extensions());
+    boolean areDecided =
+        checks.stream()
+            .filter(check -> check.verdict() == Verdict.UNDECIDED)
+            .allMatch(unlisted::excuses);
+    return undecided.isEmpty() && areDecided ? Verdict.PASS : Verdict.UNDECIDED;
   }
 
   private boolean anyCheck(Verdict verdict) {

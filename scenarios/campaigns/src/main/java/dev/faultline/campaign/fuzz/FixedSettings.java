@@ -1,6 +1,7 @@
 package dev.faultline.campaign.fuzz;
 
 import dev.faultline.campaign.HangException;
+import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -42,6 +43,19 @@ final class FixedSettings {
     this.base = base;
     this.swarm = swarm;
     this.protocols = protocols;
+  }
+
+  /** Returns whether gates are judged in drawn seeds too, and not only as they are written. */
+  boolean drawsGatedSeeds() {
+    return PinnedScenarioSections.of(base, protocols).keepsGates();
+  }
+
+  /**
+   * Returns the present form of a seed that once missed a gate. A gate is a statement about the
+   * whole scenario, so any edit of that can correct it.
+   */
+  Applied asWritten(long seed) {
+    return new Applied(swarm.asWritten(base, seed), List.of("scenario"), false);
   }
 
   /**

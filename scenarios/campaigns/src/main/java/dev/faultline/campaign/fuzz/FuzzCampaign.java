@@ -21,11 +21,14 @@ import dev.faultline.campaign.search.ReservedSeedsStrategy;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.CampaignDiagnostics;
+import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.campaign.swarm.WrittenRun;
 import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.execution.Expectations;
 import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.execution.Verification;
@@ -70,7 +73,6 @@ public final class FuzzCampaign {
   private final long began = System.nanoTime();
   private long slowestRangeNanos;
   private boolean canaryFailed;
-  private boolean areErrorsUnjudged;
 
   private FuzzCampaign(FuzzPlan plan, FuzzListener listener) {
     this.plan = plan;
@@ -139,8 +141,14 @@ public final class FuzzCampaign {
             listener, runner, new FixedSettings(scenario, swarm(), protocols));
     corpus.run(plan.corpus(), plan.settings());
     Merged merged = searchPhase.get();
-    CampaignResult search = merged.result();
+    Optional<WrittenRun> written = runAsWritten(merged.result(), own.isPresent());
+    CampaignResult search =
+        written
+            .flatMap(WrittenRun::run)
+            .map(run -> merged.result().withOwnSeed(run, protocols))
+            .orElse(merged.result());
     search.undecided().forEach(seed -> listener.note(seed.describe()));
+    noteMissedGate(search);
     boolean compares =
         merged.unreproduced().isEmpty() && search.endedNormally() && !search.sample().isEmpty();
     Optional<Pending> canary =
@@ -151,7 +159,6 @@ public final class FuzzCampaign {
     Optional<NondeterministicSeed> nondeterminism;
     try {
       failures = shrink(search);
-      diagnoseOwnSeed(search);
       nondeterminism =
           merged.unreproduced().stream()
               .findFirst()
@@ -160,7 +167,9 @@ public final class FuzzCampaign {
     } finally {
       canary.ifPresent(this::closeCanary);
     }
-    CampaignVerdict verdict = verdict(search, own, corpus, nondeterminism);
+    List<String> ofOwnSeed =
+        own.map(OwnSeedRun::doubts).or(() -> written.map(WrittenRun::doubts)).orElse(List.of());
+    CampaignVerdict verdict = verdict(search, ofOwnSeed, corpus, nondeterminism);
     boolean worked =
         nondeterminism.isEmpty()
             && !canaryFailed
@@ -316,16 +325,34 @@ public final class FuzzCampaign {
         .except(each -> ofSeeds.isEmpty() && isBeyondBudget.test(each));
   }
 
-  private void diagnoseOwnSeed(CampaignResult search) {
-    if (search.endedNormally() && search.groups().isEmpty() && search.counts().total() > 0) {
-      Seeds passed = plan.settings().seeds().first(search.counts().total());
-      CancellableTasks tasks =
-          new CancellableTasks(
-              listener::isCancelled, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE);
-      listener.afterSearch(
-          CampaignDiagnostics.afterSearch(scenario, passed, plan.beyondBudget(), protocols, tasks));
-      areErrorsUnjudged = listener.isCancelled() && CampaignDiagnostics.listsErrors(scenario);
+  private void noteMissedGate(CampaignResult search) {
+    boolean isMissed =
+        search.groups().stream().anyMatch(group -> scenario.hasGate(group.shape().check()));
+    if (isMissed
+        && scenario.expect() instanceof Expectation.Pass
+        && !PinnedScenarioSections.of(scenario, protocols).keepsGates()) {
+      listener.note(
+          "gates judge the seeds that run the scenario as written; to leave one out, list it in skipChecks");
     }
+  }
+
+  /**
+   * Runs the scenario's own seed after a search without failures.
+   *
+   * @param isJudged whether that seed ran first, so that only its diagnostics are missing
+   */
+  private Optional<WrittenRun> runAsWritten(CampaignResult search, boolean isJudged) {
+    if (!search.endedNormally()
+        || !search.groups().isEmpty()
+        || (isJudged && !CampaignDiagnostics.listsErrors(scenario))) {
+      return Optional.empty();
+    }
+    CancellableTasks tasks =
+        new CancellableTasks(
+            listener::isCancelled, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE);
+    WrittenRun written = WrittenRun.of(scenario, swarm(), protocols, tasks);
+    listener.afterSearch(written.diagnostics());
+    return Optional.of(written);
   }
 
   private List<FuzzFailure> shrink(CampaignResult search) {
@@ -390,16 +417,13 @@ public final class FuzzCampaign {
 
   private CampaignVerdict verdict(
       CampaignResult search,
-      Optional<OwnSeedRun> own,
+      List<String> ofOwnSeed,
       RegressionCorpusRunner corpus,
       Optional<NondeterministicSeed> nondeterminism) {
     List<String> doubts = new ArrayList<>();
     nondeterminism.map(NondeterministicSeed::message).ifPresent(doubts::add);
-    own.ifPresent(run -> doubts.addAll(run.doubts()));
+    doubts.addAll(ofOwnSeed);
     doubts.addAll(corpus.doubts());
-    if (areErrorsUnjudged) {
-      doubts.add("interrupted before the diagnostics that are errors were judged");
-    }
     if (canaryFailed) {
       doubts.add("determinism was not checked: the runs could not be compared with a second JVM");
     }
@@ -422,6 +446,9 @@ public final class FuzzCampaign {
       case Expectation.Broken broken ->
           search.endedNormally()
               && search.groups().stream().anyMatch(group -> broken.metBy(group.smallest().result()))
+              && search.groups().stream()
+                  .allMatch(group ->
+                      Expectations.unexcused(scenario, group.smallest().result()).isEmpty())
               && regressions.stream().allMatch(regression -> broken.covers(regression.check()));
     };
   }

@@ -51,7 +51,9 @@ final class RegressionCorpusRunner {
         WatchdogFuture.End<SeedRun> stored =
             await(futures.get(i), pool, settings, () -> isInterrupted(pool, settings, began));
         Optional<SeedRun> corrected =
-            fails(stored) ? retest(file, loader, retests, settings) : Optional.empty();
+            fails(stored)
+                ? retest(file, alternatives(file, loader, missesGate(stored)), retests, settings)
+                : Optional.empty();
         corrected.ifPresentOrElse(
             run -> recordOutcome(file, run), () -> recordOutcome(file, stored));
       }
@@ -66,8 +68,11 @@ final class RegressionCorpusRunner {
 
   /** Returns the run which shows that the campaign's settings correct a failure, if one does. */
   private Optional<SeedRun> retest(
-      Path file, ScenarioLoader loader, CampaignThreadPool pool, CampaignSettings settings) {
-    for (FixedSettings.Applied current : withFixedSettings(file, loader)) {
+      Path file,
+      List<FixedSettings.Applied> alternatives,
+      CampaignThreadPool pool,
+      CampaignSettings settings) {
+    for (FixedSettings.Applied current : alternatives) {
       WatchdogFuture<SeedRun> future =
           pool.submit(each -> runner.withListener(each).run(current.scenario()));
       if (!(await(future, pool, settings, listener::isCancelled)
@@ -106,12 +111,23 @@ final class RegressionCorpusRunner {
         || (end instanceof WatchdogFuture.End.Done<SeedRun>(SeedRun run) && run.failed());
   }
 
+  private static boolean missesGate(WatchdogFuture.End<SeedRun> end) {
+    return end instanceof WatchdogFuture.End.Done<SeedRun>(SeedRun run)
+        && run.result().violations().stream()
+            .map(Violation::check)
+            .allMatch(run.scenario()::hasGate);
+  }
+
   /** Returns none for a scenario that the user has added, which states the system to test. */
-  private List<FixedSettings.Applied> withFixedSettings(Path file, ScenarioLoader loader) {
+  private List<FixedSettings.Applied> alternatives(
+      Path file, ScenarioLoader loader, boolean missesGate) {
     try {
       return FailureFiles.asFound(file)
+          .map(found -> loader.load(found, List.of()))
           .map(found ->
-              fixedSettings.applyTo(loader.load(file, List.of()), loader.load(found, List.of())))
+              missesGate && !fixedSettings.drawsGatedSeeds()
+                  ? List.of(fixedSettings.asWritten(found.seed()))
+                  : fixedSettings.applyTo(loader.load(file, List.of()), found))
           .orElse(List.of());
     } catch (ScenarioException unreadable) {
       return List.of();

@@ -118,7 +118,7 @@ public record CampaignReport(
         new LinkedHashMap<>());
   }
 
-  /** Returns the gates that the campaign left out, because its seeds draw other faults and load. */
+  /** Returns the gates that no run of the scenario as it is written has judged. */
   public List<String> uncheckedGates() {
     return gates.stream()
         .filter(name -> !result.coverage().checks().containsKey(name))

@@ -178,7 +178,7 @@ public final class JUnitXml {
             attribute(
                 "message",
                 report.uncheckedGates().contains(check)
-                    ? "the campaign did not check this gate; sweep --seeds checks gates"
+                    ? "no run of the scenario as written has judged this gate"
                     : "was never evaluated");
           }
         });

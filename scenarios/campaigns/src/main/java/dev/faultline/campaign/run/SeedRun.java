@@ -34,6 +34,9 @@ public record SeedRun(Scenario scenario, RunResult result, Census census) {
     if (failed()) {
       return SeedOutcome.FAILED;
     }
+    if (result.verdict() == Verdict.PASS) {
+      return SeedOutcome.PASSED;
+    }
     boolean idle = result.undecided().contains(RunResult.NOTHING_SUCCEEDED);
     if (result.undecided().size() > (idle ? 1 : 0)
         || result.checks().stream().anyMatch(SeedRun::gaveUp)) {

@@ -141,7 +141,7 @@ public final class Shrinker {
     }
     RunResult recorded = run(recording).result();
     return MissedGate.in(recording, recorded)
-        && origin.checks().equals(recording.checks())
+        && origin.thresholds().equals(recording.thresholds())
         && run(origin).result().fingerprint() == recorded.fingerprint();
   }
 

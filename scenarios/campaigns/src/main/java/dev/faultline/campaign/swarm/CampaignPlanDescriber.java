@@ -1,7 +1,5 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.check.LinearizabilityValidation;
-import dev.faultline.check.Validation;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
@@ -156,9 +154,9 @@ public final class CampaignPlanDescriber {
             .map(offset -> first + offset)
             .mapToObj(seed ->
                 BaseScenarioSeedSelector.includes(base, seed)
-                    ? pinned.asWritten(seed, false)
+                    ? pinned.withGates(seed, false)
                     : swarm.draw(base, seed))
-            .map(scenario -> scenario.checks().stream().map(check -> name(check, base)).toList())
+            .map(scenario -> scenario.checks().stream().map(CampaignPlanDescriber::name).toList())
             .toList();
     String names =
         bySeed.reversed().stream()
@@ -169,22 +167,12 @@ public final class CampaignPlanDescriber {
                     ? name
                     : name + " (some seeds)")
             .collect(Collectors.joining(", "));
-    List<String> limits = base.thresholds().stream().map(Validation::name).distinct().toList();
-    return pinned.includes(Kept.CHECKS) || limits.isEmpty()
+    return pinned.includes(Kept.CHECKS) || base.thresholds().isEmpty()
         ? names
-        : names
-            + "; not "
-            + String.join(", ", limits)
-            + ": sweep --seeds checks limits under many seeds";
+        : names + "; gates only in the scenario as written";
   }
 
-  private static String name(Check check, Scenario base) {
-    return switch (check) {
-      case Check.Linearizable linearizable -> LinearizabilityValidation.NAME;
-      case Check.Consistency consistency -> consistency.model().key();
-      case Check.Rules all -> "the rules of " + base.system().protocol();
-      case Check.Rule rule -> rule.name();
-      case Check.Limit limit -> limit.threshold().name();
-    };
+  private static String name(Check check) {
+    return check instanceof Check.Rules ? "the rules of " + check.name() : check.name();
   }
 }

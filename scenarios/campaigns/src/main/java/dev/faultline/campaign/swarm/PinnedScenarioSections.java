@@ -2,19 +2,25 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.run.SeedRun;
+import dev.faultline.check.ConsistencyModel;
 import dev.faultline.network.Geography;
+import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Check;
+import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.values.BuiltInCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,11 +44,16 @@ public record PinnedScenarioSections(
   }
 
   /** Also keeps the sections that the scenario's family keeps. */
-  static PinnedScenarioSections of(Scenario written, Protocols protocols) {
+  public static PinnedScenarioSections of(Scenario written, Protocols protocols) {
     Scenario base = StoredScenarios.forOtherSeeds(written.withoutExploreSection());
     Optional<ScenarioGeneratorPlugin> generator = ScenarioGeneratorPlugin.of(base, protocols);
     PinnedScenarioSections own = of(base);
-    PinnedScenarioSections listed = new PinnedScenarioSections(own.base, own.listed, generator);
+    PinnedScenarioSections stated = new PinnedScenarioSections(own.base, own.listed, generator);
+    // The question is then whether these settings give the model, which others would not answer.
+    PinnedScenarioSections listed =
+        generator.isPresent() || stated.guaranteedModels(protocols).equals(stated.demandedModels())
+            ? stated
+            : stated.andUnlessVaried(Kept.SYSTEM);
     return generator.map(family -> family.pin(listed)).orElse(listed);
   }
 
@@ -94,7 +105,7 @@ public record PinnedScenarioSections(
         && !base.isStored()
         && base.chance().isEmpty()
         && base.measure().isEmpty()
-        && base.extensions().values().isEmpty()
+        && CheckSelection.withAllListed(base).extensions().values().isEmpty()
         && base.network().geography().equals(Geography.NONE);
   }
 
@@ -104,10 +115,16 @@ public record PinnedScenarioSections(
 
   /**
    * Returns the base with another seed, and without what holds only for its own run. Generators
-   * start from this. Gates are dropped unless the checks are kept: a gate may hold only for the
-   * original seed, and missing one is not a protocol bug.
+   * start from this. Gates are dropped unless the checks are kept, because they are stated for the
+   * scenario's own faults and load.
    */
   public Scenario asWritten(long seed, boolean beyondBudget) {
+    return CheckSelection.withAllListed(withGates(seed, beyondBudget))
+        .edited(draft -> draft.checks = checks());
+  }
+
+  /** Like {@link #asWritten}, for a seed that keeps the faults and the load, and so the gates. */
+  Scenario withGates(long seed, boolean beyondBudget) {
     return base.edited(draft -> {
       draft.seed = seed;
       draft.recorded = Optional.empty();
@@ -115,18 +132,70 @@ public record PinnedScenarioSections(
       draft.fuzz = Optional.empty();
       draft.expect = new Expectation.Pass();
       draft.recovery = beyondBudget ? Healing.NONE : base.recovery();
-      draft.checks = checks();
+      draft.checks = checks(gate -> !beyondBudget && appliesAsWritten(gate, seed));
     });
   }
 
-  /** Returns the checks of a seed, which include the gates only if the checks are kept. */
+  /**
+   * Under another seed, a recorded fault may hit another role. A scenario that expects one
+   * violation does not depend on its other gates.
+   */
+  private boolean appliesAsWritten(Check gate, long seed) {
+    return (seed == base.seed() || !base.isStored())
+        && !(base.expect() instanceof Expectation.Broken expected && !expected.covers(gate.name()));
+  }
+
+  /** Returns the checks of a drawn seed, which include the gates only if the checks are kept. */
   List<Check> checks() {
+    return checks(gate -> false);
+  }
+
+  private List<Check> checks(Predicate<Check> isGateJudged) {
+    List<Check> checks =
+        base.checks().stream()
+            .filter(check ->
+                includes(Kept.CHECKS)
+                    || !(check instanceof Check.Limit)
+                    || isGateJudged.test(check))
+            .toList();
+    return checks.isEmpty() ? List.of(new Check.Rules(base.system().protocol())) : checks;
+  }
+
+  /** Returns the checks of a drawn system: its own defaults, and the models that are demanded. */
+  public List<Check> checksOf(ScenarioDraft drawn, AvailableChecks available) {
     if (includes(Kept.CHECKS)) {
       return base.checks();
     }
-    List<Check> rules =
-        base.checks().stream().filter(check -> !(check instanceof Check.Limit)).toList();
-    return rules.isEmpty() ? List.of(new Check.Rules(base.system().protocol())) : rules;
+    Stream<Check> demanded =
+        demandedModels().stream()
+            .filter(available.models()::contains)
+            .filter(model -> model != ConsistencyModel.EVENTUAL || drawn.recovery != Healing.NONE)
+            .map(Check::of);
+    return CheckSelection.withDefaults(demanded.toList(), drawn, available);
+  }
+
+  /** Returns the consistency models that every seed checks. */
+  private List<ConsistencyModel> demandedModels() {
+    List<Check> listed = CheckSelection.hasOwnList(base) ? List.of() : CheckSelection.listed(base);
+    return (includes(Kept.CHECKS) ? base.checks() : listed)
+        .stream().flatMap(check -> check.consistencyModel().stream()).toList();
+  }
+
+  /** Returns those of the models of every seed that the scenario's own system guarantees. */
+  List<ConsistencyModel> guaranteedModels(Protocols protocols) {
+    return guaranteedBy(base.system(), demandedModels(), protocols);
+  }
+
+  /** Returns those of these models that a system guarantees for the scenario's service. */
+  List<ConsistencyModel> guaranteedBy(
+      SystemSection system, List<ConsistencyModel> models, Protocols protocols) {
+    if (models.isEmpty() || base.workload().isEmpty()) {
+      return models;
+    }
+    String service = base.workload().orElseThrow().service();
+    return models.stream()
+        .filter(GuaranteedConsistencyModels.of(protocols.deploy(system), service)::includes)
+        .toList();
   }
 
   /** Returns the faults of the base that every seed has. */

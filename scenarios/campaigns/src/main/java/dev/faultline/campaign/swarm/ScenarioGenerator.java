@@ -28,7 +28,6 @@ import dev.faultline.service.Service;
 import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.RequiredSimulatorFeatures;
@@ -123,11 +122,9 @@ public final class ScenarioGenerator {
     }
     fillEnvironment(draft, world, deployment, limiter);
     draft.recovery = recovery(draft);
-    if (!pinned.includes(Kept.CHECKS)) {
-      Optional<Service> used = draft.workload.flatMap(clients -> service);
-      draft.checks =
-          AvailableChecks.of(draft.system.protocol(), deployment, used).usual(draft.recovery);
-    }
+    Optional<Service> used = draft.workload.flatMap(clients -> service);
+    draft.checks =
+        pinned.checksOf(draft, AvailableChecks.of(draft.system.protocol(), deployment, used));
     draft.faults = new ArrayList<>(pinned.keptFaults());
     draft.faults.addAll(limiter.faults(faults(draft, world, deployment)));
   }
@@ -199,7 +196,7 @@ public final class ScenarioGenerator {
                 fuzz,
                 system ->
                     fitsNetwork(system)
-                        && guaranteesKeptChecks(system)
+                        && guaranteesStatedModels(system)
                         && toleratesKeptTraitors(system))
             .draw(base.system(), pinned.nodes(), random.at("system"));
     return hasHighContention() ? drawn.withServiceTime(Optional.empty()) : drawn;
@@ -232,16 +229,10 @@ public final class ScenarioGenerator {
         .orElse(List.of());
   }
 
-  /** A kept check would raise false alarms in a drawn mode that promises less. */
-  private boolean guaranteesKeptChecks(SystemSection system) {
-    if (!pinned.includes(Kept.CHECKS) || base.workload().isEmpty()) {
-      return true;
-    }
-    GuaranteedConsistencyModels guaranteed =
-        GuaranteedConsistencyModels.of(protocols.deploy(system), base.workload().get().service());
-    return base.checks().stream()
-        .flatMap(check -> check.consistencyModel().stream())
-        .allMatch(guaranteed::includes);
+  /** A stated model would raise false alarms in a drawn mode that promises less. */
+  private boolean guaranteesStatedModels(SystemSection system) {
+    List<ConsistencyModel> models = pinned.guaranteedModels(protocols);
+    return pinned.guaranteedBy(system, models, protocols).equals(models);
   }
 
   private WorkloadSettings workload(Service service, ScenarioDraft draft) {

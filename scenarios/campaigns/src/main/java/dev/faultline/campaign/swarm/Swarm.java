@@ -168,16 +168,25 @@ public final class Swarm {
     return seed -> {
       Scenario scenario =
           BaseScenarioSeedSelector.includes(base, seed)
-              ? pinned.asWritten(seed, beyondBudget)
+              ? pinned.withGates(seed, beyondBudget)
               : withStatedFaults(stated, pinned, seed, generator(stated, pinned, seed))
                   .map(drawn -> simulates ? targeted.withoutAbsentLeader(drawn, pinned) : drawn)
                   .orElseGet(() -> draw.apply(pinned, seed));
-      // Must come last, because several generators may replace the workload and so its timeout.
-      return SloSectionPruner.prune(
-          base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
-              ? withoutCauses(scenario, expected)
-              : scenario);
+      return finish(scenario, base);
     };
+  }
+
+  /** Returns the scenario of a seed that keeps the faults, the load and the gates of the base. */
+  public Scenario asWritten(Scenario base, long seed) {
+    return finish(PinnedScenarioSections.of(base, protocols).withGates(seed, beyondBudget), base);
+  }
+
+  /** Must come last, because several generators may replace the workload and so its timeout. */
+  private Scenario finish(Scenario scenario, Scenario base) {
+    return SloSectionPruner.prune(
+        base.expect() instanceof Expectation.Broken expected && expected.check().isPresent()
+            ? withoutCauses(scenario, expected)
+            : scenario);
   }
 
   /** Returns the scenario of a seed that gets stated faults; empty for other seeds. */

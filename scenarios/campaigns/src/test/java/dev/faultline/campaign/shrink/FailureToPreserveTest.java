@@ -14,6 +14,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -190,7 +191,7 @@ class FailureToPreserveTest {
     String all = "raft, sequential, { facts: { BecameLeader: '<= 1' } }, { writesLost: '<= 0' }";
 
     assertThat(failure(Failing.violation(check, "")).among(checking(all)))
-        .isEqualTo(checking(kept == null ? all : kept).checks());
+        .isEqualTo(kept == null ? checking(all).checks() : CheckSelection.listed(checking(kept)));
   }
 
   private static Scenario checking(String checks) {

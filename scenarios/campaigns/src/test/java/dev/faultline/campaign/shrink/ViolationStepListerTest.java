@@ -28,8 +28,8 @@ class ViolationStepListerTest {
   @Test
   @DisplayName("a read that is answered in the calm after the faults takes steps of that calm")
   void stepsOfTheRecoveryCount() {
-    List<Step> early = steps(STALE_READ + "duration: 420ms\nchecks: [linearizable]\n");
-    List<Step> late = steps(STALE_READ + "duration: 401ms\nchecks: [linearizable]\n");
+    List<Step> early = steps(STALE_READ + "duration: 420ms\nskipChecks: [raft]\n");
+    List<Step> late = steps(STALE_READ + "duration: 401ms\nskipChecks: [raft]\n");
 
     assertThat(early.getLast().facts()).containsExactly("got k2 absent");
     assertThat(late.getLast()).isEqualTo(early.getLast());
@@ -39,7 +39,7 @@ class ViolationStepListerTest {
   @Test
   @DisplayName("what happens after the wrong answer is no step")
   void nothingAfterTheViolationCounts() {
-    List<Step> steps = steps(STALE_READ + "duration: 2s\nchecks: [linearizable]\n");
+    List<Step> steps = steps(STALE_READ + "duration: 2s\nskipChecks: [raft]\n");
 
     assertThat(steps.getLast().facts()).containsExactly("got k2 absent");
   }
@@ -53,7 +53,7 @@ class ViolationStepListerTest {
           - { at: 200ms, for: 3ms, crash: { target: n3 } }
           - { at: 200ms, delay: { message: AppendEntries, by: 2ms, count: 1 } }
         """;
-    List<Step> steps = steps(STALE_READ + faults + "duration: 2s\nchecks: [linearizable]\n");
+    List<Step> steps = steps(STALE_READ + faults + "duration: 2s\nskipChecks: [raft]\n");
 
     assertThat(steps.stream().filter(step -> step.who().equals("fault")).map(Step::what))
         .containsExactly(

@@ -25,5 +25,5 @@ faults:                    # '${command} list faults' names them all
   - { at: 8s, for: 6s, partition: [[n1, n2], [n3, n4, n5]] }
   - { at: 20s, for: 2s, crash: { target: leader } }
 
-# Without 'checks', every applicable check runs: '${command} list checks'.
+# 'checks' adds gates to the system's own checks: '${command} list checks'.
 expect: pass

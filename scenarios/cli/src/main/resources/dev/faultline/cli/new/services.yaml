@@ -50,7 +50,6 @@ faults:                    # '${command} list faults' names them all
   - { id: dead-host, at: 150s, crash: { target: h4 } }
 
 checks:                    # '${command} list checks' names them all
-  - services               # the invariants of the protocol
   - { service: { name: web, availability: ">= 90%" } }
   - { service: { name: api, readyPods: ">= 2" } }
   - { edge: { from: api, to: db, p99: "< 50ms" } }

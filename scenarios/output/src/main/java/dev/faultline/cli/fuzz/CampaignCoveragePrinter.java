@@ -40,7 +40,7 @@ record CampaignCoveragePrinter(Rows rows, CampaignReport report) {
     rows.row("checked", checked.isEmpty() ? "nothing" : AbbreviatedLists.checks(named));
     List<String> gates = report.uncheckedGates();
     if (!gates.isEmpty()) {
-      rows.row("not checked", String.join(", ", gates) + " (sweep --seeds checks gates)");
+      rows.row("not checked", String.join(", ", gates));
     }
     List<String> gaps = neverSeen(coverage);
     if (!gaps.isEmpty()) {

@@ -4,6 +4,7 @@ import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
+import dev.faultline.scenario.SkippedChecks;
 import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.RecordShape;
@@ -36,6 +37,10 @@ public final class OverrideWarnings {
           "--set "
               + override
               + " sets only the scenario's own seed; --seeds selects those of the campaign");
+    }
+    // Gates are meant for the scenario as written, and other checks apply to every seed.
+    if (override.startsWith("checks") || override.startsWith(SkippedChecks.KEY)) {
+      return Optional.empty();
     }
     // Most overrides need no more than the first seed.
     Supplier<Stream<Scenario>> drawn =
@@ -75,9 +80,7 @@ public final class OverrideWarnings {
                       + " as written"
                       + (usedWithStatedFaults ? " or with its faults" : "")
                   : " changes nothing in " + name)
-              + (override.startsWith("checks")
-                  ? ": fuzz.keep: [checks] applies the scenario's checks to every seed"
-                  : ": it is drawn at random for each seed; set its range in the fuzz section"));
+              + ": it is drawn at random for each seed; set its range in the fuzz section");
     }
     return varied;
   }

@@ -73,7 +73,7 @@ public final class SweepSummary {
     report.answerForAllCases().ifPresent(answer -> rows.row("checks hold", answer));
     if (failsOnMiss && result.failures() > 0) {
       rows.row(
-          "fail on miss",
+          "failed",
           NumberFormats.count(result.failures())
               + " of "
               + NumberFormats.count(result.sweep().size(), "run")

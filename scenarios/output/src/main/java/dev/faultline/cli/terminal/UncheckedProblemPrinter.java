@@ -54,8 +54,7 @@ public final class UncheckedProblemPrinter {
       problem.gate().ifPresent(gate -> gateByKind.putIfAbsent(problem.kind(), "  - " + gate));
     }
     if (!gateByKind.isEmpty()) {
-      rows.row("", "to fail such runs, list in checks, beside the invariants:")
-          .row("", List.copyOf(gateByKind.values()));
+      rows.row("", "to fail such runs, add to checks:").row("", List.copyOf(gateByKind.values()));
     }
   }
 

@@ -72,12 +72,9 @@ record ContainerScenarioGenerator(
         (stated, drawn) -> stated.copy(drawn.withTopologyOf(draft.network), draft.network),
         drawn -> draft.disk);
     Deployment<?> deployment = protocols.deploy(draft.system);
-    if (!pinned.includes(Kept.CHECKS)) {
-      draft.checks =
-          AvailableChecks.of(
-                  draft.system.protocol(), deployment, draft.workload.map(used -> service))
-              .usual();
-    }
+    Optional<Service> used = draft.workload.map(load -> service);
+    draft.checks =
+        pinned.checksOf(draft, AvailableChecks.of(draft.system.protocol(), deployment, used));
     draft.recovery = draft.recovery == Healing.NONE ? Healing.NONE : Healing.ALL;
     draft.faults = new ArrayList<>(pinned.keptFaults());
     OrchestrationSpec system = OrchestrationSpec.of(deployment).orElseThrow();

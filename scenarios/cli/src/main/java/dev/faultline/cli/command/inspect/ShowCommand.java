@@ -4,6 +4,7 @@ import dev.faultline.cli.support.CliEnvironment;
 import dev.faultline.cli.support.ExitCode;
 import dev.faultline.cli.support.ScenarioOptions;
 import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.tree.SecretKeyDetector;
 import java.io.IOException;
@@ -51,7 +52,8 @@ public final class ShowCommand implements Callable<Integer> {
   }
 
   private static String withDefaults(SelectedScenario selected) {
-    return new ScenarioWriter(selected.protocols()).print(selected.scenario(), Optional.empty());
+    return new ScenarioWriter(selected.protocols())
+        .print(CheckSelection.withAllListed(selected.scenario()), Optional.empty());
   }
 
   /** A key that the run uses, such as a service named secrets, would be printed either way. */

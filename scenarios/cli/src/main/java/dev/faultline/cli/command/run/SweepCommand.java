@@ -26,6 +26,7 @@ import dev.faultline.cli.sweep.SweepSummary;
 import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.cli.terminal.Rows;
 import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
@@ -66,10 +67,9 @@ import picocli.CommandLine.Spec;
       "Runs a scenario over a grid of settings and ranks the results.",
       "Every combination of values runs with the same seeds; without --vary, the scenario runs",
       "unchanged. For each series, such as a policy, the summary says where all checks hold: up",
-      "to which load, or from how many servers. A violated invariant exits with 1. A missed",
-      "gate is a valid result and exits with 0, unless --fail-on-miss is given. An undecided",
-      "run or Ctrl-C exits with 2. Repeat the command to resume, optionally with more values or",
-      "seeds."
+      "to which load, or from how many servers. A violated invariant exits with 1. So does a",
+      "missed gate, except with --vary, where it marks a limit. An undecided run or Ctrl-C exits",
+      "with 2. Repeat the command to resume, optionally with more values or seeds."
     },
     footer = {
       "",
@@ -78,7 +78,7 @@ import picocli.CommandLine.Spec;
       "  faultline sweep balancer/hundred-servers --vary system.config.policy=random,p2c \\",
       "      --vary workload.rate=100/s..900/s:9 --seeds 10",
       "  faultline sweep raft/leader-crashes --vary system.config.electionTimeout=150ms..300ms,1s..2s",
-      "  faultline sweep raft/leader-crashes --seeds 20 --fail-on-miss"
+      "  faultline sweep raft/leader-crashes --seeds 20"
     })
 public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   private static final int MAX_JOBS = 1000;
@@ -124,7 +124,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
 
   @Option(
       names = "--fail-on-miss",
-      description = "exits with 1 when any run misses a gate, as run does; for CI")
+      description = "exits with 1 when any run misses a gate, also with --vary; for CI")
   private boolean failOnMiss;
 
   @Mixin private VerbosityOptions verbosity;
@@ -325,7 +325,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     } else {
       printer.summary(
           () -> conciseSummary(report),
-          () -> SweepSummary.of(report, environment.ink(), failOnMiss).toString());
+          () -> SweepSummary.of(report, environment.ink(), failsOnMiss()).toString());
     }
     if (folder.isPresent()) {
       write(report, runner, folder.get(), printer.next());
@@ -348,7 +348,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     return ConciseSweepSummary.of(
         report,
         environment.ink(),
-        failOnMiss,
+        failsOnMiss(),
         seeds -> options.commandWithSeeds(environment.command(), report.result().sweep(), seeds));
   }
 
@@ -364,7 +364,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
       steps.addToConcise("resume", "repeat the command");
     }
     Optional<Path> chart = folder.write(report, environment::complain);
-    Path page = folder.writePage(report, failOnMiss);
+    Path page = folder.writePage(report, failsOnMiss());
     if (open && !watch.isSet()) {
       BrowserLauncher.show(page, environment);
     }
@@ -384,8 +384,20 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
     return options.replay(environment.command(), run);
   }
 
+  /** Without {@code --vary} there is no limit to find, so a miss is a failure. */
+  private boolean failsOnMiss() {
+    return failOnMiss || !options.varies();
+  }
+
   private int code(SweepResult result) {
-    if (result.hasUnexpected(Standing.BROKEN) || (failOnMiss && result.failures() > 0)) {
+    if (result.hasUnexpected(Standing.BROKEN)) {
+      return ExitCode.NOT_AS_EXPECTED;
+    }
+    if (failsOnMiss() && result.failures() > 0) {
+      if (!failOnMiss && verbosity.in(environment) != Verbosity.QUIET) {
+        environment.remark(
+            "note: without --vary, a miss exits with 1; to leave a gate out, list it in skipChecks");
+      }
       return ExitCode.NOT_AS_EXPECTED;
     }
     return result.isComplete() && !result.hasUnexpected(Standing.UNDECIDED)

@@ -82,6 +82,10 @@ final class SweepOptions {
     return scenario;
   }
 
+  boolean varies() {
+    return !varied.isEmpty();
+  }
+
   Protocols protocols() {
     return classPath.protocols();
   }

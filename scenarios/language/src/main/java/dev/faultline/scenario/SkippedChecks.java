@@ -1,0 +1,85 @@
+package dev.faultline.scenario;
+
+import dev.faultline.check.ConsistencyModel;
+import dev.faultline.check.Validation;
+import dev.faultline.scenario.form.Codec;
+import dev.faultline.scenario.form.Codecs;
+import dev.faultline.scenario.form.Value;
+import dev.faultline.values.About;
+import dev.faultline.values.RecordExtensions;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The section {@code skipChecks} of a scenario.
+ *
+ * @param names consistency models, invariants, gates, or the protocol for all its invariants
+ */
+@About("The consistency models, invariants and gates that are not checked.")
+public record SkippedChecks(List<String> names) {
+
+  public static final String KEY = "skipChecks";
+
+  private static final String WHAT =
+      "a consistency model, the protocol, one of its invariants, or a gate in 'checks'";
+
+  static final Codec<SkippedChecks> CODEC =
+      Codecs.listOrNone(Codecs.TEXT, "a list of checks")
+          .as(SkippedChecks::new, SkippedChecks::names);
+
+  public SkippedChecks {
+    names = names.stream().distinct().toList();
+  }
+
+  /** Returns the section among those of a scenario; it is empty if there is none. */
+  public static SkippedChecks in(RecordExtensions sections) {
+    return sections.get(SkippedChecks.class).orElse(new SkippedChecks(List.of()));
+  }
+
+  /** Returns a copy of a scenario's sections in which these checks are skipped too. */
+  public static RecordExtensions add(RecordExtensions sections, List<String> more) {
+    return more.isEmpty()
+        ? sections
+        : sections.with(
+            new SkippedChecks(Stream.concat(in(sections).names.stream(), more.stream()).toList()));
+  }
+
+  boolean includes(String name) {
+    return names.contains(name);
+  }
+
+  /**
+   * Returns a list without these checks. The protocol stays, so that the list is never empty; its
+   * invariants are skipped when a run is prepared.
+   */
+  public List<Check> removeFrom(List<Check> checks) {
+    return checks.stream()
+        .filter(check -> check instanceof Check.Rules || !includes(check.name()))
+        .toList();
+  }
+
+  /** Returns a copy without gates, and without the invariants that a drawn system lacks. */
+  SkippedChecks within(AvailableChecks available) {
+    return new SkippedChecks(names.stream().filter(name -> isKnown(name, available)).toList());
+  }
+
+  /** A scenario without a workload has no models, but the seeds of its campaigns do. */
+  private static boolean isKnown(String name, AvailableChecks available) {
+    return available.names().contains(name)
+        || (available.models().isEmpty() && ConsistencyModel.named(name).isPresent());
+  }
+
+  /** Refuses the first entry of the written section that names no check of the system. */
+  static void refuseUnknown(Value section, Scenario read, AvailableChecks available) {
+    for (Value entry : section.items(CODEC)) {
+      String name = Codecs.TEXT.read(entry);
+      if (name.equals("liveness")) {
+        throw entry.error("liveness is part of the recovery phase; set 'recovery: false' instead");
+      }
+      if (!isKnown(name, available) && !read.hasGate(name)) {
+        Stream<String> gates = read.thresholds().stream().map(Validation::name);
+        throw entry.unknownWord(WHAT, Stream.concat(available.names().stream(), gates).toList());
+      }
+    }
+  }
+}
