@@ -50,7 +50,8 @@ class HiddenFailureLawTest {
       strings = {
         "{ availability: { atLeast: 99% } }",
         "{ availability: { atLeast: 99%, window: 10s } }",
-        "{ timeToRecover: '< 5s' }"
+        "{ timeToRecover: '< 5s' }",
+        "{ timeToRecover: '< 5s' }, { figure: { duplicateResults: '<= 1000' } }"
       })
   void aGateOnTheInputIsUndecidedWhileTheJobIsDown(String gate) throws IOException {
     assertEnds(
@@ -68,8 +69,8 @@ class HiddenFailureLawTest {
     assertEnds(run(LOST_MESSAGES + "checks: [{ availability: { atLeast: 20% } }]"), 0, "PASS");
     assertEnds(
         run(LOST_MESSAGES + "checks: [" + strict + ", { figure: { dropped: '<= 0' } }]"),
-        0,
-        "PASS");
+        2,
+        "messages were lost, which");
     assertEnds(run(LOST_MESSAGES + "checks: [" + strict + ", { writesLost: '< 999' }]"), 0, "PASS");
   }
 

@@ -160,6 +160,9 @@ class KnownMissLawTest {
     boolean isOut =
         levels.outageSpans().stream().anyMatch(span -> span.to() - span.from() > 5_000_000_000L);
 
+    if (calm.getParent().endsWith("raft") || calm.getParent().endsWith("balancer")) {
+      assertThat(isOut).as("these cannot serve without their first tier").isTrue();
+    }
     // Clients that wait the outage out lose nothing, but are slow.
     assertThat(Stream.of("availability: { atLeast: 90% }", "latency: { p90: '< 1s' }"))
         .anyMatch(entry -> !isOut || gate(entry).judge(ending).verdict() != Verdict.PASS);

@@ -179,6 +179,34 @@ class RunFolderCommandTest {
   }
 
   @Test
+  void aRefusedFolderLeavesNoEarlierReport() throws IOException {
+    Path report = folder.resolve("run.xml");
+    Path scenario = add("a.yaml", SOUND);
+    run("--no-files", "--junit-xml=" + report);
+    assertThat(report).exists();
+    Files.delete(scenario);
+
+    assertThat(run("--no-files", "--junit-xml=" + report).code()).isEqualTo(64);
+    assertThat(report).doesNotExist();
+  }
+
+  @Tag("system")
+  @Test
+  void resultsHideNoScenarioBesideThem() throws IOException {
+    add("sound/a.yaml", SOUND);
+    shell.run(
+        "run", tests.toString(), "--classpath=" + folder.resolve("classpath"), "--out=" + tests);
+    assertThat(tests.resolve("sound/seed-1")).exists();
+    assertThat(listed(run("--no-files"))).containsExactly("✓ sound/a.yaml");
+
+    Files.move(tests.resolve("sound/seed-1"), tests.resolve("kept"));
+    add("kept/other.yaml", FORGETTING);
+
+    assertThat(listed(run("--no-files")))
+        .containsExactly("✗ kept/other.yaml", "✓ kept/scenario.yaml", "✓ sound/a.yaml");
+  }
+
+  @Test
   void aFileThatIsReachedTwiceRunsOnce() throws IOException {
     Path file = add("a.yaml", SOUND);
     Files.createSymbolicLink(tests.resolve("loop"), tests);

@@ -86,7 +86,10 @@ class RoundTripTest {
 
   @Test
   void everyDefaultIsFilledIn() throws IOException {
-    assertThat(writer.print(load("least.yaml", "system: { protocol: toy }\n"), Optional.empty()))
+    assertThat(
+            writer.print(
+                CheckSelection.withAllListed(load("least.yaml", "system: { protocol: toy }\n")),
+                Optional.empty()))
         .isEqualTo(
             """
             name: least

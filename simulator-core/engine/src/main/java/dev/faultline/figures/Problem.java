@@ -26,9 +26,10 @@ public final class Problem {
    *
    * @param share the part of the load that it affected
    * @param outageNanos how long the system did no work; 0 if it is no outage
+   * @param figures those with which a gate can limit it
    */
   @API(status = API.Status.INTERNAL)
-  public record UnseenLoss(double share, long outageNanos) {}
+  public record UnseenLoss(double share, long outageNanos, List<Metric> figures) {}
 
   /** The parts of a summary such as {@code 3 results were lost}. */
   record Count(long amount, String noun, String fate) {

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param loops the number of closed-loop senders; 0 for an open loop
  */
 record CoordinatedOmission(Ending ending, ServiceLevels levels, int loops) {
-  static final String ADVICE = "a closed loop sends nothing while it waits; set workload.rate";
+  static final String ADVICE =
+      "a closed loop sends nothing while it waits; remove any workload.think, and set workload.rate";
 
   static CoordinatedOmission of(Ending ending) {
     return new CoordinatedOmission(

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.function.LongPredicate;
 
 /** A gate on the share of the {@link ErrorBudget} that each {@link Incident} uses. */
-@About("A limit on the share of the SLO's error budget that a fault uses; applies to each fault.")
+@About(
+    "A limit on the share of the SLO's error budget that a fault uses, or faults without a recovery between them.")
 public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedLimit.OfThreshold {
   public static final String KEY = "errorBudget";
 

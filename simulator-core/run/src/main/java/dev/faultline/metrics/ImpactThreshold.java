@@ -208,7 +208,8 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
   }
 
   /** A gate on the number of operations that were lost to the worst {@link Incident}. */
-  @About("A limit on the number of operations lost to the worst fault.")
+  @About(
+      "A limit on the number of operations lost to the worst fault, or to faults without a recovery between them.")
   record RequestsLost(Threshold threshold) implements ImpactThreshold {
     public RequestsLost {
       threshold.require(Threshold.Unit.NUMBER);

@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
+import dev.faultline.figures.Metric;
 import dev.faultline.figures.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -23,18 +24,22 @@ public final class ServiceLevelGates {
 
   /**
    * Returns why the pass of a gate proves nothing: the system lost more than the limit allows after
-   * the operations had succeeded, and no gate is on the system's own figures.
+   * the operations had succeeded, and no gate is on that loss.
    *
    * @param all the checks of the run
    */
   public static Optional<String> unseenLoss(Validation check, List<Validation> all, Ending ending) {
     Validation gate = WindowedThreshold.unscoped(check);
-    if (!(gate instanceof AvailabilityThreshold || gate instanceof ImpactThreshold.TimeToRecover)
-        || all.stream().anyMatch(ServiceLevelGates::looksBeyondClients)) {
+    if (!(gate instanceof AvailabilityThreshold || gate instanceof ImpactThreshold.TimeToRecover)) {
       return Optional.empty();
     }
     return ending.readings().measurements().problems().stream()
-        .filter(problem -> problem.unseenLoss().filter(loss -> exceeds(loss, gate)).isPresent())
+        .filter(problem ->
+            problem
+                .unseenLoss()
+                .filter(loss ->
+                    exceeds(loss, gate) && all.stream().noneMatch(other -> limits(other, loss)))
+                .isPresent())
         .findFirst()
         .map(problem ->
             problem.summary()
@@ -42,8 +47,11 @@ public final class ServiceLevelGates {
                 + MetricThreshold.yaml(problem.metric(), problem.limit()));
   }
 
-  private static boolean looksBeyondClients(Validation gate) {
-    return gate instanceof MetricThreshold || gate instanceof ImpactThreshold.WritesLost;
+  /** Only a loss that is no outage consists of acknowledged writes. */
+  private static boolean limits(Validation gate, Problem.UnseenLoss loss) {
+    return gate instanceof MetricThreshold figure
+        ? loss.figures().stream().map(Metric::key).anyMatch(figure.metricKey()::equals)
+        : gate instanceof ImpactThreshold.WritesLost && loss.outageNanos() == 0;
   }
 
   private static boolean exceeds(Problem.UnseenLoss loss, Validation gate) {

@@ -59,7 +59,9 @@ record NamedValuesCodec<T>(Codec<T> item, boolean hasReferences)
                 + " has no entry '"
                 + entry.key()
                 + "'; "
-                + suggestion(entry.key(), known)
+                + (stated.isEmpty()
+                    ? "only the first may be implied."
+                    : suggestion(entry.key(), known))
                 + " To add one, set it as a whole: '"
                 + value.child(entry.key())
                 + "={ … }'");

@@ -84,6 +84,11 @@ public final class CampaignFolder implements AutoCloseable {
     return new CampaignFolder(folder, lock, output);
   }
 
+  /** Returns whether the usual folder of this name belongs to another scenario. */
+  public boolean isBesideAnother() {
+    return !path().endsWith(NAME);
+  }
+
   private static Path find(Path parent, CampaignSource source, OutputFiles output)
       throws IOException {
     List<Path> existing = new ArrayList<>();

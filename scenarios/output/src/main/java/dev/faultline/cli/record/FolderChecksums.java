@@ -31,7 +31,7 @@ public final class FolderChecksums {
   }
 
   /** Reads the list of a folder, which need not exist, or else infers it. */
-  static FolderChecksums of(Path folder) throws IOException {
+  public static FolderChecksums of(Path folder) throws IOException {
     FolderChecksums checksums = new FolderChecksums(folder);
     if (!Files.isDirectory(folder)) {
       return checksums;
@@ -62,7 +62,7 @@ public final class FolderChecksums {
     checksums.save();
   }
 
-  boolean lists(Path entry) {
+  public boolean lists(Path entry) {
     return byName.containsKey(name(entry));
   }
 

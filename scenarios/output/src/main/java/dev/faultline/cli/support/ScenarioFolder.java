@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The YAML files of a folder and its subfolders, in the order of their paths. */
@@ -53,7 +54,7 @@ public final class ScenarioFolder {
       return Optional.empty();
     }
     // An empty argument, as from an unset variable, must not stand for the working directory.
-    if (argument.isEmpty() || !Files.isDirectory(root) || hasRuns(root)) {
+    if (argument.isEmpty() || !Files.isDirectory(root)) {
       return Optional.empty();
     }
     ScenarioFolder folder = new ScenarioFolder(out);
@@ -63,7 +64,8 @@ public final class ScenarioFolder {
       throw new ScenarioException(argument + ": " + FileErrors.explain(e));
     }
     boolean isOneRun =
-        ScenarioFinder.first(root::resolve).map(List::of).equals(Optional.of(folder.files));
+        ScenarioFinder.first(root::resolve).map(List::of).equals(Optional.of(folder.files))
+            || (folder.files.isEmpty() && hasRuns(root));
     return isOneRun ? Optional.empty() : Optional.of(folder);
   }
 
@@ -83,28 +85,33 @@ public final class ScenarioFolder {
       return;
     }
     Optional<Path> main = ScenarioFinder.first(folder::resolve);
-    if (main.isPresent() && isWrittenByFaultline(folder)) {
-      files.add(main.get());
-      return;
-    }
     // A copy may lack the checksums, and may have been made into a folder of other scenarios.
     boolean hasVariants =
         main.isPresent()
             && Stream.of(RunFolder.RESULT, CampaignFolder.TEXT)
                 .anyMatch(name -> Files.exists(folder.resolve(name)));
+    Predicate<Path> isWritten =
+        isWrittenByFaultline(folder) ? FolderChecksums.of(folder)::lists : any -> false;
     for (Path entry : entries(folder)) {
-      String name = entry.getFileName().toString();
       if (Files.isDirectory(entry)) {
-        if (holdsResults(entry)) {
+        if (holdsResults(entry) || (hasRuns(folder) && isWrittenByFaultline(entry))) {
           results.add(entry);
         } else {
           read(entry);
         }
-      } else if (name.matches("(?is).*\\.ya?ml")
-          && (!hasVariants || !VARIANTS.contains(name) || entry.equals(main.get()))) {
-        files.add(entry);
+      } else if (isYaml(entry)) {
+        boolean isResult =
+            isWritten.test(entry)
+                || (hasVariants && VARIANTS.contains(entry.getFileName().toString()));
+        if (!isResult || main.equals(Optional.of(entry))) {
+          files.add(entry);
+        }
       }
     }
+  }
+
+  private static boolean isYaml(Path file) {
+    return file.getFileName().toString().matches("(?is).*\\.ya?ml");
   }
 
   private static List<Path> entries(Path folder) throws IOException {
@@ -118,9 +125,19 @@ public final class ScenarioFolder {
   private boolean holdsResults(Path folder) throws IOException {
     return folder.endsWith(DEFAULT_OUT)
         || (Files.exists(out) && Files.isSameFile(folder, out))
+        || isOfManyRuns(folder);
+  }
+
+  /** Recognizes a campaign, a sweep or a comparison, unless a user has put scenarios there. */
+  private static boolean isOfManyRuns(Path folder) throws IOException {
+    if (!isWrittenByFaultline(folder)
         || hasRuns(folder)
-        // A campaign, a sweep or a comparison.
-        || (isWrittenByFaultline(folder) && ScenarioFinder.first(folder::resolve).isEmpty());
+        || ScenarioFinder.first(folder::resolve).isPresent()) {
+      return false;
+    }
+    return entries(folder).stream()
+        .filter(ScenarioFolder::isYaml)
+        .allMatch(FolderChecksums.of(folder)::lists);
   }
 
   private static boolean isWrittenByFaultline(Path folder) {

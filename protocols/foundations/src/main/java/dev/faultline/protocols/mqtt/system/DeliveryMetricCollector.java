@@ -218,10 +218,10 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
         .withDiagnostics(explanations(lost, dropped, duplicates))
         .withDiagnostics(warnings(lost, dropped))
         .withInapplicable(dropped == 0 ? List.of(DROPPED) : List.of())
-        .withProblems(problems(lost, duplicates, end));
+        .withProblems(problems(lost, dropped, duplicates, end));
   }
 
-  private List<Problem> problems(long lost, long duplicates, long end) {
+  private List<Problem> problems(long lost, long dropped, long duplicates, long end) {
     long due = history.all().size();
     Optional<Problem> loss =
         LOST.problemIfAny(lost, "message", "lost")
@@ -230,7 +230,10 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
             .map(problem ->
                 ProblemThresholds.isNotableShare(lost, due)
                     ? problem.withUnseenLoss(
-                        new Problem.UnseenLoss((double) lost / (double) due, 0))
+                        new Problem.UnseenLoss(
+                            (double) lost / (double) due,
+                            0,
+                            lost == dropped ? List.of(LOST, SHARE, DROPPED) : List.of(LOST, SHARE)))
                     : problem);
     Optional<Problem> wait =
         Optional.of(delay.nanos())

@@ -177,7 +177,8 @@ final class CheckpointMetricCollector {
   private Problem.UnseenLoss unseenLoss(double downtime, long end) {
     return new Problem.UnseenLoss(
         downtime / (double) period.overlap(0, end),
-        job.permanentFailure().isPresent() ? Long.MAX_VALUE : (long) downtime);
+        job.permanentFailure().isPresent() ? Long.MAX_VALUE : (long) downtime,
+        List.of(DOWNTIME));
   }
 
   private Optional<String> describeOutage(long downtime, long end) {

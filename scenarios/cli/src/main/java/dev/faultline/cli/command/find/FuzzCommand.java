@@ -513,9 +513,18 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
                   protocol, environment.findScenario(argument), environment.library()));
     });
     try {
-      return options.noFiles
-          ? CampaignFolders.temporary(sources.keySet(), environment.files())
-          : CampaignFolders.open(options.out, sources, environment.files());
+      if (options.noFiles) {
+        return CampaignFolders.temporary(sources.keySet(), environment.files());
+      }
+      CampaignFolders folders = CampaignFolders.open(options.out, sources, environment.files());
+      sources.keySet().stream()
+          .map(folders::of)
+          .filter(CampaignFolder::isBesideAnother)
+          .forEach(folder ->
+              environment.remark(
+                  "note: another scenario with this name has its own regression corpus; this one uses "
+                      + folder.path()));
+      return folders;
     } catch (FileSystemException e) {
       throw FileErrors.cannotWrite(options.out, e);
     }

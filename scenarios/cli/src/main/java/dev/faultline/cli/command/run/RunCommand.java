@@ -182,11 +182,11 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
 
   private int runBatch(Function<String, ScenarioOptions> options) throws IOException {
     BatchLoader loader = new BatchLoader(environment, options, hangTimeout.duration(), out);
-    List<BatchLoader.Entry> entries = loader.load(arguments);
     Optional<JUnitXmlFile> report = report();
     if (report.isPresent()) {
       report.get().prepare();
     }
+    List<BatchLoader.Entry> entries = loader.load(arguments);
     BatchReporter reporter =
         new BatchReporter(
             environment,
