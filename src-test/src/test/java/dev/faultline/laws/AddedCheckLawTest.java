@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Validation;
+import dev.faultline.cli.InProcess;
 import dev.faultline.cli.InProcess.Done;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -93,6 +95,17 @@ class AddedCheckLawTest {
       assertThat(done.output())
           .contains("skipChecks leaves out the invariants of raft, linearizable");
     }
+  }
+
+  @Test
+  void aSkippedCheckIsSkippedInTheRegressionCorpusToo() throws IOException {
+    String fuzz = "fuzz " + staleReads() + " --seeds 1 --no-shrink --out " + folder.resolve("out");
+    assertThat(InProcess.runConcise(fuzz.split(" ", -1)).exit()).isOne();
+
+    Done done =
+        InProcess.runConcise((fuzz + " --set skipChecks=[raft,linearizable]").split(" ", -1));
+
+    assertThat(done.exit()).as(done.output()).isZero();
   }
 
   private Path staleReads() throws IOException {

@@ -46,6 +46,7 @@ class CheckSelectionTest {
           skipChecks=[availability]                   | linearizable raft
           checks=[sequential]                         | sequential linearizable raft
           checks=[raft/election-safety, linearizable] | raft/election-safety linearizable raft
+          checks=[{ latency: { p50: '< 1s' } }]       | latency.p50 linearizable raft
           checks=null                                 | linearizable raft
           """)
   void theListAddsToTheDefaultsAndSurvivesPrinting(String override, String checks) {
@@ -67,6 +68,14 @@ class CheckSelectionTest {
     assertThat(load(gossip, "checks=[linearizable]").checks())
         .map(Check::name)
         .contains("linearizable", "eventual");
+  }
+
+  @Test
+  void theKeyOfAGateSkipsIt() {
+    assertThat(
+            load(GATED, "checks=[{ latency: { p50: '< 1s' } }]", "skipChecks=[latency]").checks())
+        .map(Check::name)
+        .containsExactly("linearizable", "raft");
   }
 
   @Test
@@ -107,7 +116,7 @@ class CheckSelectionTest {
 
   @Test
   void aLoadTooLargeForMemoryIsNotCheckedUnlessThatIsAsked() {
-    String large = GATED.replace("rate: 50/s", "rate: 1100/s, open: unlimited");
+    String large = GATED.replace("rate: 50/s", "rate: 275/s, open: unlimited");
     String longer = "duration=1000s";
     Check history = new Check.Linearizable();
 
@@ -116,6 +125,10 @@ class CheckSelectionTest {
     assertThat(load(large, longer, "checks=null").checks()).contains(history);
     assertThat(load(large, longer, "checks=[linearizable]").checks()).contains(history);
     assertThat(load(large, longer, "history=full").checks()).contains(history);
+
+    String closed = GATED.replace("clients: 2, rate: 50/s", "clients: 50");
+    assertThat(load(closed, "history=summary", "duration=15s").checks()).contains(history);
+    assertThat(load(closed, "history=summary", "duration=30s").checks()).doesNotContain(history);
 
     CompletedRun beginning =
         run(load(large, longer).edited(draft -> draft.duration = Duration.ofSeconds(1)));

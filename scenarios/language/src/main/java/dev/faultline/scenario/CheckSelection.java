@@ -9,6 +9,7 @@ import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.UnlistedChecks;
 import dev.faultline.workload.PlannedLoad;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 public final class CheckSelection {
 
   /** The most operations that a run keeps in memory only for a check that it does not list. */
-  public static final long MAX_HISTORY = 1_000_000;
+  public static final long MAX_HISTORY = 250_000;
 
   private CheckSelection() {}
 
@@ -109,7 +110,7 @@ public final class CheckSelection {
    * Returns what a file has to state to get the checks of a scenario. Its list is empty if the file
    * needs no key {@code checks}.
    */
-  static Scenario asWritten(Scenario scenario, AvailableChecks available) {
+  static Scenario forFile(Scenario scenario, AvailableChecks available) {
     List<String> tooLarge = unlisted(scenario).tooLarge();
     Stream<String> removed =
         names(missingFrom(scenario.checks(), scenario.recovery(), available)).stream()
@@ -150,12 +151,15 @@ public final class CheckSelection {
   }
 
   private static boolean isTooLarge(Scenario scenario) {
-    return scenario.retention() == Retention.SUMMARY
-        && scenario.drawsOperations()
-        && scenario
-            .workload()
-            .filter(load -> PlannedLoad.exceeds(load, scenario.duration(), MAX_HISTORY))
-            .isPresent();
+    if (scenario.retention() == Retention.FULL || !scenario.drawsOperations()) {
+      return false;
+    }
+    // One round trip to a server, and one from there to its replicas.
+    Duration latency = RttScaledDefaults.of(scenario).orElseThrow().multipliedBy(2);
+    return scenario
+        .workload()
+        .filter(load -> PlannedLoad.exceeds(load, scenario.duration(), latency, MAX_HISTORY))
+        .isPresent();
   }
 
   private static List<String> names(List<Check> checks) {

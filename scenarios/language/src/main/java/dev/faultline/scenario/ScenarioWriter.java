@@ -99,7 +99,7 @@ public final class ScenarioWriter {
 
   /** Like {@link #tree}, but with the checks as a file states them. */
   private Tree.Mapping file(Scenario scenario) {
-    Scenario written = CheckSelection.asWritten(scenario, AvailableChecks.of(scenario, protocols));
+    Scenario written = CheckSelection.forFile(scenario, AvailableChecks.of(scenario, protocols));
     return Tree.mapping(
         tree(written).entries().stream()
             .filter(entry -> !(entry.key().equals("checks") && written.checks().isEmpty()))

@@ -7,6 +7,7 @@ import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.SpellingSuggestion;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,8 +45,14 @@ public record SkippedChecks(List<String> names) {
             new SkippedChecks(Stream.concat(in(sections).names.stream(), more.stream()).toList()));
   }
 
-  boolean includes(String name) {
-    return names.contains(name);
+  /** Returns whether a check is named; {@code latency} also names the gate {@code latency.p99}. */
+  boolean includes(String check) {
+    return names.stream().anyMatch(name -> check.equals(name) || check.startsWith(name + "."));
+  }
+
+  /** Returns whether a check is named, or is an invariant of a protocol that is. */
+  public boolean includes(String check, String protocol) {
+    return includes(check) || (check.contains("/") && includes(protocol));
   }
 
   /**
@@ -58,27 +65,34 @@ public record SkippedChecks(List<String> names) {
         .toList();
   }
 
-  /** Returns a copy without gates, and without the invariants that a drawn system lacks. */
+  /** Returns a copy with only the names that a file of this system may state without its gates. */
   SkippedChecks within(AvailableChecks available) {
     return new SkippedChecks(names.stream().filter(name -> isKnown(name, available)).toList());
   }
 
-  /** A scenario without a workload has no models, but the seeds of its campaigns do. */
+  /**
+   * An invariant may exist only with other settings, as in a sweep. A scenario without a workload
+   * has no models, but the seeds of its campaigns do.
+   */
   private static boolean isKnown(String name, AvailableChecks available) {
     return available.names().contains(name)
+        || (name.startsWith(available.protocol() + "/")
+            && SpellingSuggestion.typoOf(name, available.names()).isEmpty())
         || (available.models().isEmpty() && ConsistencyModel.named(name).isPresent());
   }
 
   /** Refuses the first entry of the written section that names no check of the system. */
   static void refuseUnknown(Value section, Scenario read, AvailableChecks available) {
+    List<String> gates = read.thresholds().stream().map(Validation::name).toList();
     for (Value entry : section.items(CODEC)) {
       String name = Codecs.TEXT.read(entry);
       if (name.equals("liveness")) {
         throw entry.error("liveness is part of the recovery phase; set 'recovery: false' instead");
       }
-      if (!isKnown(name, available) && !read.hasGate(name)) {
-        Stream<String> gates = read.thresholds().stream().map(Validation::name);
-        throw entry.unknownWord(WHAT, Stream.concat(available.names().stream(), gates).toList());
+      if (!isKnown(name, available)
+          && gates.stream().noneMatch(new SkippedChecks(List.of(name))::includes)) {
+        throw entry.unknownWord(
+            WHAT, Stream.concat(available.names().stream(), gates.stream()).toList());
       }
     }
   }

@@ -9,18 +9,20 @@ public final class PlannedLoad {
   private PlannedLoad() {}
 
   /**
-   * Returns whether an open loop schedules more than this many operations in a period. It is false
-   * for a closed loop, whose rate depends on the system.
+   * Returns whether a workload issues more than this many operations in a period.
+   *
+   * @param latency the time that an operation is assumed to take, which paces a closed loop
    */
-  public static boolean exceeds(WorkloadSettings load, Duration period, long operations) {
-    if (load.isClosedLoop()) {
-      return false;
-    }
+  public static boolean exceeds(
+      WorkloadSettings load, Duration period, Duration latency, long operations) {
     ArrivalSchedule schedule = ArrivalSchedule.of(load.withClients(1), 0, 0);
+    long pause = load.isClosedLoop() ? latency.toNanos() : 0;
     long end = period.toNanos();
     long time = 0;
-    for (long count = 0; count <= operations && time < end; count++) {
-      time = schedule.after(time, Hash.mix(count + 1));
+    for (long count = 0;
+        count <= operations && time < end;
+        count += Math.max(1, load.closedLoops())) {
+      time = schedule.after(time + pause, Hash.mix(count + 1));
     }
     return time < end;
   }

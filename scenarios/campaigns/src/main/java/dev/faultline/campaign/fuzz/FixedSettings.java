@@ -6,6 +6,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.SkippedChecks;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
@@ -45,6 +46,11 @@ final class FixedSettings {
     this.protocols = protocols;
   }
 
+  /** Returns whether the campaign leaves out the check with this name. */
+  boolean skips(String check) {
+    return SkippedChecks.in(base.extensions()).includes(check, base.system().protocol());
+  }
+
   /** Returns whether gates are judged in drawn seeds too, and not only as they are written. */
   boolean drawsGatedSeeds() {
     return PinnedScenarioSections.of(base, protocols).keepsGates();
@@ -54,8 +60,8 @@ final class FixedSettings {
    * Returns the present form of a seed that once missed a gate. A gate is a statement about the
    * whole scenario, so any edit of that can correct it.
    */
-  Applied asWritten(long seed) {
-    return new Applied(swarm.asWritten(base, seed), List.of("scenario"), false);
+  Applied withCurrentScenario(long seed) {
+    return new Applied(swarm.withGates(base, seed), List.of("scenario"), false);
   }
 
   /**

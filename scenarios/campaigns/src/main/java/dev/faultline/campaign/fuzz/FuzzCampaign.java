@@ -332,7 +332,7 @@ public final class FuzzCampaign {
         && scenario.expect() instanceof Expectation.Pass
         && !PinnedScenarioSections.of(scenario, protocols).keepsGates()) {
       listener.note(
-          "gates judge the seeds that run the scenario as written; to leave one out, list it in skipChecks");
+          "gates judge every seed that runs the scenario as written; relax this one until it holds for all, or add --set 'skipChecks=[NAME]'");
     }
   }
 
@@ -352,6 +352,10 @@ public final class FuzzCampaign {
             listener::isCancelled, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE);
     WrittenRun written = WrittenRun.of(scenario, swarm(), protocols, tasks);
     listener.afterSearch(written.diagnostics());
+    if (written.failure().isPresent()) {
+      listener.note(
+          "the scenario as written, with seed " + scenario.seed() + ", ran last and failed");
+    }
     return Optional.of(written);
   }
 

@@ -126,7 +126,7 @@ final class RegressionCorpusRunner {
           .map(found -> loader.load(found, List.of()))
           .map(found ->
               missesGate && !fixedSettings.drawsGatedSeeds()
-                  ? List.of(fixedSettings.asWritten(found.seed()))
+                  ? List.of(fixedSettings.withCurrentScenario(found.seed()))
                   : fixedSettings.applyTo(loader.load(file, List.of()), found))
           .orElse(List.of());
     } catch (ScenarioException unreadable) {
@@ -162,7 +162,9 @@ final class RegressionCorpusRunner {
 
   private void recordOutcome(Path file, SeedRun run) {
     Optional<Violation> violation = run.violation();
-    if (violation.isPresent()) {
+    if (violation.map(Violation::check).filter(fixedSettings::skips).isPresent()) {
+      listener.note("regression corpus: " + file + " violates only a check in skipChecks");
+    } else if (violation.isPresent()) {
       regressions.add(new RegressionFailure.Violated(file, violation.get()));
     } else if (run.outcome() == SeedOutcome.UNDECIDED) {
       listener.note(

@@ -177,7 +177,7 @@ public final class Swarm {
   }
 
   /** Returns the scenario of a seed that keeps the faults, the load and the gates of the base. */
-  public Scenario asWritten(Scenario base, long seed) {
+  public Scenario withGates(Scenario base, long seed) {
     return finish(PinnedScenarioSections.of(base, protocols).withGates(seed, beyondBudget), base);
   }
 

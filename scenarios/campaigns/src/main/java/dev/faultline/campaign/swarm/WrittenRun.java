@@ -32,7 +32,7 @@ public record WrittenRun(Optional<SeedRun> run, List<String> doubts, List<Diagno
   public static WrittenRun of(
       Scenario scenario, Swarm swarm, Protocols protocols, CancellableTasks tasks) {
     String subject = "as it is written, with seed " + scenario.seed() + ", the scenario ";
-    Scenario written = swarm.asWritten(scenario, scenario.seed());
+    Scenario written = swarm.withGates(scenario, scenario.seed());
     try {
       return tasks
           .one(watchdog -> new SeedRunner(protocols).withListener(watchdog).run(written))
@@ -41,7 +41,11 @@ public record WrittenRun(Optional<SeedRun> run, List<String> doubts, List<Diagno
                   Optional.of(run),
                   doubts(scenario, run).map(doubt -> subject + "is undecided: " + doubt).toList(),
                   diagnostics(run, protocols)))
-          .orElse(new WrittenRun(Optional.empty(), List.of(subject + "did not finish"), List.of()));
+          .orElse(
+              new WrittenRun(
+                  Optional.empty(),
+                  List.of(subject + "did not finish before the interruption"),
+                  List.of()));
     } catch (HangException stuck) {
       Diagnostic hang =
           CommonDiagnostics.OWN_SEED_FAILS

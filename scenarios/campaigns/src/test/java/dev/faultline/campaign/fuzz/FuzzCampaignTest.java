@@ -15,7 +15,6 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.check.Verdict;
-import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -136,16 +135,15 @@ class FuzzCampaignTest {
   }
 
   @Test
-  void aCampaignThatIsInterruptedBeforeItsErrorsAreJudgedIsUndecided() {
-    DiagnosticPolicy strict = new DiagnosticPolicy(List.of(), List.of("faults/no-effect"));
-    Scenario scenario = CORRECT.edited(draft -> draft.extensions = draft.extensions.with(strict));
+  void aCampaignThatIsInterruptedBeforeItsOwnSeedIsUndecided() {
     log.cancelsAfterSearch = true;
 
-    assertThat(run(scenario, 20, List.of(), Optional.empty()).verdict())
+    assertThat(run(CORRECT, 20, List.of(), Optional.empty()).verdict())
         .isEqualTo(
             new CampaignVerdict(
                 Verdict.UNDECIDED,
-                List.of("interrupted before the diagnostics that are errors were judged")));
+                List.of(
+                    "as it is written, with seed 1, the scenario did not finish before the interruption")));
   }
 
   @Test

@@ -109,8 +109,12 @@ class StreamOutcomesTest {
 
   @Test
   void aRestartThatOutlastsTheTransactionTimeoutLosesOutput() {
-    JobRun expired = run("transaction-timeout");
-    JobRun resumed = run("transaction-timeout", CONFIG + "producer.transaction.timeout.ms=900000");
+    JobRun expired = run("transaction-timeout", "skipChecks=[]");
+    JobRun resumed =
+        run(
+            "transaction-timeout",
+            "skipChecks=[]",
+            CONFIG + "producer.transaction.timeout.ms=900000");
     assertExactlyOnce(resumed);
     assertThat(expired.value("endToEndP99")).matches(MetricValue::isLowerBound);
     // The task manager is away for 80 s, and there is no spare one.

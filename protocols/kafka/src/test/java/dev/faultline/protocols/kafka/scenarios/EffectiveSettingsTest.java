@@ -42,7 +42,7 @@ class EffectiveSettingsTest {
         Settings.plan(
             "consumer: { session.timeout.ms: 10s }, topics: { orders: {}, invoices: {} }",
             "system.config.groups.a={ output: invoices, exactlyOnce: true }",
-            "system.config.groups.b.consumer.group.protocol=consumer",
+            "system.config.groups.b={ consumer: { group.protocol: consumer } }",
             "system.nodes={ consumers: 5 }");
     assertThat(plan.topics())
         .extracting(ResolvedTopicConfig::name)

@@ -145,7 +145,13 @@ class FailoverStoriesTest {
   @Test
   void withoutFencingServersNeverConverge() {
     String rule = "primary-backup/convergence";
-    assertThat(run("flaw-a02-no-fencing", "checks=[" + rule + "]", "expect=pass").violations())
+    assertThat(
+            run(
+                    "flaw-a02-no-fencing",
+                    "checks=[" + rule + "]",
+                    "skipChecks=[primary-backup, linearizable]",
+                    "expect=pass")
+                .violations())
         .extracting(Violation::check)
         .containsExactly(rule);
   }
