@@ -74,7 +74,7 @@ public final class CheckSelection {
   /** Returns these checks, and the defaults of a generated scenario that it does not skip. */
   public static List<Check> withDefaults(
       List<Check> listed, ScenarioDraft draft, AvailableChecks available) {
-    List<Check> missing = missingFrom(listed, draft.recovery, available);
+    List<Check> missing = missingFrom(listed, draft.system, draft.recovery, available);
     return SkippedChecks.in(draft.extensions)
         .removeFrom(Stream.concat(listed.stream(), missing.stream()).toList());
   }
@@ -91,7 +91,8 @@ public final class CheckSelection {
       return read.edited(draft -> draft.checks = skipped.removeFrom(read.checks()));
     }
     List<Check> listed = hasList ? skipped.removeFrom(read.checks()) : List.of();
-    List<Check> missing = skipped.removeFrom(missingFrom(listed, read.recovery(), available));
+    List<Check> missing =
+        skipped.removeFrom(missingFrom(listed, read.system(), read.recovery(), available));
     List<Check> tooLarge =
         missing.stream()
             .filter(check -> hasList && readsHistory(check, service) && isTooLarge(read))
@@ -113,7 +114,8 @@ public final class CheckSelection {
   static Scenario forFile(Scenario scenario, AvailableChecks available) {
     List<String> tooLarge = unlisted(scenario).tooLarge();
     Stream<String> removed =
-        names(missingFrom(scenario.checks(), scenario.recovery(), available)).stream()
+        names(missingFrom(scenario.checks(), scenario.system(), scenario.recovery(), available))
+            .stream()
             .filter(name -> !hasOwnList(scenario) && !tooLarge.contains(name));
     Stream<String> skipped =
         SkippedChecks.in(scenario.extensions()).within(available).names().stream();
@@ -126,9 +128,14 @@ public final class CheckSelection {
     });
   }
 
+  /** A program cannot declare its guarantee, so a listed model is that guarantee. */
   private static List<Check> missingFrom(
-      List<Check> checks, Healing recovery, AvailableChecks available) {
+      List<Check> checks, SystemSection system, Healing recovery, AvailableChecks available) {
+    boolean statesGuarantee =
+        system.hasExternalProcesses()
+            && checks.stream().anyMatch(check -> check.consistencyModel().isPresent());
     return available.usual(recovery).stream()
+        .filter(usual -> !statesGuarantee || usual.consistencyModel().isEmpty())
         .filter(usual -> checks.stream().noneMatch(check -> covers(check, usual)))
         .toList();
   }

@@ -51,8 +51,9 @@ public record SkippedChecks(List<String> names) {
   }
 
   /** Returns whether a check is named, or is an invariant of a protocol that is. */
-  public boolean includes(String check, String protocol) {
-    return includes(check) || (check.contains("/") && includes(protocol));
+  public boolean includes(String check, AvailableChecks available) {
+    boolean isInvariant = check.contains("/") && !available.ofService().contains(check);
+    return includes(check) || (isInvariant && includes(available.protocol()));
   }
 
   /**

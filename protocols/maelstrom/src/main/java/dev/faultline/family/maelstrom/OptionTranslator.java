@@ -37,7 +37,6 @@ import dev.faultline.maelstrom.workload.TopologyKind;
 import dev.faultline.maelstrom.workload.txn.ElleModels;
 import dev.faultline.scenario.ScenarioOptionsPlugin.Line;
 import dev.faultline.scenario.ScenarioOptionsPlugin.Translation;
-import dev.faultline.scenario.SkippedChecks;
 import dev.faultline.service.Service;
 import dev.faultline.values.Durations;
 import java.math.BigDecimal;
@@ -303,25 +302,7 @@ final class OptionTranslator {
                 + ": { atLeast: "
                 + share.movePointRight(2).toPlainString()
                 + "% } } }"));
-    if (hasModels) {
-      replaceDefaultModels(models);
-    }
     return availability.isPresent();
-  }
-
-  /** As in Maelstrom, the option replaces the workload's model, so a warning would be noise. */
-  private void replaceDefaultModels(List<ConsistencyModel> models) {
-    String replaced =
-        workload.guarantees().stream()
-            .filter(model -> !models.contains(model))
-            .map(ConsistencyModel::key)
-            .collect(Collectors.joining(", "));
-    if (!replaced.isEmpty()) {
-      add(CONSISTENCY_MODELS, SkippedChecks.KEY + ": [" + replaced + "]");
-      add(
-          CONSISTENCY_MODELS,
-          "diagnostics: { ignore: [" + CommonDiagnostics.CHECK_SKIPPED.id() + "] }");
-    }
   }
 
   private static ConsistencyModel model(String name) {

@@ -16,6 +16,7 @@ import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.maelstrom.testing.FakeNode;
+import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.FaultKind;
@@ -134,7 +135,8 @@ class MaelstromCampaignTest {
         .allSatisfy(scenario -> {
           assertThat(scenario.network()).isEqualTo(base.network());
           assertThat(scenario.system()).isEqualTo(base.system());
-          assertThat(scenario.extensions()).isEqualTo(base.extensions());
+          assertThat(scenario.extensions())
+              .isEqualTo(CheckSelection.withAllListed(base).extensions());
           assertThat(scenario.duration().equals(base.duration())).isNotEqualTo(isShortened);
         });
     assertThat(effects(gated).map(Effect::kind))

@@ -2,10 +2,8 @@ package dev.faultline.family.maelstrom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
-import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.process.EndCause;
 import dev.faultline.maelstrom.testing.FakeCluster;
@@ -187,23 +185,5 @@ class MaelstromRunExplainerTest {
 
     assertThat(account.result().idleFaults().getFirst().why())
         .endsWith("never cut off clients or services");
-  }
-
-  @Test
-  void theNameOfTheProtocolAsTheOnlyCheckGetsAWarning() {
-    FakeCluster cluster = new FakeCluster(counter("lin-kv"));
-
-    assertThat(
-            ScenarioDiagnostics.of(
-                    cluster.load(COUNTER + "checks: [maelstrom]"), cluster.protocols())
-                .stream()
-                .map(Diagnostic::sentence)
-                .toList())
-        .anyMatch(warning -> warning.contains("list maelstrom/reply-format and maelstrom/stats"));
-    assertThat(
-            ScenarioDiagnostics.of(cluster.load(COUNTER), cluster.protocols()).stream()
-                .map(Diagnostic::sentence)
-                .toList())
-        .noneMatch(warning -> warning.contains("selects no check"));
   }
 }

@@ -21,8 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 class WorkloadClientTest {
   private static final String ONE =
       "workload: { service: echo }\noperations: [{ at: 1s, client: c1, echo: { text: a } }]\n";
-  private static final String STATS =
-      "workload: { service: echo }\nchecks: [maelstrom/stats, maelstrom/reply-format]\n";
+  private static final String STATS = "workload: { service: echo }\nskipChecks: [echo/same-text]\n";
 
   private static FakeCluster replying(String body) {
     return new FakeCluster(

@@ -3,6 +3,7 @@ package dev.faultline.campaign.fuzz;
 import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.Swarm;
+import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
@@ -48,7 +49,7 @@ final class FixedSettings {
 
   /** Returns whether the campaign leaves out the check with this name. */
   boolean skips(String check) {
-    return SkippedChecks.in(base.extensions()).includes(check, base.system().protocol());
+    return SkippedChecks.in(base.extensions()).includes(check, AvailableChecks.of(base, protocols));
   }
 
   /** Returns whether gates are judged in drawn seeds too, and not only as they are written. */

@@ -270,7 +270,7 @@ class MeshOutcomesTest {
   private static ObservedRun weighted(String next, String edge) {
     return ObservedRun.of(
         SCENARIO,
-        ".next.endpoints.default=" + next,
+        ".next={ endpoints: { default: " + next + " } }",
         "system.config.routes.api={ weights: { api: 3, next: 1 } }",
         EDGE + "=" + edge);
   }

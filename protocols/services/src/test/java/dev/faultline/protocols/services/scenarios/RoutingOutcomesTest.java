@@ -141,10 +141,13 @@ class RoutingOutcomesTest {
   void aConnectionStaysOnItsPodUntilItsMaximumAge() {
     String route = "system.config.routes.api={ backends: [api, next] }";
     ObservedRun pinned =
-        ObservedRun.of(SCENARIO, ".next.replicas=4", route, ".web.edges.api.http2=true");
+        ObservedRun.of(SCENARIO, ".next={ replicas: 4 }", route, ".web.edges.api.http2=true");
     ObservedRun aging =
         ObservedRun.of(
-            SCENARIO, ".next.replicas=4", route, ".web.edges.api.http2={ maxConnectionAge: 1s }");
+            SCENARIO,
+            ".next={ replicas: 4 }",
+            route,
+            ".web.edges.api.http2={ maxConnectionAge: 1s }");
 
     assertThat(Math.min(calls(pinned, "api"), calls(pinned, "next"))).isZero();
     assertThat(Math.min(calls(aging, "api"), calls(aging, "next")))
