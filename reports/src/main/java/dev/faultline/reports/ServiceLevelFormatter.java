@@ -181,7 +181,8 @@ public final class ServiceLevelFormatter {
           "a closed loop sends more when errors are quick, so the share overstates outages");
     }
     return NOTABLE_RATE_CHANGE * (double) operations < atUsualRate
-        ? Optional.of("a closed loop sends little during an outage, so the share understates it")
+        ? Optional.of(
+            "a closed loop sends little during an outage, so the share understates outages")
         : Optional.empty();
   }
 

@@ -183,6 +183,15 @@ class CampaignVerdictLawTest {
   }
 
   @Test
+  void aCampaignThatCanInjectNoneOfItsFaultsIsUndecided() throws IOException {
+    Path file = write("duration: 2s\nsystem: { protocol: raft }\nworkload: { clients: 2 }\n");
+
+    assertThat(Frontend.FUZZ.run(file, "fuzz.faults=[traitor]").exit()).isEqualTo(2);
+    assertThat(Frontend.FUZZ.run(file, "fuzz.faults=[traitor, crash]").exit()).isZero();
+    assertThat(Frontend.FUZZ.run(file, "fuzz.faults=[]").exit()).isZero();
+  }
+
+  @Test
   void aCampaignWhoseSeedsMostlyTimeOutIsUndecided() throws IOException {
     Path file =
         write(

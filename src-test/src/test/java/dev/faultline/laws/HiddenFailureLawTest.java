@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exit code 0 does not hide a failure behind a gate, an expectation or another check. */
@@ -72,6 +73,38 @@ class HiddenFailureLawTest {
         2,
         "messages were lost, which");
     assertEnds(run(LOST_MESSAGES + "checks: [" + strict + ", { writesLost: '< 999' }]"), 0, "PASS");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          operations: [{ at: 1s, client: c1, put: { key: k1, value: v1 } }]     | workload.rate does not change
+          network: { links: [{ latency: 2ms }, { from: n1, loss: 90% }] } | network.links[1] has no effect
+          """)
+  void aGateIsUndecidedIfItsLoadOrNetworkWasNotApplied(String section, String reason)
+      throws IOException {
+    String yaml =
+        "duration: 3s\nsystem: { protocol: raft }\nworkload: { clients: 2, rate: 50/s }\n"
+            + section;
+
+    assertEnds(run(yaml), 0, "PASS");
+    assertEnds(run(yaml + "\nchecks: [{ availability: { atLeast: 90% } }]"), 2, reason);
+  }
+
+  @Test
+  void noWriteIsLostOnlyIfThereWasOne() throws IOException {
+    String yaml =
+        """
+        duration: 3s
+        system: { protocol: primary-backup }
+        workload: { clients: 2, rate: 50/s, mix: { %s: 100%% } }
+        checks: [{ writesLost: "<= 0" }]
+        """;
+
+    assertEnds(run(yaml.formatted("put")), 0, "PASS");
+    assertEnds(run(yaml.formatted("get")), 2, "the clients only read");
   }
 
   @Test

@@ -231,7 +231,12 @@ class DrawnStateTest {
   void aLongRunWithoutHistoryDrawsOnlyFromFactsThatItKeptAll() {
     Account balancer = Recorded.library("balancer/health-checks", "duration=60s");
     Account raft =
-        Recorded.library("raft/calm", "history=summary", "checks=[raft]", "duration=60s");
+        Recorded.library(
+            "raft/calm",
+            "history=summary",
+            "checks=[raft]",
+            "skipChecks=[linearizable]",
+            "duration=60s");
 
     assertThat(balancer.recording().forgotten()).isPositive();
     assertThat(DrawnState.of(balancer).drawing().changes())

@@ -158,7 +158,7 @@ class UsersViolationsTest {
             """
             duration: 6s
             system: { protocol: raft, nodes: 3, spares: 1, flaw: R30 }
-            checks: [linearizable]
+            skipChecks: [raft]
             workload: { service: kv, clients: 6, keys: { count: 1 }, rate: 20/s, mix: { append: 50%, get: 50% } }
             faults:
               - { at: 500ms, add: { target: n4 } }

@@ -186,7 +186,9 @@ class FailureOutputTest {
     assertThat(screen.lines()).hasSizeLessThanOrEqualTo(MAX_LINES);
     assertThat(screen.text())
         .containsPattern("injected \\d+ faults: .*crash \\d+")
-        .containsPattern("checked linearizable.*, liveness.*, \\d+ invariants of raft")
-        .contains("not checked availability", "never seen ");
+        .containsPattern(
+            "checked availability \\(in 1 seed\\).*, linearizable, liveness, \\d+ invariants of raft")
+        .contains("never seen ")
+        .doesNotContain("not checked");
   }
 }

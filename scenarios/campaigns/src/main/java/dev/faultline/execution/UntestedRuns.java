@@ -1,16 +1,21 @@
 package dev.faultline.execution;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.diagnostic.DiagnosticPolicy;
+import dev.faultline.diagnostic.Severity;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.fault.RollingRestarts;
 import dev.faultline.fault.UntestedFaults;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ShadowedLinks;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeNames;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the runs whose checks held only because the test that their scenario states did not happen.
@@ -35,7 +40,8 @@ public final class UntestedRuns {
     return result
         .untestedFaults()
         .map(untested -> describe(untested, names))
-        .or(() -> missingUpgrade(scenario));
+        .or(() -> missingUpgrade(scenario))
+        .or(() -> ignoredConditions(scenario));
   }
 
   /** Returns the result, as undecided if there is a {@link #reason}. */
@@ -61,6 +67,24 @@ public final class UntestedRuns {
                     ". ",
                     AbbreviatedLists.lines(
                         faults, SHOWN, fault -> "'" + fault.label() + "': " + fault.why())));
+  }
+
+  /** A gate is stated for the scenario's load and network, so it proves nothing under others. */
+  private static Optional<String> ignoredConditions(Scenario scenario) {
+    if (scenario.thresholds().isEmpty()) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            WorkloadDiagnostics.unusedSettings(scenario)
+                .map(unused -> unused.withRemedy("remove one of them")),
+            new ShadowedLinks(scenario.network().links()).diagnostics())
+        .filter(each -> !isIgnored(each, scenario))
+        .findFirst()
+        .map(each -> "the gates were not judged under the stated conditions: " + each.sentence());
+  }
+
+  private static boolean isIgnored(Diagnostic diagnostic, Scenario scenario) {
+    return DiagnosticPolicy.in(scenario.extensions()).severity(diagnostic) == Severity.IGNORED;
   }
 
   /** A scenario without faults, or with a section {@code fuzz}, leaves upgrades to campaigns. */

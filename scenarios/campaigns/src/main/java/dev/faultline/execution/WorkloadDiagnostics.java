@@ -42,7 +42,7 @@ final class WorkloadDiagnostics {
   }
 
   /** The subject of each is the key of the setting. */
-  private static Stream<Diagnostic> unusedSettings(Scenario scenario) {
+  static Stream<Diagnostic> unusedSettings(Scenario scenario) {
     Stream<Diagnostic> replaced =
         scenario.workload().filter(load -> !scenario.drawsOperations()).stream()
             .flatMap(load ->

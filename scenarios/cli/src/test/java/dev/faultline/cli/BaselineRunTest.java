@@ -44,7 +44,7 @@ class BaselineRunTest {
       network: { latency: 20ms..60ms }
       workload: { clients: 4 }
       faults: [{ at: 3s, for: 4s, crash: { target: leader } }]
-      checks: [raft]
+      skipChecks: [linearizable]
       """;
 
   private static final String ONE_OF_MANY =

@@ -136,7 +136,7 @@ class FuzzCommandTest extends Fuzzing {
   }
 
   @Test
-  void theJUnitXmlListsUncheckedGatesAsSkipped() {
+  void theJUnitXmlHasATestCaseForEachGate() {
     Path xml = folder.resolve("junit.xml");
     Path scenario = shell.scenario(SOUND, CALM);
     String checks = "checks=[linearizable, { availability: { atLeast: 99% } }]";
@@ -144,8 +144,6 @@ class FuzzCommandTest extends Fuzzing {
     Answer answer = fuzz(scenario, "--seeds", "2", "--set", checks, "--junit-xml", xml.toString());
 
     assertThat(answer.code()).isZero();
-    assertThat(Shell.read(xml))
-        .contains("skipped=\"1\"")
-        .containsPattern("name=\"availability\">\\s+<skipped message=\"[^\"]*did not check");
+    assertThat(Shell.read(xml)).contains("skipped=\"0\"", "name=\"availability\"");
   }
 }

@@ -27,6 +27,8 @@ class KafkaMetricOutputTest {
       workload: { service: register, clients: 3, rate: 50/s, timeout: 100ms }
       faults: [{ at: 1s, for: 1s, crash: { target: n1 } }]
       checks: [{ log: { topic: orders, lost: "<= 3" } }]
+      skipChecks: [linearizable]
+      diagnostics: { ignore: [checks/skipped] }
       """;
 
   @TempDir Path folder;

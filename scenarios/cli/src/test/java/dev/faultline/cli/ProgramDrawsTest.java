@@ -73,7 +73,11 @@ class ProgramDrawsTest {
   @Test
   void seedsAreCheapAndKeepWhatOnlyTheUserKnows() {
     assertThat(
-            drawn("duration=1h", "workload.rate=5000/s", "workload.clients=50", "checks=[program]"))
+            drawn(
+                "duration=1h",
+                "workload.rate=5000/s",
+                "workload.clients=50",
+                "skipChecks=[linearizable]"))
         .allSatisfy(scenario -> {
           WorkloadSettings load = scenario.workload().orElseThrow();
           assertThat(scenario.duration()).isLessThan(Duration.ofSeconds(100));

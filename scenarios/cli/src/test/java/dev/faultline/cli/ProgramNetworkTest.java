@@ -76,7 +76,7 @@ class ProgramNetworkTest {
 
   @Test
   void aRuleThatDatagramsTriggerChangesNothingWithoutThem() {
-    assertThat(output(0, "run", scenario("tcp", DUPLICATES), "--no-files"))
+    assertThat(output(2, "run", scenario("tcp", DUPLICATES), "--no-files"))
         .contains(fingerprint(output(0, "run", scenario("tcp", ""), "--no-files")));
   }
 }

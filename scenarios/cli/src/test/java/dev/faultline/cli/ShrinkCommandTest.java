@@ -186,10 +186,10 @@ class ShrinkCommandTest {
             "--set",
             "found.witness[0]=n1 became leader of term 77");
     assertThat(lost.code()).isEqualTo(2);
-    assertThat(lost.out())
+    assertThat(lost.out().replaceAll("\\s+", " "))
         .startsWith("UNDECIDED")
         .contains("does not reach \"n1 became leader of term 77\"")
-        .contains("shrink again  ./faultline shrink " + file);
+        .contains("shrink again ./faultline shrink " + file);
   }
 
   @Test

@@ -253,7 +253,7 @@ class UncheckedProblemsTest {
     String text = ungated.out().replaceAll("\\s+", " ");
     assertThat(text)
         .contains(
-            text.contains("- linearizable")
+            text.matches(".*(held|checks) .*linearizable.*")
                 ? "no gate covers this"
                 : "only invariants were checked");
 

@@ -138,10 +138,10 @@ class WorstSpanTest {
       textBlock =
           """
           { availability: { atLeast: 94%, window: 2s } } | pass      | 0 | 0
-          { availability: { atLeast: 96%, window: 2s } } | pass      | 1 | 0
+          { availability: { atLeast: 96%, window: 2s } } | pass      | 1 | 1
           { latency: { p99: "< 1s", window: 2s } }       | pass      | 2 | 2
           { availability: { atLeast: 96%, window: 2s } } | violation | 0 | 0
-          { availability: { atLeast: 94%, window: 2s } } | violation | 1 | 0
+          { availability: { atLeast: 94%, window: 2s } } | violation | 1 | 1
           { latency: { p99: "< 1s", window: 2s } }       | undecided | 0 | 0
           """)
   void failOnMissHasTheExitCodesOfRun(String check, String expect, int code, int withoutFlag) {

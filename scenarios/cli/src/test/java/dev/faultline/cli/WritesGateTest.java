@@ -64,6 +64,7 @@ class WritesGateTest extends GateScenarios {
           - { at: 1s, for: 5s, crash: { target: group2 } }
           - { at: 4s, crash: { target: n1 } }
         checks: [{ writesLost: "<= 0" }]
+        skipChecks: [primary-backup, linearizable]
         """;
 
     assertThat(run(stranded)).startsWith("UNDECIDED").contains("had not reached their servers");

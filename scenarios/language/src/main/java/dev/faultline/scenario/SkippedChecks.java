@@ -22,7 +22,7 @@ public record SkippedChecks(List<String> names) {
   public static final String KEY = "skipChecks";
 
   private static final String WHAT =
-      "a consistency model, the protocol, one of its invariants, or a gate in 'checks'";
+      "a consistency model of this service, the protocol, one of its invariants, or a gate in 'checks'";
 
   static final Codec<SkippedChecks> CODEC =
       Codecs.listOrNone(Codecs.TEXT, "a list of checks")

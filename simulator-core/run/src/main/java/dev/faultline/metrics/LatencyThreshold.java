@@ -122,7 +122,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
         .or(() ->
             isMissedByOmitted(all, span, omitted)
                 ? Optional.of(
-                    "weighted by time, the operations miss the limit, and "
+                    "clients spent too much of their time on operations that miss the limit, and "
                         + CoordinatedOmission.ADVICE)
                 : Optional.empty())
         .or(() ->

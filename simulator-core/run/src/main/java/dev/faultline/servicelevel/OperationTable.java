@@ -108,6 +108,14 @@ final class OperationTable {
                 .map(Service.Kind::name));
   }
 
+  /** Returns whether an operation is known to change nothing. */
+  boolean readsOnly(int row) {
+    return dictionary
+        .kindOf(dictionary.attributes().get(attributes[row]))
+        .filter(Service.Kind::readsOnly)
+        .isPresent();
+  }
+
   boolean isLost(int row) {
     return outcomes[row] != OperationDictionary.SUCCESS;
   }

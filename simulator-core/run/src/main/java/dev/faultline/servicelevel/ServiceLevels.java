@@ -315,6 +315,12 @@ public final class ServiceLevels implements Supplier<Disruptions> {
         : 0;
   }
 
+  /** Returns whether there were operations, and all of them only read. */
+  public boolean hasOnlyReads() {
+    OperationTable all = table();
+    return all.size() > 0 && IntStream.range(0, all.size()).allMatch(all::readsOnly);
+  }
+
   /** Returns whether a success that was in progress in a period took longer than a time. */
   public boolean hasSuccessSlowerThan(long nanos, long from, long to) {
     OperationTable all = table();

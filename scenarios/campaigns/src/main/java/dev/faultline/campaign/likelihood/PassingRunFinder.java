@@ -13,6 +13,7 @@ import dev.faultline.reports.page.Likelihood.Row;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
+import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SloSectionPruner;
@@ -176,7 +177,8 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
           draft.about = "The failing run of " + name + " " + change + ".";
           draft.recorded = Optional.empty();
           draft.found = Optional.empty();
-          draft.fuzz = Optional.empty();
+          // The section says that a system.upgrade without such a fault is no mistake.
+          draft.fuzz = draft.system.upgrade().map(any -> FuzzSection.USUAL);
           draft.expect = new Expectation.Pass();
         });
   }

@@ -88,13 +88,8 @@ public final class Swarm {
 
   /** Explains each fault kind or value that {@code fuzz} lists but no seed gets, in a sentence. */
   public List<String> neverDrawn(Scenario base) {
-    List<String> named = base.fuzz().flatMap(FuzzSection::faults).orElse(List.of());
-    Deployment<?> system = protocols.deploy(base.system());
-    boolean upgradable = base.system().upgrade().isPresent();
     Stream<String> faults =
-        Arrays.stream(FaultKind.values())
-            .filter(kind ->
-                named.contains(kind.word()) && !kind.descriptor().isPossible(system, upgradable))
+        impossibleFaults(base).stream()
             .map(kind ->
                 "no "
                     + kind.word()
@@ -110,6 +105,28 @@ public final class Swarm {
     return Stream.of(faults, settings.find(), invalidDraws(pinned).stream(), unused.stream())
         .flatMap(each -> each)
         .toList();
+  }
+
+  /** Returns whether {@code fuzz} lists kinds of fault, and the system can have none of them. */
+  public boolean drawsNoListedFault(Scenario base) {
+    return !listedFaults(base).isEmpty()
+        && impossibleFaults(base).stream()
+            .map(FaultKind::word)
+            .toList()
+            .containsAll(listedFaults(base));
+  }
+
+  private List<FaultKind> impossibleFaults(Scenario base) {
+    Deployment<?> system = protocols.deploy(base.system());
+    boolean upgradable = base.system().upgrade().isPresent();
+    return Arrays.stream(FaultKind.values())
+        .filter(kind -> listedFaults(base).contains(kind.word()))
+        .filter(kind -> !kind.descriptor().isPossible(system, upgradable))
+        .toList();
+  }
+
+  private static List<String> listedFaults(Scenario base) {
+    return base.fuzz().flatMap(FuzzSection::faults).orElse(List.of());
   }
 
   /**

@@ -118,7 +118,7 @@ class ConsistencyShrinkingTest {
                 duration: 300ms
                 system: { protocol: counter, nodes: 3, flaw: N22, config: { kind: g-counter } }
                 workload: { clients: 4, rate: 100/s, keys: { count: 1 } }
-                checks: [eventual]
+                skipChecks: [counter]
                 """));
     assertThat(minimal.operations()).hasSizeLessThan(4);
     assertThat(run(minimal).violations()).map(Violation::check).containsExactly("eventual");

@@ -19,6 +19,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ class CampaignDrawsTest {
     assertThat(own.seed()).isEqualTo(51);
     assertThat(own.workload()).isEqualTo(base.workload());
     assertThat(own.system()).isEqualTo(base.system());
-    assertThat(own.thresholds()).isEmpty();
+    assertThat(own.thresholds()).isNotEmpty().isEqualTo(base.thresholds());
   }
 
   @ParameterizedTest
@@ -101,10 +102,14 @@ class CampaignDrawsTest {
     for (Scenario seed : seeds) {
       assertThat(load(new ScenarioWriter(PROTOCOLS).printWithSecrets(seed)).extensions())
           .isEqualTo(seed.extensions());
-      assertThat(seed.extensions().equals(base.extensions()))
+      assertThat(slo(seed).equals(slo(base)))
           .isEqualTo(seed.workload().orElseThrow().timeout().compareTo(Duration.ofSeconds(1)) > 0);
     }
-    assertThat(seeds.stream().map(Scenario::extensions).distinct()).hasSize(2);
+    assertThat(seeds.stream().map(CampaignDrawsTest::slo).distinct()).hasSize(2);
+  }
+
+  private static Optional<ServiceLevelObjective> slo(Scenario scenario) {
+    return scenario.extensions().get(ServiceLevelObjective.class);
   }
 
   @Test
@@ -168,11 +173,11 @@ class CampaignDrawsTest {
   }
 
   @Test
-  void thePlanSaysWhatIsKeptDrawnAndNotJudged() {
+  void thePlanSaysWhatIsKeptDrawnAndJudged() {
     Map<String, String> plan = CampaignPlanDescriber.of(load(PAUSES), PROTOCOLS, 1, 101);
     assertThat(plan.get("as written")).startsWith("3 seeds, every 50th from 1, run");
     assertThat(plan.get("drawn")).contains("workload (hold), faults");
-    assertThat(plan.get("judged")).startsWith("the rules of redlock; not availability");
+    assertThat(plan.get("judged")).startsWith("the rules of redlock, availability (some seeds)");
     assertThat(CampaignPlanDescriber.of(load(PAUSES), PROTOCOLS, 2, 49).get("as written"))
         .startsWith("none of these seeds; seed 51");
 
@@ -207,7 +212,7 @@ class CampaignDrawsTest {
 
   @Test
   void isolationLevelsAreDrawnEvenlyUnlessTheScenarioChoosesOne() {
-    List<Isolation> levels = levels("{}").toList();
+    List<Isolation> levels = levels("").toList();
     for (Isolation level : Isolation.values()) {
       assertThat(Collections.frequency(levels, level)).as("%s", level).isBetween(13, 27);
     }
@@ -229,18 +234,16 @@ class CampaignDrawsTest {
   }
 
   @Test
-  void drawnModesGuaranteeTheKeptChecksUnlessTheyAreListed() {
-    assertThat(levels("{}")).containsOnly(Isolation.values());
-    assertThat(levels("{ keep: [checks] }"))
-        .containsOnly(Isolation.SERIALIZABLE, Isolation.SNAPSHOT_ISOLATION);
-    assertThat(levels("{ keep: [checks], config: { isolation: read-committed } }"))
+  void drawnModesGuaranteeAListedModelUnlessTheyAreListed() {
+    String listed = "checks: [snapshot-isolation]\n";
+    assertThat(levels("")).containsOnly(Isolation.values());
+    assertThat(levels(listed)).containsOnly(Isolation.SERIALIZABLE, Isolation.SNAPSHOT_ISOLATION);
+    assertThat(levels(listed + "fuzz: { config: { isolation: read-committed } }"))
         .containsOnly(Isolation.READ_COMMITTED);
   }
 
-  private static Stream<Isolation> levels(String fuzz) {
-    String text =
-        "system: { protocol: two-phase-commit }\nworkload: {}\nchecks: [snapshot-isolation]\n";
-    return drawn(text + "fuzz: " + fuzz).stream()
+  private static Stream<Isolation> levels(String keys) {
+    return drawn("system: { protocol: two-phase-commit }\nworkload: {}\n" + keys).stream()
         .map(each -> ((TwoPhaseConfig) each.system().config()).isolation());
   }
 

@@ -63,7 +63,8 @@ final class BatchLoader {
                 ? load(argument, folder.get())
                 : List.of(load(argument, environment.findScenario(argument))));
       } catch (ScenarioException e) {
-        if (arguments.size() == 1) {
+        // An override without its --set affects all scenarios, and a list would show its secret.
+        if (arguments.size() == 1 || argument.contains("=")) {
           throw e;
         }
         entries.add(new Broken(argument, e));
