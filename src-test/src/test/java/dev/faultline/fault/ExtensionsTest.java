@@ -158,7 +158,7 @@ class ExtensionsTest {
       faults:
         - { at: 1s, for: 1s, freeze: { target: leader, why: a backup } }
         - { on: { fact: LateLeader, after: 1s }, for: 1s, freeze: { target: reporter, why: a scan } }
-      checks: [raft, { freezes: { atMost: 2 } }, { figure: { lateLeaders: { atLeast: 2 } } }]
+      checks: [linearizable, raft, { freezes: { atMost: 2 } }, { figure: { lateLeaders: { atLeast: 2 } } }]
       """;
 
   private static Scenario load(String... overrides) {

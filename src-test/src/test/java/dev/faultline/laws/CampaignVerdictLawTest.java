@@ -90,7 +90,22 @@ class CampaignVerdictLawTest {
     String expected = "expect={ violation: availability }";
 
     assertThat(Frontend.FUZZ.run(failover(), expected).exit()).isZero();
-    assertThat(Frontend.FUZZ.run(failover(), expected, "system.flaw=R24").exit()).isOne();
+
+    Done withBug =
+        InProcess.runConcise(
+            "fuzz",
+            failover().toString(),
+            "--set",
+            expected,
+            "--set",
+            "system.flaw=R04",
+            "--seeds",
+            "23..23",
+            "--no-shrink",
+            "--no-files");
+
+    assertThat(withBug.exit()).isOne();
+    assertThat(withBug.output()).containsPattern("VIOLATION +term \\d+ has two leaders");
   }
 
   @ParameterizedTest

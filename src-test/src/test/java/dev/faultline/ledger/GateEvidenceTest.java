@@ -330,7 +330,7 @@ class GateEvidenceTest {
   private static void assertGate(Run run, Verdict verdict, String why) {
     List<CheckResult> gates =
         run.completed().result().checks().stream()
-            .filter(check -> !check.name().equals("liveness"))
+            .filter(check -> run.completed().scenario().hasGate(check.name()))
             .toList();
 
     assertThat(gates)

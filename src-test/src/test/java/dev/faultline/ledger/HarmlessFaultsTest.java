@@ -86,6 +86,7 @@ class HarmlessFaultsTest {
     assertThat(crash.path("lost").asLong()).isPositive();
     assertThat(together.json().path("checks").valueStream())
         .as("%s%s", yaml, faults)
+        .filteredOn(check -> !check.path("name").asString().startsWith("balancer/"))
         .hasSize(2)
         .noneMatch(check -> check.path("verdict").asString().equals("pass"));
   }

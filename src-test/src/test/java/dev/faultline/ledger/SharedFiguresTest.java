@@ -96,7 +96,7 @@ class SharedFiguresTest {
   }
 
   @Test
-  void aGateSaysThatItsFaultMayBeAnother() {
+  void aGateAddsUpFaultsWithoutARecoveryBetweenThem() {
     Run run =
         Run.of(
             SCENARIO,
@@ -104,6 +104,6 @@ class SharedFiguresTest {
             "checks=[{ requestsLost: '< 2' }]");
 
     assertThat(run.completed().result().violations().getFirst().message())
-        .contains("or one close to it");
+        .contains("the faults that began in 35s..35.5s without a recovery between them");
   }
 }

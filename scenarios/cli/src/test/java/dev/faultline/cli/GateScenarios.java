@@ -46,7 +46,6 @@ abstract class GateScenarios {
       system: { protocol: primary-backup, nodes: { servers: 2, monitors: 3 } }
       workload: { service: kv, clients: 4, rate: 20/s, mix: { put: 100% }, timeout: 2s }
       checks: [{ writesLost: "<= 0" }]
-      skipChecks: [primary-backup, linearizable]
       """;
 
   static final String FOUR_SERVERS =

@@ -8,11 +8,15 @@ import org.junit.jupiter.api.Test;
 /** When {@code writesLost} and {@code executedTwice} hold, and when they do not. */
 @Tag("system")
 class WritesGateTest extends GateScenarios {
+  /** A wipe violates an invariant, which would stop the run before the gate is judged. */
+  private static final String ONLY_THE_GATE = "skipChecks=[primary-backup, linearizable]";
+
   @Test
   void theWritesOfAPrimaryThatStartsOverAreLost() {
     assertThat(
             run(
                 PAIR,
+                ONLY_THE_GATE,
                 "faults=[{ at: 1s, for: 4s, crash: { target: n2 } },"
                     + " { at: 3s, for: 1s, wipe: { target: n1 } }]"))
         .startsWith("VIOLATION");
@@ -25,7 +29,7 @@ class WritesGateTest extends GateScenarios {
             + " { at: 5s, for: 10ms, wipe: { target: n1 } }]";
 
     // Twenty writes a second for five seconds, less those that were open at a wipe.
-    assertThat(run(PAIR, twice, "workload.arrivals=constant"))
+    assertThat(run(PAIR, ONLY_THE_GATE, twice, "workload.arrivals=constant"))
         .containsPattern("writes lost: (9[0-9]|100),");
   }
 
@@ -33,7 +37,7 @@ class WritesGateTest extends GateScenarios {
   void noLostWriteIsNoProofAfterAWipeOrInTheMiddleOfAFailover() {
     String lateCrash = "faults=[{ at: 5.7s, crash: { target: n1 } }]";
 
-    assertThat(run(PAIR, "faults=[{ at: 3s, for: 1s, wipe: { target: n2 } }]"))
+    assertThat(run(PAIR, ONLY_THE_GATE, "faults=[{ at: 3s, for: 1s, wipe: { target: n2 } }]"))
         .startsWith("UNDECIDED");
     assertThat(run(PAIR, lateCrash, "recovery=false")).startsWith("UNDECIDED");
     assertThat(run(PAIR, lateCrash)).startsWith("PASS");

@@ -42,6 +42,7 @@ import dev.faultline.scenario.budget.MutatedScenarioBudgetCheck;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -364,12 +365,13 @@ public final class FuzzCampaign {
         plan.shrinking()
             .filter(limits -> search.endedNormally())
             .map(limits -> new FailureGroupShrinker(listener, protocols, limits, plan.settings()));
+    // The first failure is the headline, so a bug goes before the gate miss that was expected.
+    List<FailureGroup> groups =
+        search.groups().stream().sorted(Comparator.comparing(this::isExcused)).toList();
     List<FuzzFailure> failures =
         shrinker.isPresent()
-            ? shrinker.get().shrink(search.groups())
-            : search.groups().stream()
-                .map(group -> new FuzzFailure(group, Optional.empty()))
-                .toList();
+            ? shrinker.get().shrink(groups)
+            : groups.stream().map(group -> new FuzzFailure(group, Optional.empty())).toList();
     listener.failuresReady(
         search, failures, shrinker.map(FailureGroupShrinker::hangs).orElse(List.of()));
     return failures;
@@ -453,10 +455,12 @@ public final class FuzzCampaign {
       case Expectation.Broken broken ->
           search.endedNormally()
               && search.groups().stream().anyMatch(group -> broken.metBy(group.smallest().result()))
-              && search.groups().stream()
-                  .allMatch(group ->
-                      Expectations.unexcused(scenario, group.smallest().result()).isEmpty())
+              && search.groups().stream().allMatch(this::isExcused)
               && regressions.stream().allMatch(regression -> broken.covers(regression.check()));
     };
+  }
+
+  private boolean isExcused(FailureGroup group) {
+    return Expectations.unexcused(scenario, group.smallest().result()).isEmpty();
   }
 }
