@@ -206,6 +206,14 @@ class CampaignVerdictLawTest {
     assertThat(Frontend.FUZZ.run(file, "fuzz.faults=[]").exit()).isZero();
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void anUpgradeThatNoFaultAppliesIsNoPass(Frontend frontend) throws IOException {
+    Done done = frontend.run(failover(), "system.upgrade={ heartbeat: 40ms }", "checks=null");
+
+    assertThat(done.exit()).as(done.output()).isEqualTo(frontend.isCommand() ? 2 : 1);
+  }
+
   @Test
   void aCampaignWhoseSeedsMostlyTimeOutIsUndecided() throws IOException {
     Path file =

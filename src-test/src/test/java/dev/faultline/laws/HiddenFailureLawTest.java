@@ -105,6 +105,8 @@ class HiddenFailureLawTest {
 
     assertEnds(run(yaml.formatted("put")), 0, "PASS");
     assertEnds(run(yaml.formatted("get")), 2, "the clients only read");
+    assertEnds(run(yaml.formatted("put").replaceFirst("workload.*", "")), 2, "no clients");
+    assertEnds(run(yaml.replace("%s: 100%%", "get: 99.99%, put: 0.01%")), 0, "PASS");
   }
 
   @Test

@@ -41,7 +41,8 @@ public final class UntestedRuns {
         .untestedFaults()
         .map(untested -> describe(untested, names))
         .or(() -> missingUpgrade(scenario))
-        .or(() -> ignoredConditions(scenario));
+        .or(() -> ignoredConditions(scenario))
+        .or(() -> missingWrites(scenario, result));
   }
 
   /** Returns the result, as undecided if there is a {@link #reason}. */
@@ -76,11 +77,29 @@ public final class UntestedRuns {
     }
     return Stream.concat(
             WorkloadDiagnostics.unusedSettings(scenario)
-                .map(unused -> unused.withRemedy("remove one of them")),
+                .map(unused -> unused.withRemedy("remove that setting")),
             new ShadowedLinks(scenario.network().links()).diagnostics())
         .filter(each -> !isIgnored(each, scenario))
         .findFirst()
         .map(each -> "the gates were not judged under the stated conditions: " + each.sentence());
+  }
+
+  /** A mix of several kinds is exempt, because only chance can leave it without a write. */
+  private static Optional<String> missingWrites(Scenario scenario, RunResult result) {
+    if (!scenario.hasGate("writesLost")) {
+      return Optional.empty();
+    }
+    if (scenario.workload().isEmpty()) {
+      return Optional.of("writesLost has nothing to judge: there are no clients; add a workload");
+    }
+    long kinds =
+        scenario.workload().orElseThrow().mix().values().stream()
+            .filter(share -> share.value() > 0)
+            .count();
+    boolean dependsOnChance = scenario.drawsOperations() && kinds > 1;
+    return !dependsOnChance && result.traffic().serviceLevels().hasOnlyReads()
+        ? Optional.of("writesLost has nothing to judge: the clients only read; add writes")
+        : Optional.empty();
   }
 
   private static boolean isIgnored(Diagnostic diagnostic, Scenario scenario) {
@@ -97,7 +116,7 @@ public final class UntestedRuns {
                 .noneMatch(Effect.Upgrade.class::isInstance)
         ? Optional.of(
             "system.upgrade was not tested: no fault upgrades a server;"
-                + " add a fault 'upgrade', or remove system.upgrade")
+                + " add a fault 'upgrade', or 'fuzz: {}' to leave it to campaigns")
         : Optional.empty();
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.diagnostic;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordExtensions;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The section {@code diagnostics} of a scenario. An id takes precedence over its group. */
 @About("Hides warnings and notes, or makes them errors, by their ids or groups such as kafka.")
@@ -30,6 +31,13 @@ public record DiagnosticPolicy(
   /** Returns the part of an id before its slash. */
   public static String group(String id) {
     return id.substring(0, id.indexOf('/'));
+  }
+
+  /** Returns a copy that also ignores this diagnostic. */
+  public DiagnosticPolicy ignoring(String id) {
+    return new DiagnosticPolicy(
+        Stream.concat(ignore.stream(), Stream.of(id)).distinct().toList(),
+        error.stream().filter(each -> !each.equals(id)).toList());
   }
 
   /** Returns a copy of a scenario's sections in which no diagnostic is an error. */

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 record CoordinatedOmission(Ending ending, ServiceLevels levels, int loops) {
   static final String ADVICE =
-      "a closed loop sends nothing while it waits; remove any workload.think, and set workload.rate";
+      "a closed loop sends nothing while it waits; set workload.rate, and remove any think or pacing";
 
   static CoordinatedOmission of(Ending ending) {
     return new CoordinatedOmission(

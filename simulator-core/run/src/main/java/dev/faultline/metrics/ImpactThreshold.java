@@ -332,16 +332,12 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
 
     @Override
     public Judgement judge(Ending ending) {
-      return ThresholdResultBuilder.undecidedIf(
-          limit(
-              this,
-              ending,
-              writes(ending).map(WriteMetrics::lost),
-              SymptomCollector.WRITES_LOST,
-              () -> uncounted(ending)),
-          () ->
-              Optional.of("the clients only read; add writes to workload.mix")
-                  .filter(any -> Traffic.of(ending).serviceLevels().hasOnlyReads()));
+      return limit(
+          this,
+          ending,
+          writes(ending).map(WriteMetrics::lost),
+          SymptomCollector.WRITES_LOST,
+          () -> uncounted(ending));
     }
 
     /**

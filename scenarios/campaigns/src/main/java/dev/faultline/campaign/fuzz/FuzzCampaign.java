@@ -430,8 +430,8 @@ public final class FuzzCampaign {
     nondeterminism.map(NondeterministicSeed::message).ifPresent(doubts::add);
     doubts.addAll(ofOwnSeed);
     doubts.addAll(corpus.doubts());
-    if (search.faults().isEmpty() && swarm().drawsNoListedFault(scenario)) {
-      doubts.add("no fault was injected, because this system has none of the kinds in fuzz.faults");
+    if (swarm().drawsNoListedFault(scenario)) {
+      doubts.add("no fault was drawn, because this system has none of the kinds in fuzz.faults");
     }
     if (canaryFailed) {
       doubts.add("determinism was not checked: the runs could not be compared with a second JVM");

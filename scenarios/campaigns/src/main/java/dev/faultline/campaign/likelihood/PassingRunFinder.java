@@ -3,6 +3,8 @@ package dev.faultline.campaign.likelihood;
 import dev.faultline.campaign.likelihood.StepLog.Step;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
@@ -180,6 +182,12 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
           // The section says that a system.upgrade without such a fault is no mistake.
           draft.fuzz = draft.system.upgrade().map(any -> FuzzSection.USUAL);
           draft.expect = new Expectation.Pass();
+          if (!variant.drawsOperations() && !variant.thresholds().isEmpty()) {
+            // The operations were recorded at the stated rate, so the gates still apply to it.
+            DiagnosticPolicy policy = DiagnosticPolicy.in(draft.extensions);
+            draft.extensions =
+                draft.extensions.with(policy.ignoring(CommonDiagnostics.LOAD_NO_EFFECT.id()));
+          }
         });
   }
 

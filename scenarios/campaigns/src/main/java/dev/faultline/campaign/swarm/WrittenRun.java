@@ -11,7 +11,6 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunDiagnosticFinder;
 import dev.faultline.execution.UntestedRuns;
-import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
@@ -61,9 +60,7 @@ public record WrittenRun(Optional<SeedRun> run, List<String> doubts, List<Diagno
     if (scenario.workload().isEmpty() && scenario.thresholds().isEmpty()) {
       return Stream.empty();
     }
-    // The other seeds test what a scenario leaves to campaigns, such as its upgrade.
-    Scenario fuzzed = scenario.edited(draft -> draft.fuzz = Optional.of(FuzzSection.USUAL));
-    RunResult judged = UntestedRuns.judge(fuzzed, run.result(), NodeNames.NONE);
+    RunResult judged = UntestedRuns.judge(scenario, run.result(), NodeNames.NONE);
     return StoredScenarios.doubts(new SeedRun(run.scenario(), judged, run.census())).stream();
   }
 
