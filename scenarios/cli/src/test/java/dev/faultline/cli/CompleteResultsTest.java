@@ -104,8 +104,14 @@ class CompleteResultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"run, 70", "compare --with=network.loss=1%, 70", "run --set=expect=violation, 1"})
+  @CsvSource({
+    "run, 70",
+    "run short.yaml, 70",
+    "compare --with=network.loss=1%, 70",
+    "run --set=expect=violation, 1"
+  })
   void aPageWithoutMemoryFailsACommandThatWouldSucceed(String command, int code) throws Exception {
+    shell.write("short.yaml", CORRECT);
     shell.write(
         "long.yaml",
         """
