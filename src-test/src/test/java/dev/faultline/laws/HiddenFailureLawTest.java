@@ -63,6 +63,22 @@ class HiddenFailureLawTest {
   }
 
   @Test
+  void aLimitOnLostWritesDoesNotCoverTheDowntimeOfAJobThatRecovers() throws IOException {
+    String yaml =
+        """
+        duration: 60s
+        system: { protocol: stream, config: { flink: { execution.checkpointing.interval: 2s } } }
+        workload: { clients: 2, rate: 10/s }
+        faults: [{ at: 5s, for: 40s, crash: { target: taskmanagers } }]
+        checks: [{ availability: { atLeast: 99%% } }, %s]
+        """;
+
+    assertEnds(run(yaml.formatted("{ figure: { downtime: '< 60s' } }")), 0, "PASS");
+    assertEnds(
+        run(yaml.formatted("{ writesLost: '<= 0' }")), 2, "the clients' operations do not show");
+  }
+
+  @Test
   void availabilityIsUndecidedIfTheLostMessagesExceedItsLimit() throws IOException {
     String strict = "{ availability: { atLeast: 99% } }";
 
