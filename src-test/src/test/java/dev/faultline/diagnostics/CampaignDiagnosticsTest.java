@@ -26,13 +26,8 @@ class CampaignDiagnosticsTest extends NoisyScenarioFixture {
 
     assertThat(done.exit()).isOne();
     assertThat(inOneLine(done))
-        .contains(
-            "1 passed",
-            "error as it is written, with seed 3",
-            "violates raft/commit-follows-majority",
-            "[fuzz/own-seed-fails]");
-    assertThat(fuzzStuckCommit("--set=diagnostics.ignore=[fuzz]").exit()).isOne();
-    assertThat(fuzzStuckCommit("--set=diagnostics.ignore=[fuzz/own-seed-fails]").exit()).isZero();
+        .contains("1 passed", "raft/commit-follows-majority", "with seed 3, ran last and failed");
+    assertThat(fuzzStuckCommit("--set=diagnostics.ignore=[fuzz/own-seed-fails]").exit()).isOne();
     assertThat(fuzzStuckCommit("--set=system.flaw=null").exit()).isZero();
   }
 
@@ -78,12 +73,14 @@ class CampaignDiagnosticsTest extends NoisyScenarioFixture {
         system: { protocol: raft, nodes: 3, upgrade: { heartbeat: 20ms } }
         network: { delays: [{ messages: [InstallSnapshot], by: 5ms }] }
         workload: { clients: 2, rate: 20/s }
-        diagnostics: { error: [settings, network] }
         """;
 
     Done done = fuzz(scenario, "1..1");
 
     assertThat(done.exit()).as(done.output()).isZero();
+    assertThat(done.output()).doesNotContain("no-effect");
+    // The command run fails on these errors, and so the campaign does.
+    assertThat(fuzz(scenario, "1..1", "--set=diagnostics.error=[settings]").exit()).isOne();
   }
 
   @Test
@@ -117,15 +114,15 @@ class CampaignDiagnosticsTest extends NoisyScenarioFixture {
   }
 
   @Test
-  void aCampaignDoesNotPassIfABoundKeepsItFromJudgingErrors() throws IOException {
+  void aCampaignIsUndecidedIfABoundEndsItsOwnSeed() throws IOException {
     String fuzz =
         "fuzz --seeds 2..2 --no-canary --set=duration=1h --set=fuzz.duration=1s --set=bounds.events=20000";
 
     Done done = run(fuzz, "error: [faults/no-effect]");
 
-    assertThat(done.exit()).isOne();
-    assertThat(inOneLine(done)).contains("ends early", "[fuzz/own-seed-fails]");
-    assertThat(run(fuzz, "").exit()).isZero();
+    assertThat(done.exit()).isEqualTo(2);
+    assertThat(inOneLine(done)).contains("as it is written", "the scenario is undecided");
+    assertThat(run(fuzz, "").exit()).isEqualTo(2);
   }
 
   /** Seed 51 has the stated length, so it is undecided, and the scenario's own seed runs too. */
@@ -149,11 +146,9 @@ class CampaignDiagnosticsTest extends NoisyScenarioFixture {
     assertThat(run("fuzz --seeds 1 --no-canary", "error: [" + FROM_FACTS + "]", keep).exit())
         .isOne();
     String[] later = {"--set", "fuzz={keep: [workload]}", "--set", BRIEF_CRASH};
-    assertThat(inOneLine(run("fuzz --seeds 2..2 --no-canary", "", later)))
-        .doesNotContain(FROM_FACTS);
-    assertThat(
-            inOneLine(run("fuzz --seeds 2..2 --no-canary", "error: [" + FROM_FACTS + "]", later)))
-        .contains(FROM_FACTS);
+    assertThat(inOneLine(run("fuzz --seeds 2..2 --no-canary", "", later))).contains(FROM_FACTS);
+    assertThat(run("fuzz --seeds 2..2 --no-canary", "error: [" + FROM_FACTS + "]", later).exit())
+        .isOne();
   }
 
   @ParameterizedTest

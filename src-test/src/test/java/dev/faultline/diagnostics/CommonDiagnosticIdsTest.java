@@ -41,7 +41,7 @@ class CommonDiagnosticIdsTest {
       textBlock =
           """
           checks/guarantees           | QUORUM   | checks=[linearizable] | system.protocol=raft
-          checks/no-effect            | RAFT     | history=summary checks=[linearizable] | checks=[raft]
+          checks/no-effect            | RAFT     | history=summary checks=[linearizable] | skipChecks=[linearizable] checks=[raft]
           checks/uncovered-problem    | RAFT     | faults=[{ at: 1s, crash: { target: n1 } }] workload.timeout=50ms | checks=[{ availability: { atLeast: 10% } }]
           checks/worst-case           | RAFT     | checks=[{ availability: { atLeast: 10% } }] faults=[{ at: 1s, for: 800ms, pause: { target: n1 } }] workload.timeout=300ms | faults[0].for=50ms
           faults/failed-command       | RAFT     | system.spares=1 faults=[{ at: 1s, add: { target: n1 } }] | faults[0].add.target=n2

@@ -62,6 +62,33 @@ class HiddenFailureLawTest {
             + " add a gate such as { figure: { downtime:");
   }
 
+  /** The job is down twice, for about 7 s each time. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          availability: { atLeast: 99% } | 2 | the job was down for
+          availability: { atLeast: 60% } | 0 | PASS
+          timeToRecover: '< 3s'          | 2 | the job was down for
+          timeToRecover: '< 11s'         | 0 | PASS
+          """)
+  void aGateCannotPassIfBriefOutagesOfAJobExceedIt(String gate, int exit, String words)
+      throws IOException {
+    String yaml =
+        """
+        duration: 60s
+        system: { protocol: stream, config: { flink: { execution.checkpointing.interval: 2s } } }
+        workload: { clients: 2, rate: 10/s }
+        faults:
+          - { at: 10s, for: 6s, crash: { target: taskmanagers } }
+          - { at: 35s, for: 6s, crash: { target: taskmanagers } }
+        checks: [{ %s }]
+        """;
+
+    assertEnds(run(yaml.formatted(gate)), exit, words);
+  }
+
   @Test
   void aLimitOnLostWritesDoesNotCoverTheDowntimeOfAJobThatRecovers() throws IOException {
     String yaml =

@@ -6,9 +6,13 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
+import java.util.Set;
 
 /** Compares a result with what its scenario expects. */
 public final class Expectations {
+  private static final Set<String> NEVER_EXCUSED =
+      Set.of(Violation.EXCEPTION, Violation.DETERMINISM, "writesLost", "executedTwice");
+
   private Expectations() {}
 
   /** Returns whether the run ended as expected, and has no {@link #unexcused} violation. */
@@ -31,8 +35,7 @@ public final class Expectations {
         .filter(violation ->
             expectsMiss
                 && (DiagnosticRelevance.isSafetyCheck(violation.check(), scenario)
-                    || violation.check().equals(Violation.EXCEPTION)
-                    || violation.check().equals(Violation.DETERMINISM)))
+                    || NEVER_EXCUSED.contains(violation.check())))
         .findFirst();
   }
 }

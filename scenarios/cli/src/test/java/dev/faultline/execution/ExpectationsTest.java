@@ -31,6 +31,8 @@ class ExpectationsTest {
     "determinism, false",
     "linearizable, false",
     "raft/election-safety, false",
+    "writesLost, false",
+    "executedTwice, false",
     "availability, true"
   })
   void anExpectedMissExcusesAnotherMissButNoBug(String check, boolean isExcused) {

@@ -67,7 +67,7 @@ public final class Measurements {
         all(parts, Measurements::panels),
         all(parts, Measurements::diagnostics),
         all(parts, Measurements::inapplicable),
-        all(parts, Measurements::problems),
+        all(parts, part -> part.problems),
         all(parts, Measurements::sections));
   }
 
@@ -144,7 +144,15 @@ public final class Measurements {
   }
 
   public List<Problem> problems() {
-    return problems;
+    return problems.stream()
+        .filter(problem -> problem.unseenLoss().filter(Problem.UnseenLoss::isExpected).isEmpty())
+        .toList();
+  }
+
+  /** Returns the problems that the clients' operations do not show, including expected ones. */
+  @API(status = API.Status.INTERNAL)
+  public List<Problem> unseenLosses() {
+    return problems.stream().filter(problem -> problem.unseenLoss().isPresent()).toList();
   }
 
   @API(status = API.Status.INTERNAL)

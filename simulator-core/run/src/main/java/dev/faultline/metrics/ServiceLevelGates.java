@@ -33,7 +33,7 @@ public final class ServiceLevelGates {
     if (!(gate instanceof AvailabilityThreshold || gate instanceof ImpactThreshold.TimeToRecover)) {
       return Optional.empty();
     }
-    return ending.readings().measurements().problems().stream()
+    return ending.readings().measurements().unseenLosses().stream()
         .filter(problem ->
             problem
                 .unseenLoss()

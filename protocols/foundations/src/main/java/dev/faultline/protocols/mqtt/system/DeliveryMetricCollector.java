@@ -233,7 +233,8 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
                         new Problem.UnseenLoss(
                             (double) lost / (double) due,
                             0,
-                            lost == dropped ? List.of(LOST, SHARE, DROPPED) : List.of(LOST, SHARE)))
+                            lost == dropped ? List.of(LOST, SHARE, DROPPED) : List.of(LOST, SHARE),
+                            false))
                     : problem);
     Optional<Problem> wait =
         Optional.of(delay.nanos())

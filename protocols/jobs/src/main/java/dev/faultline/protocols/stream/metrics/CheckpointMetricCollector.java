@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** The checkpoints and restarts of a job. */
 final class CheckpointMetricCollector {
@@ -157,41 +158,52 @@ final class CheckpointMetricCollector {
                 + " in the measured period; restarts are those of the whole run");
   }
 
-  /**
-   * Returns the problem of a job that gave up, did not return, or was down for most of the load.
-   */
+  /** Returns the problem of a job that was down. */
   Optional<Problem> outage(long end) {
     return downtime(end)
         .knownAmount()
         .filter(nanos -> nanos > 0)
-        .flatMap(nanos ->
-            describeOutage(nanos.longValue(), end)
-                .map(summary ->
-                    DOWNTIME
-                        .problem(summary)
-                        .withLimitBelow(nanos)
-                        .withUnseenLoss(unseenLoss(nanos, end))));
+        .map(nanos -> {
+          long total = nanos.longValue();
+          Optional<String> failure = describeFailure(end);
+          boolean isExpected =
+              failure.isEmpty() && !ProblemThresholds.isMost(total, period.overlap(0, end));
+          return DOWNTIME
+              .problem(
+                  failure.orElse(
+                      "the job was down for " + Durations.words(Duration.ofNanos(total))))
+              .withLimitBelow(nanos)
+              .withUnseenLoss(unseenLoss(nanos, end, isExpected));
+        });
   }
 
   /** The clients write to the input topic, so their operations succeed while the job is down. */
-  private Problem.UnseenLoss unseenLoss(double downtime, long end) {
+  private Problem.UnseenLoss unseenLoss(double downtime, long end, boolean isExpected) {
+    long open = running ? 0 : period.overlap(stateSince, end);
     return new Problem.UnseenLoss(
         downtime / (double) period.overlap(0, end),
-        job.permanentFailure().isPresent() ? Long.MAX_VALUE : (long) downtime,
-        List.of(DOWNTIME));
+        job.permanentFailure().isPresent()
+            ? Long.MAX_VALUE
+            : endedOutages().reduce(open, Math::max),
+        List.of(DOWNTIME),
+        isExpected);
   }
 
-  private Optional<String> describeOutage(long downtime, long end) {
+  private Optional<String> describeFailure(long end) {
     if (job.permanentFailure().isPresent()) {
       return Optional.of("the job failed permanently");
     }
-    long measured = period.overlap(0, end);
-    if (!running && ProblemThresholds.isNotable(period.overlap(stateSince, end), measured)) {
-      return Optional.of("the job was down when the load ended");
-    }
-    return ProblemThresholds.isMost(downtime, measured)
-        ? Optional.of("the job was down for " + Durations.words(Duration.ofNanos(downtime)))
+    return !running
+            && ProblemThresholds.isNotable(period.overlap(stateSince, end), period.overlap(0, end))
+        ? Optional.of("the job was down when the load ended")
         : Optional.empty();
+  }
+
+  private LongStream endedOutages() {
+    return states.stream()
+        .skip(1)
+        .filter(each -> each.kind().equals(NOT_RUNNING))
+        .mapToLong(each -> period.overlap(each.from(), each.to()));
   }
 
   /** The time before the job first runs is not downtime. */
@@ -199,12 +211,7 @@ final class CheckpointMetricCollector {
     if (states.isEmpty()) {
       return DOWNTIME.unmeasured("the job did not start during the load");
     }
-    long nanos =
-        states.stream()
-            .skip(1)
-            .filter(each -> each.kind().equals(NOT_RUNNING))
-            .mapToLong(each -> period.overlap(each.from(), each.to()))
-            .sum();
+    long nanos = endedOutages().sum();
     return running
         ? DOWNTIME.exactly(nanos)
         : DOWNTIME.atLeast(
