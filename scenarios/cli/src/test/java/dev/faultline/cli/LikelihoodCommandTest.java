@@ -37,6 +37,27 @@ class LikelihoodCommandTest extends Fuzzing {
   }
 
   @Test
+  void thePassingRunOfAMissedGatePassesWithItsRecordedOperations() {
+    Path scenario =
+        shell.write(
+            "lost.yaml",
+            """
+            duration: 6s
+            system: { protocol: raft }
+            workload: { clients: 2, rate: 20/s, timeout: 300ms }
+            faults: [{ at: 1s, for: 2s, crash: { target: [n1, n2] } }]
+            checks: [{ availability: { atLeast: 95% } }]
+            """);
+    String out = "--out=" + shell.file("out");
+    shell.run("run", scenario.toString(), out);
+    shell.run(
+        "likelihood", shell.file("out/lost/seed-1/scenario.yaml").toString(), out, "--runs=200");
+    Path passing = shell.file("out/lost/likelihood-seed-1/passing.yaml");
+
+    assertThat(shell.run("run", passing.toString(), "--no-files").out()).startsWith("PASS");
+  }
+
+  @Test
   void jsonHasTheCurveAndTheHorizonTakesEffect() {
     JsonNode json =
         JsonMapper.shared()
