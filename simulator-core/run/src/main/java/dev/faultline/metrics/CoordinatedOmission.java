@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 record CoordinatedOmission(Ending ending, ServiceLevels levels, int loops) {
   static final String ADVICE =
-      "a closed loop sends nothing while it waits; set workload.rate, and remove any think or pacing";
+      "a closed loop sends nothing while it waits; remove any think or pacing, and set workload.rate";
 
   static CoordinatedOmission of(Ending ending) {
     return new CoordinatedOmission(
