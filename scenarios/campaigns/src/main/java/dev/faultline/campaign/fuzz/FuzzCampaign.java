@@ -142,7 +142,7 @@ public final class FuzzCampaign {
             listener, runner, new FixedSettings(scenario, swarm(), protocols));
     corpus.run(plan.corpus(), plan.settings());
     Merged merged = searchPhase.get();
-    Optional<WrittenRun> written = runAsWritten(merged.result(), own.isPresent());
+    Optional<WrittenRun> written = runAsWritten(merged, own.isPresent());
     CampaignResult search =
         written
             .flatMap(WrittenRun::run)
@@ -342,8 +342,12 @@ public final class FuzzCampaign {
    *
    * @param isJudged whether that seed ran first, so that only its diagnostics are missing
    */
-  private Optional<WrittenRun> runAsWritten(CampaignResult search, boolean isJudged) {
+  private Optional<WrittenRun> runAsWritten(Merged merged, boolean isJudged) {
+    CampaignResult search = merged.result();
+    // A seed that ended a worker's JVM has failed the campaign, and this run could end this JVM.
+    boolean hadFatalSeed = merged.span() > search.counts().total();
     if (!search.endedNormally()
+        || hadFatalSeed
         || !search.groups().isEmpty()
         || (isJudged && !CampaignDiagnostics.listsErrors(scenario))) {
       return Optional.empty();
