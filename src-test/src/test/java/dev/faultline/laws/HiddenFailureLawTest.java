@@ -118,6 +118,28 @@ class HiddenFailureLawTest {
     assertEnds(run(LOST_MESSAGES + "checks: [" + strict + ", { writesLost: '< 999' }]"), 0, "PASS");
   }
 
+  /** About 3 % of the messages are lost. */
+  @ParameterizedTest
+  @CsvSource({"99.9%, 2, messages were lost", "90%, 0, PASS"})
+  void aSmallLossOfMessagesCountsAgainstAStrictLimit(String limit, int exit, String words)
+      throws IOException {
+    String yaml = LOST_MESSAGES.replace("for: 8s", "for: 500ms").replace("20s", "60s");
+
+    assertEnds(run(yaml + "checks: [{ availability: { atLeast: " + limit + " } }]"), exit, words);
+  }
+
+  @Test
+  void theSummaryNamesTheChecksThatNeedTheRecoveryPhase() throws IOException {
+    String yaml =
+        "duration: 2s\nsystem: { protocol: two-phase-commit }\nworkload: { clients: 2, rate: 10/s }\n";
+
+    assertThat(run(yaml).output()).doesNotContain("leaves out");
+    assertEnds(
+        run(yaml + "recovery: false"),
+        0,
+        "recovery: false leaves out two-phase-commit/nobody-in-doubt");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.InProcess;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
 class RecordedLoadTest {
@@ -22,5 +26,28 @@ class RecordedLoadTest {
         .doesNotContain("does not change");
     assertThat(InProcess.run("run", recording, "--no-files", "--set", "workload.rate=1/s").output())
         .contains("workload.rate does not change");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run --set workload.rate=900/s",
+        "fuzz --seeds 1 --set workload.rate=900/s",
+        "sweep --seeds 1 --vary workload.rate=5/s,900/s"
+      })
+  void gatesAreNotJudgedUnderALoadThatWasNotApplied(String command, @TempDir Path out) {
+    InProcess.run(
+        "run",
+        "raft/calm",
+        "--set=workload.rate=5/s",
+        "--set=checks=[{ availability: { atLeast: 90% } }]",
+        "--out=" + out);
+    List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
+    arguments.addAll(1, List.of(out.resolve("raft-calm/seed-1").toString(), "--no-files"));
+
+    InProcess.Done done = InProcess.run(arguments.toArray(String[]::new));
+
+    assertThat(done.output()).contains("set it in the original scenario");
+    assertThat(done.exit()).isEqualTo(64);
   }
 }

@@ -1,17 +1,20 @@
 package dev.faultline.execution;
 
 import dev.faultline.check.CheckResult;
+import dev.faultline.check.Invariant;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SkippedChecks;
+import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.UnlistedChecks;
@@ -27,6 +30,7 @@ final class CheckDiagnostics {
     return Stream.of(
             ofSelection(scenario, run, protocols),
             UnreportedMetricWarnings.of(scenario, run.deployment(), protocols).stream(),
+            ofMissingRecovery(scenario, run, protocols).stream(),
             keptHistory(scenario, run).stream())
         .flatMap(each -> each);
   }
@@ -60,6 +64,35 @@ final class CheckDiagnostics {
             CommonDiagnostics.CHECK_UNLISTED
                 .of("'checks' adds to the default checks, such as " + name)
                 .withRemedy("to leave one out, list it in " + SkippedChecks.KEY));
+  }
+
+  /** Names the default checks that need a recovery phase, if the scenario has none. */
+  private static Optional<Diagnostic> ofMissingRecovery(
+      Scenario scenario, PreparedRun run, Protocols protocols) {
+    if (scenario.recovery() != Healing.NONE || CheckSelection.hasOwnList(scenario)) {
+      return Optional.empty();
+    }
+    List<String> checked = run.invariants().stream().map(Invariant::name).toList();
+    Stream<String> invariants =
+        scenario
+            .edited(draft -> draft.recovery = Healing.ALL)
+            .prepare(protocols)
+            .invariants()
+            .stream()
+            .map(Invariant::name)
+            .filter(name -> !checked.contains(name));
+    AvailableChecks available = AvailableChecks.of(scenario, protocols);
+    Stream<String> models =
+        SkippedChecks.in(scenario.extensions()).removeFrom(available.usual()).stream()
+            .filter(check -> !available.usual(Healing.NONE).contains(check))
+            .filter(check -> !scenario.checks().contains(check))
+            .map(Check::name);
+    List<String> names = Stream.concat(models, invariants).toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            CommonDiagnostics.CHECK_SKIPPED.of(
+                "recovery: false leaves out " + String.join(", ", names)));
   }
 
   private static Optional<Diagnostic> keptHistory(Scenario scenario, PreparedRun run) {

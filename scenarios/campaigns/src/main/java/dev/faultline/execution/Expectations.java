@@ -1,6 +1,7 @@
 package dev.faultline.execution;
 
 import dev.faultline.check.Violation;
+import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.metrics.ServiceLevelGates;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
@@ -11,7 +12,11 @@ import java.util.Set;
 /** Compares a result with what its scenario expects. */
 public final class Expectations {
   private static final Set<String> NEVER_EXCUSED =
-      Set.of(Violation.EXCEPTION, Violation.DETERMINISM, "writesLost", "executedTwice");
+      Set.of(
+          Violation.EXCEPTION,
+          Violation.DETERMINISM,
+          ImpactThreshold.WritesLost.NAME,
+          ImpactThreshold.ExecutedTwice.NAME);
 
   private Expectations() {}
 

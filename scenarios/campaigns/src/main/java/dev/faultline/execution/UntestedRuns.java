@@ -8,6 +8,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.fault.RollingRestarts;
 import dev.faultline.fault.UntestedFaults;
+import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ShadowedLinks;
 import dev.faultline.simulation.RunResult;
@@ -86,7 +87,7 @@ public final class UntestedRuns {
 
   /** A mix of several kinds is exempt, because only chance can leave it without a write. */
   private static Optional<String> missingWrites(Scenario scenario, RunResult result) {
-    if (!scenario.hasGate("writesLost")) {
+    if (!scenario.hasGate(ImpactThreshold.WritesLost.NAME)) {
       return Optional.empty();
     }
     if (scenario.workload().isEmpty()) {

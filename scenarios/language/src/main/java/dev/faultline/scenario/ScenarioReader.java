@@ -190,6 +190,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
     if (!read.isStored()) {
       rejectRemovingLastVoter(read, keys);
       rejectLateStarts(read, keys);
+    } else {
+      keys.get("workload").ifPresent(load -> SloGateValidator.refuseOtherLoad(read, load));
     }
     List<Value> writtenChecks =
         keys.get("checks").map(list -> list.items(grammar.checks())).orElse(List.of());

@@ -9,6 +9,9 @@ import dev.faultline.metrics.OperationOutcomeThreshold;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.scenario.form.Value;
+import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Overrides;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.values.Durations;
@@ -29,6 +32,8 @@ final class SloGateValidator {
 
   private static final List<String> SUCCESSES =
       List.of(OperationClass.SUCCEEDED.key(), BusinessOutcome.COMPLETED.key());
+
+  private static final List<String> LOAD_KEYS = List.of("rate", "arrivals", "think");
 
   private SloGateValidator() {}
 
@@ -51,6 +56,24 @@ final class SloGateValidator {
           refuseWindow(
               scoped.window().get(), keys.get(SloScopeSettings.WINDOW).orElseThrow(), scenario);
         }
+      }
+    }
+  }
+
+  /** Rejects an override of a stored run's load, under which its gates would only seem to hold. */
+  static void refuseOtherLoad(Scenario stored, Value workload) {
+    if (stored.thresholds().isEmpty()
+        || stored.drawsOperations()
+        || !(workload.tree() instanceof Tree.Mapping settings)) {
+      return;
+    }
+    for (Tree.Entry setting : settings.entries()) {
+      if (LOAD_KEYS.contains(setting.key()) && Overrides.isOverride(setting)) {
+        throw new InputException(
+            setting.place(),
+            "the gates would be judged under the recorded operations, which workload."
+                + setting.key()
+                + " does not change; set it in the original scenario");
       }
     }
   }

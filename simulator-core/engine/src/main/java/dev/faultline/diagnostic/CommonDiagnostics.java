@@ -136,7 +136,10 @@ public final class CommonDiagnostics {
           Kind.EXPLANATION,
           "A default check did not pass, and `checks` lists only others.");
   public static final DiagnosticType CHECK_SKIPPED =
-      new DiagnosticType("checks/skipped", Kind.WEAK_EVIDENCE, "`skipChecks` leaves checks out.");
+      new DiagnosticType(
+          "checks/skipped",
+          Kind.WEAK_EVIDENCE,
+          "`skipChecks` or `recovery: false` leaves checks out.");
   public static final DiagnosticType NOT_CHECKED =
       new DiagnosticType(
           "checks/not-checked",

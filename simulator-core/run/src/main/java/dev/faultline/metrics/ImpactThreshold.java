@@ -284,13 +284,15 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
   /** A gate on the number of requests in the run that took effect more than once. */
   @About("A limit on the number of requests in the run that took effect more than once.")
   record ExecutedTwice(Threshold threshold) implements ImpactThreshold {
+    public static final String NAME = "executedTwice";
+
     public ExecutedTwice {
       threshold.require(Threshold.Unit.NUMBER);
     }
 
     @Override
     public String name() {
-      return "executedTwice";
+      return NAME;
     }
 
     @Override
@@ -321,13 +323,15 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
   /** A gate on the number of writes in the run that were acknowledged and then lost. */
   @About("A limit on the number of acknowledged writes that were lost in the run.")
   record WritesLost(Threshold threshold) implements ImpactThreshold {
+    public static final String NAME = "writesLost";
+
     public WritesLost {
       threshold.require(Threshold.Unit.NUMBER);
     }
 
     @Override
     public String name() {
-      return "writesLost";
+      return NAME;
     }
 
     @Override

@@ -23,12 +23,18 @@ public final class ServiceLevelGates {
   }
 
   /**
-   * Returns why the pass of a gate proves nothing: the system lost more than the limit allows after
-   * the operations had succeeded, and no gate is on that loss.
+   * Judges a check. A gate is undecided instead of passing if the system lost more than the limit
+   * allows after the operations had succeeded, and no other gate is on that loss.
    *
    * @param all the checks of the run
    */
-  public static Optional<String> unseenLoss(Validation check, List<Validation> all, Ending ending) {
+  public static Validation.Judgement judge(Validation check, List<Validation> all, Ending ending) {
+    return ThresholdResultBuilder.undecidedIf(
+        check.judge(ending), () -> unseenLoss(check, all, ending));
+  }
+
+  private static Optional<String> unseenLoss(
+      Validation check, List<Validation> all, Ending ending) {
     Validation gate = WindowedThreshold.unscoped(check);
     if (!(gate instanceof AvailabilityThreshold || gate instanceof ImpactThreshold.TimeToRecover)) {
       return Optional.empty();

@@ -161,18 +161,14 @@ final class RunPhaseDriver {
     Validation.Judgement judgement =
         validation instanceof ConvergenceValidation && convergence.isPresent()
             ? convergence.get()
-            : validation.judge(ending);
+            : ServiceLevelGates.judge(validation, simulation.options().validations(), ending);
     judgement.violation().ifPresent(invariantRunner::add);
-    Optional<String> unseen =
-        judgement.verdict() == Verdict.PASS
-            ? ServiceLevelGates.unseenLoss(validation, simulation.options().validations(), ending)
-            : Optional.empty();
     checks.add(
         new CheckResult(
             validation.name(),
-            unseen.isPresent() ? Verdict.UNDECIDED : judgement.verdict(),
+            judgement.verdict(),
             judgement.evaluations(),
-            unseen.or(judgement::why),
+            judgement.why(),
             judgement.worst()));
   }
 

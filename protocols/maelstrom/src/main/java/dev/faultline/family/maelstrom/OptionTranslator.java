@@ -290,10 +290,9 @@ final class OptionTranslator {
       return false;
     }
     add(WORKLOAD, "checks:");
-    models.stream()
-        .filter(any -> hasModels)
-        .distinct()
-        .forEach(model -> add(CONSISTENCY_MODELS, "  - " + model.key()));
+    if (hasModels) {
+      models.stream().distinct().forEach(model -> add(CONSISTENCY_MODELS, "  - " + model.key()));
+    }
     availability.ifPresent(share ->
         add(
             AVAILABILITY,

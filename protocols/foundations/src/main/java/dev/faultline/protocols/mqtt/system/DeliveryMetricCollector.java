@@ -228,14 +228,12 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
             .map(problem -> problem.withEquivalentChecks("figure." + SHARE.key()))
             // An operation ends at the broker, so it succeeds even if its message is lost later.
             .map(problem ->
-                ProblemThresholds.isNotableShare(lost, due)
-                    ? problem.withUnseenLoss(
-                        new Problem.UnseenLoss(
-                            (double) lost / (double) due,
-                            0,
-                            lost == dropped ? List.of(LOST, SHARE, DROPPED) : List.of(LOST, SHARE),
-                            false))
-                    : problem);
+                problem.withUnseenLoss(
+                    new Problem.UnseenLoss(
+                        (double) lost / (double) due,
+                        0,
+                        lost == dropped ? List.of(LOST, SHARE, DROPPED) : List.of(LOST, SHARE),
+                        /* isExpected= */ false)));
     Optional<Problem> wait =
         Optional.of(delay.nanos())
             .filter(nanos -> ProblemThresholds.isMost(nanos, Math.min(end, to) - from))
