@@ -756,9 +756,7 @@
               <exportAntProperties>true</exportAntProperties>
               <target>
                 <loadresource property="faultline.documentedSources">
-                  <concat>
-                    <fileset dir="${maven.multiModuleProjectDirectory}/src-test/compat" includes="*/api.txt" />
-                  </concat>
+                  <file file="${maven.multiModuleProjectDirectory}/src-test/compat/api.txt" />
                   <filterchain>
                     <tokenfilter delimoutput=" ">
                       <containsregex pattern="^(dev[.\w]+)\.(\w+)$" replace="\1/\2 \1/package-info" />
@@ -770,37 +768,6 @@
                     </tokenfilter>
                   </filterchain>
                 </loadresource>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Builds that name a former version get a copy of this one, in place of any older files. A relocation would
-                 not do: Gradle does not follow one to another version of the same artifact. -->
-            <id>install-as-former-versions</id>
-            <phase>install</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.install.skip}</skip>
-              <target>
-                <property name="installed" location="${settings.localRepository}/dev/faultline/${project.artifactId}" />
-                <macrodef name="install-as">
-                  <attribute name="version" />
-                  <sequential>
-                    <delete dir="${installed}/@{version}" quiet="true" />
-                    <copy todir="${installed}/@{version}" quiet="true">
-                      <fileset dir="${installed}/${project.version}" includes="*.pom,*.jar" erroronmissingdir="false" />
-                      <globmapper from="${project.artifactId}-${project.version}*" to="${project.artifactId}-@{version}*" />
-                    </copy>
-                    <!-- The first version in a POM is its own or its parent's. -->
-                    <replaceregexp match="&lt;version>\Q${project.version}\E&lt;" replace="&lt;version>@{version}&lt;" encoding="UTF-8">
-                      <fileset dir="${installed}/@{version}" includes="*.pom" erroronmissingdir="false" />
-                    </replaceregexp>
-                  </sequential>
-                </macrodef>
-                <install-as version="0.1.0" />
-                <install-as version="1.0.0" />
               </target>
             </configuration>
           </execution>
@@ -819,39 +786,6 @@
   </build>
 
   <profiles>
-    <!-- Deprecated types that a release promised. They are in the same jar, but apart from the code in use. -->
-    <profile>
-      <id>compat-sources</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src/compat/java</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- The compiler plugin could add the folder for itself, but not for the source jar and the Javadoc. -->
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.0</version>
-            <executions>
-              <execution>
-                <id>compat-sources</id>
-                <goals>
-                  <goal>add-source</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>src/compat/java</source>
-                  </sources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
     <!-- mvn test -Dtest=…: a test that is asked for by name runs even if it is tagged `system`. -->
     <profile>
       <id>named-tests</id>

@@ -7,7 +7,7 @@ import { INDEX } from './navigation.js';
 const MAX_SHOWN_BYTES = 300_000;
 
 const IMAGE = /\.(png|svg|jpg|gif)$/;
-const JAVA_TYPE = /\/src\/(?:main|compat)\/java\/(.+)\.java$/;
+const JAVA_TYPE = /\/src\/main\/java\/(.+)\.java$/;
 
 /** Some hosts do not serve files and folders whose names begin with a dot. */
 function visible(path) {

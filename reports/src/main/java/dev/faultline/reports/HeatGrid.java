@@ -26,12 +26,7 @@ public record HeatGrid(
    * @param values one per time window
    * @param down the windows during most of which all of the row's servers were down
    */
-  public record Row(String name, List<Double> values, List<Integer> down) {
-    /** Creates a row whose servers were never down. */
-    public Row(String name, List<Double> values) {
-      this(name, values, List.of());
-    }
-  }
+  public record Row(String name, List<Double> values, List<Integer> down) {}
 
   /** Builds the grid for a run with workers; adjacent servers share a row if necessary. */
   public static HeatGrid of(RunResult result, LoadMeasure measure, int maxRows) {

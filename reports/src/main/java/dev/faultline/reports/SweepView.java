@@ -42,32 +42,6 @@ public record SweepView(
     Optional<String> worstCase,
     Optional<String> conclusion) {
 
-  /** Creates a view without an availability limit and without per-window or per-fault gates. */
-  public SweepView(
-      String scenario,
-      List<String> facts,
-      long seeds,
-      Optional<Along> along,
-      List<Line> lines,
-      List<Entry> compared,
-      Optional<String> at,
-      Map<Double, Double> limits) {
-    this(
-        scenario,
-        facts,
-        seeds,
-        along,
-        lines,
-        compared,
-        at,
-        limits,
-        Optional.empty(),
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
-  }
-
   /**
    * An SLO gate that must hold in each time window or during each fault.
    *
@@ -110,13 +84,7 @@ public record SweepView(
    *     {@code at least 3 servers}; empty if the range is no such bound
    */
   public record Line(
-      String name, int number, List<Measured> points, String holding, Optional<String> bound) {
-
-    /** Creates a line without a bound. */
-    public Line(String name, int number, List<Measured> points, String holding) {
-      this(name, number, points, holding, Optional.empty());
-    }
-  }
+      String name, int number, List<Measured> points, String holding, Optional<String> bound) {}
 
   /**
    * A point of the sweep (one combination of settings), with the name under which charts compare it
@@ -133,12 +101,7 @@ public record SweepView(
       Measured point,
       String checks,
       Optional<HeatGrid> load,
-      Optional<Flow> flow) {
-    /** Creates an entry for a run without faults. */
-    public Entry(String name, int number, Measured point, String checks, Optional<HeatGrid> load) {
-      this(name, number, point, checks, load, Optional.empty());
-    }
-  }
+      Optional<Flow> flow) {}
 
   /**
    * The measurements at one point of a sweep, over all its seeds.
@@ -161,17 +124,6 @@ public record SweepView(
       boolean holds,
       boolean isBroken,
       Map<String, SeedSpread> judged) {
-    /** Creates the measurements of a sweep that has no per-window or per-fault gate. */
-    public Measured(
-        int place,
-        SortedMap<Double, SeedSpread> latency,
-        long operations,
-        SeedSpread availability,
-        SeedSpread outage,
-        boolean holds,
-        boolean isBroken) {
-      this(place, latency, operations, availability, outage, holds, isBroken, Map.of());
-    }
 
     SeedSpread percentile(double percent) {
       return Objects.requireNonNull(latency.get(percent));

@@ -3,6 +3,8 @@ package dev.faultline.reports;
 import static dev.faultline.reports.SampleRun.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.fault.Affected;
+import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.reports.FaultBands.Band;
 import java.util.ArrayList;
@@ -51,7 +53,16 @@ class FaultBandsTest {
   @Test
   void aMessageFaultEndsWithItsLastMessage() {
     FaultSpan drop =
-        new FaultSpan("f", "drop", "drop", List.of(), 10 * SECONDS, END, "", 12 * SECONDS);
+        new FaultSpan(
+            "f",
+            "drop",
+            "drop",
+            List.of(),
+            10 * SECONDS,
+            END,
+            "",
+            12 * SECONDS,
+            new Affected(List.of(), EffectKind.of("drop") == EffectKind.PARTITION));
 
     assertThat(bands(drop)).containsExactly(new Band(10, 12, 1));
   }

@@ -149,7 +149,10 @@ public final class SampleRun {
             none.symptoms(),
             none.kinds(),
             none.idleBandwidth(),
-            new LedgerContext(new TreeMap<>(), Optional.of(breakdown), 0, Optional.empty())));
+            new LedgerContext(new TreeMap<>(), Optional.of(breakdown), 0, Optional.empty()),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   RunResult result(Readings readings) {

@@ -32,13 +32,14 @@ class ServerLoadChartTest {
             new ServerLoad.Slice(
                 from + SECOND <= duration ? 10 : 1,
                 random.nextDouble(),
-                i == 2 ? queueOfSecond : random.nextDouble(2)));
+                i == 2 ? queueOfSecond : random.nextDouble(2),
+                1));
       }
       servers.add(
           new ServerLoad(
               "s" + i,
               1,
-              new ServerLoad.Requests(0, 0, 0, 0, 0, 0, 0),
+              new ServerLoad.Requests(0, 0, 0, 0, 0, 0, 0, 0),
               0.5,
               1,
               2,
@@ -87,12 +88,12 @@ class ServerLoadChartTest {
   @Test
   void aServerThatIsDownIsNotIdle() {
     List<ServerLoad> servers =
-        Stream.of(new ServerLoad.Slice(0, 0, 0, 0), new ServerLoad.Slice(9, 0.8, 3))
+        Stream.of(new ServerLoad.Slice(0, 0, 0, 0), new ServerLoad.Slice(9, 0.8, 3, 1))
             .map(slice ->
                 new ServerLoad(
                     "s",
                     1,
-                    new ServerLoad.Requests(0, 0, 0, 0, 0, 0, 0),
+                    new ServerLoad.Requests(0, 0, 0, 0, 0, 0, 0, 0),
                     0,
                     0,
                     0,
@@ -125,12 +126,12 @@ class ServerLoadChartTest {
         new ServerLoad(
             "s1",
             1,
-            new ServerLoad.Requests(0, 0, 0, 0, 0, 0, 0),
+            new ServerLoad.Requests(0, 0, 0, 0, 0, 0, 0, 0),
             0,
             0,
             0,
             List.of(),
-            List.of(new ServerLoad.Slice(9, 0.2, 0.1)));
+            List.of(new ServerLoad.Slice(9, 0.2, 0.1, 1)));
     RunResult result =
         new SampleRun(SECOND, SECOND)
             .result(

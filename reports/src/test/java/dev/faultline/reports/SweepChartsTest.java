@@ -36,8 +36,9 @@ class SweepChartsTest {
     return new Entry(
         name,
         0,
-        new Measured(0, latency, 10_000, none, none, !isBroken, isBroken),
+        new Measured(0, latency, 10_000, none, none, !isBroken, isBroken, Map.of()),
         "hold",
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -51,7 +52,12 @@ class SweepChartsTest {
             List.of(),
             List.of(entries),
             Optional.empty(),
-            Map.of()));
+            Map.of(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   @Test
@@ -69,7 +75,9 @@ class SweepChartsTest {
 
     assertThat(SweepHeadline.ofLine("rate", bounded))
         .isEqualTo("All checks hold with rate up to 700/s");
-    assertThat(SweepHeadline.ofLine("rate", new Line("", 0, List.of(), "at no load tried")))
+    assertThat(
+            SweepHeadline.ofLine(
+                "rate", new Line("", 0, List.of(), "at no load tried", Optional.empty())))
         .isEqualTo("Where all checks hold by rate: at no load tried");
   }
 
@@ -98,7 +106,7 @@ class SweepChartsTest {
       throws IOException {
     Entry only = entry("1", false, millis);
     Along along = new Along("nodes", List.of(new Stop(1, "1", ""), new Stop(2, "2", "")));
-    Line line = new Line("", 0, List.of(only.point()), "up to 1");
+    Line line = new Line("", 0, List.of(only.point()), "up to 1", Optional.empty());
 
     List<String> charts =
         SweepCharts.write(
@@ -110,7 +118,12 @@ class SweepChartsTest {
                 List.of(line),
                 List.of(only),
                 Optional.empty(),
-                Map.of()),
+                Map.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()),
             folder);
 
     assertThat(charts).containsExactly("sweep", "latency", "distribution", "availability");
@@ -133,7 +146,12 @@ class SweepChartsTest {
             List.of(),
             entries,
             Optional.empty(),
-            Map.of(99.0, 500e6)),
+            Map.of(99.0, 500e6),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
         folder);
     assertThat(folder.resolve("sweep.svg")).content().contains(">600 ms<");
     assertThat(folder.resolve("availability.svg"))

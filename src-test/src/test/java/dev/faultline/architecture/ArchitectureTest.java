@@ -3,6 +3,8 @@ package dev.faultline.architecture;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMembers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -212,9 +214,11 @@ class ArchitectureTest {
     Rules.dataIsImmutable(CLASSES, Fact.class, Node.class).check(CLASSES);
   }
 
+  /** Code that only old programs use is deleted, not deprecated. */
   @Test
-  void onlyDeprecatedCodeUsesCompatTypes() {
-    Rules.onlyDeprecatedCodeUsesCompatTypes().check(CLASSES);
+  void nothingIsDeprecated() {
+    noClasses().should().beAnnotatedWith(Deprecated.class).check(CLASSES);
+    noMembers().should().beAnnotatedWith(Deprecated.class).check(CLASSES);
   }
 
   /**

@@ -146,24 +146,6 @@ final class Rules {
         .allowEmptyShould(true);
   }
 
-  /** The deprecated top-level types are those in {@code src/compat/java}. */
-  static ArchRule onlyDeprecatedCodeUsesCompatTypes() {
-    return classes()
-        .that(describe("are not in src/compat/java", type -> !isCompat(type)))
-        .should(
-            new ArchCondition<>("use the types in src/compat/java only in deprecated members") {
-              @Override
-              public void check(JavaClass type, ConditionEvents events) {
-                type.getDirectDependenciesFromSelf().stream()
-                    .filter(use -> isCompat(use.getTargetClass().getBaseComponentType()))
-                    .filter(use -> !isFromDeprecatedMember(use))
-                    .forEach(use ->
-                        events.add(SimpleConditionEvent.violated(use, use.getDescription())));
-              }
-            })
-        .allowEmptyShould(true);
-  }
-
   /**
    * Only a family's own code depends on it. An exception that is no longer needed fails too, so the
    * list can only shrink.
@@ -213,13 +195,6 @@ final class Rules {
         .map(Rules::isCompat)
         .orElseGet(() ->
             type.getName().startsWith("dev.faultline.") && type.isAnnotatedWith(Deprecated.class));
-  }
-
-  /** ArchUnit names the member of a dependency only in its description. */
-  private static boolean isFromDeprecatedMember(Dependency use) {
-    return use.getOriginClass().getMembers().stream()
-        .filter(member -> member.isAnnotatedWith(Deprecated.class))
-        .anyMatch(member -> use.getDescription().startsWith(member.getDescription()));
   }
 
   static ArchRule noPrinting(String root, String except) {

@@ -49,14 +49,6 @@ class RulesTest {
   }
 
   @Test
-  void useOfACompatTypeIsCaughtOutsideADeprecatedOverload() {
-    assertThat(violations(Rules.onlyDeprecatedCodeUsesCompatTypes(), "deprecated"))
-        .singleElement()
-        .asString()
-        .contains("Caller.stillInUse()", "OldName");
-  }
-
-  @Test
   void parsingAMessageOrComparingAKindIsCaught() {
     assertThat(violations(Rules.textIsNotParsed(), "text"))
         .hasSize(2)

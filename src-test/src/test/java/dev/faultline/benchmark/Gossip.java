@@ -55,13 +55,23 @@ final class Gossip implements Deployment<Gossip.Message> {
             Share.NONE,
             Share.NONE,
             Optional.empty(),
-            false);
+            false,
+            Optional.empty());
     List<LinkClass> classes =
         senders.stream().map(sender -> new LinkClass(List.of(sender), nodes, link)).toList();
     return new Simulation(
         this,
         RunSettings.calm(seed, Duration.ofHours(1000), nodes)
-            .with(new NetworkSettings(link, classes, true, geography))
+            .with(
+                new NetworkSettings(
+                    link,
+                    classes,
+                    true,
+                    geography,
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty()))
             .with(new RunSettings.Bounds(Long.MAX_VALUE, Long.MAX_VALUE)),
         Options.DEFAULT);
   }

@@ -71,7 +71,7 @@ final class FailureFigures {
   private static Estimate silenceUntilSuspected() {
     PhiAccrual detector =
         new PhiAccrual(
-            new PhiSettings(8, 100, Duration.ofMillis(1)),
+            new PhiSettings(8, 100, Duration.ofMillis(1), Duration.ZERO),
             Duration.ofSeconds(1),
             Duration.ofMinutes(1),
             0);

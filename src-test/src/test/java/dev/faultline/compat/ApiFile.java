@@ -14,16 +14,7 @@ import java.util.TreeSet;
  * @param types for the name of each type, the lines of {@link Signatures} that are promised
  */
 record ApiFile(Map<String, Set<String>> types) {
-  static final String FILE = "api.txt";
-
-  static ApiFile of(Release release) {
-    return read(release.file(FILE));
-  }
-
-  /** What any release has promised. */
-  static ApiFile released() {
-    return Release.ALL.stream().map(ApiFile::of).reduce(ApiFile::plus).orElseThrow();
-  }
+  static final Path PINNED = Release.COMPAT.resolve("api.txt");
 
   static ApiFile read(Path file) {
     Map<String, Set<String>> types = new TreeMap<>();
@@ -43,23 +34,6 @@ record ApiFile(Map<String, Set<String>> types) {
     Map<String, Set<String>> types = new TreeMap<>();
     classes.forEach(type -> types.put(type.getName(), Signatures.of(type)));
     return new ApiFile(types);
-  }
-
-  ApiFile plus(ApiFile other) {
-    Map<String, Set<String>> sum = new TreeMap<>();
-    for (ApiFile part : List.of(this, other)) {
-      part.types.forEach(
-          (name, lines) -> sum.computeIfAbsent(name, absent -> new TreeSet<>()).addAll(lines));
-    }
-    return new ApiFile(sum);
-  }
-
-  ApiFile minus(ApiFile other) {
-    Map<String, Set<String>> rest = new TreeMap<>();
-    types.forEach((name, lines) -> rest.put(name, new TreeSet<>(lines)));
-    rest.forEach((name, lines) -> lines.removeAll(other.types.getOrDefault(name, Set.of())));
-    rest.values().removeIf(Set::isEmpty);
-    return new ApiFile(rest);
   }
 
   /** Returns the promises that the classes on the class path no longer keep. */

@@ -10,8 +10,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,19 +19,13 @@ import org.apiguardian.api.API;
 final class DeclaredApi {
   static final String PREFIX = "dev.faultline.";
 
-  static final String MAIN = "src/main/java";
-
-  /** The source root of deprecated types. */
-  static final String COMPAT = "src/compat/java";
-
   /** Whether tests rewrite the files that list the stable API. */
   static final boolean UPDATE = Boolean.getBoolean("faultline.api.update");
 
   static final String HOW_TO_UPDATE = "run StableApiTest with -Dfaultline.api.update=true";
 
   /** The qualified name of every source file of the product, {@code package-info} included. */
-  static final List<String> SOURCES =
-      Stream.of(MAIN, COMPAT).flatMap(root -> sources(root).stream()).toList();
+  static final List<String> SOURCES = sources();
 
   /** Every type that users can name, nested ones included, sorted by name. */
   static final List<Class<?>> TYPES =
@@ -66,16 +58,26 @@ final class DeclaredApi {
     return find(packageName + ".package-info").filter(Signatures::isInternal).isPresent();
   }
 
-  /** Returns the internal types that occur in the supertypes and visible members of a type. */
-  static SortedSet<String> exposedInternals(Class<?> type) {
-    SortedSet<String> exposed = new TreeSet<>();
-    TYPE_NAME
-        .matcher(String.join("\n", Signatures.of(type)))
+  /** Returns the internal types among the qualified names in a text. */
+  static List<String> internalTypesIn(String text) {
+    return TYPE_NAME
+        .matcher(text)
         .results()
         .map(MatchResult::group)
-        .filter(name -> find(PREFIX + name).filter(named -> !isStable(named)).isPresent())
-        .forEach(exposed::add);
-    return exposed;
+        .filter(name -> name.startsWith(PREFIX))
+        .filter(name -> find(name).filter(named -> !isStable(named)).isPresent())
+        .toList();
+  }
+
+  /** Returns the internal types that a user has to name in order to implement a type. */
+  static List<String> requiredInternalTypes(Class<?> type) {
+    return Signatures.isExtensible(type)
+        ? Signatures.abstractMethods(type)
+            .flatMap(method -> internalTypesIn(method.toGenericString()).stream())
+            .distinct()
+            .sorted()
+            .toList()
+        : List.of();
   }
 
   static Optional<Class<?>> find(String name) {
@@ -101,14 +103,13 @@ final class DeclaredApi {
         Stream.of(type), Arrays.stream(type.getDeclaredClasses()).flatMap(DeclaredApi::withNested));
   }
 
-  /** Returns the qualified names of the source files in this source root of every module. */
-  static List<String> sources(String root) {
+  private static List<String> sources() {
     List<String> names = new ArrayList<>();
     try {
       for (Path module : Modules.ofDefaultBuild()) {
         // The assertions have no annotations; AssertionsTest pins their signatures.
         if (!module.endsWith("scenarios/testkit") && !module.endsWith("assertions")) {
-          Path folder = Release.ROOT.resolve(module).resolve(root);
+          Path folder = Release.ROOT.resolve(module).resolve("src/main/java");
           for (Path file : files(folder, ".java")) {
             String path = folder.relativize(file).toString();
             names.add(path.replaceFirst("\\.java$", "").replaceAll("[/\\\\]", "."));

@@ -93,18 +93,18 @@ class DocumentedTypesTest {
   void internalTypesInCodeAreFound() {
     String code =
         """
-        import static dev.faultline.trace.EventKind.TIMER;
+        import static dev.faultline.check.Verdict.PASS;
         import dev.faultline.reports.Charts;
         import dev.faultline.node.Node;
         import dev.faultline.node.Missing;
         import dev.faultline.reports.*;
-        class Own extends Units {} // Flow in a comment
+        class Own extends Subject {} // Flow in a comment
         """;
     assertThat(internalInCode(code))
         .containsExactly(
             "dev.faultline.reports.Charts",
             "dev.faultline.node.Missing",
-            "dev.faultline.reports.Units");
+            "dev.faultline.reports.Subject");
   }
 
   @Test

@@ -26,7 +26,7 @@ class JavadocTest {
   @Test
   void thePinnedTypesHaveValidJavadoc() throws Exception {
     List<Path> sources = pinnedSources();
-    assertThat(sources).hasSizeGreaterThan(500);
+    assertThat(sources).hasSizeGreaterThan(200);
 
     Done done = javadoc(sources);
 
@@ -47,8 +47,7 @@ class JavadocTest {
   /** Returns the files that the root pom selects for the Javadoc. */
   private static List<Path> pinnedSources() throws IOException {
     List<String> names =
-        DeclaredApi.files(Release.COMPAT, "api.txt").stream()
-            .flatMap(file -> Release.lines(file).stream())
+        Release.lines(ApiFile.PINNED).stream()
             .filter(line -> line.matches("dev[.\\w]+"))
             .map(type -> type.replace('.', '/'))
             .flatMap(type -> Stream.of(type, type.replaceFirst("\\w+$", "package-info")))
@@ -56,7 +55,7 @@ class JavadocTest {
             .toList();
     return Modules.ofDefaultBuild().stream()
         .map(Release.ROOT::resolve)
-        .flatMap(module -> Stream.of("src/main/java", "src/compat/java").map(module::resolve))
+        .map(module -> module.resolve("src/main/java"))
         .flatMap(root -> names.stream().map(name -> root.resolve(name + ".java")))
         .filter(Files::exists)
         .toList();

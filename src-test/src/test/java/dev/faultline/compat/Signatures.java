@@ -1,6 +1,6 @@
 package dev.faultline.compat;
 
-import dev.faultline.values.Semantics;
+import dev.faultline.scenario.Scenario;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -8,20 +8,17 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -30,25 +27,15 @@ import org.apiguardian.api.API;
  * that users' subtypes must implement, and none may be added. Any other line is something that
  * users may rely on, and none may disappear.
  *
- * <p>A stable record, sealed type or enum is {@code closed}: its components, permitted subtypes and
- * constants are listed, and none may be added, because users match on all of them.
+ * <p>A member or supertype that names an internal type is internal too, and has no line.
  */
 final class Signatures {
-  static final String CLOSED = "closed";
-  static final String COMPONENT = "component ";
-  static final String PERMITS = "permits ";
-  static final String CONSTANT = "constant ";
 
   private static final String REQUIRES = "requires ";
   private static final Pattern COMMON_PACKAGES =
       Pattern.compile("\\b(dev\\.faultline|java\\.lang|java\\.util)\\.");
 
   private Signatures() {}
-
-  /** Prints the signature file of the stable API, for the folder of a new release. */
-  public static void main(String[] arguments) {
-    System.out.print(ApiFile.of(DeclaredApi.stableTypes()).text());
-  }
 
   static Class<?> load(String name) throws ClassNotFoundException {
     return Class.forName(name, false, Signatures.class.getClassLoader());
@@ -72,9 +59,6 @@ final class Signatures {
       if (line.startsWith(REQUIRES) && earlier.contains("extensible") && !earlier.contains(line)) {
         found.add("newly " + line);
       }
-      if (isPart(line) && earlier.contains(CLOSED) && !earlier.contains(line)) {
-        found.add("must not grow (see CONTRIBUTING.md): " + line);
-      }
     }
     return found;
   }
@@ -83,6 +67,10 @@ final class Signatures {
   static SortedSet<String> of(Class<?> type) {
     List<String> lines = new ArrayList<>();
     lines.add("kind " + kind(type) + variables(type.getTypeParameters()));
+    if (type == Scenario.class) {
+      // Users only pass it from one method of the API to another.
+      return new TreeSet<>(lines);
+    }
     for (Class<?> owner : hierarchy(type)) {
       Stream.concat(
               Stream.ofNullable(owner.getGenericSuperclass()),
@@ -115,50 +103,11 @@ final class Signatures {
       lines.add("extensible");
       abstractMethods(type).forEach(method -> lines.add(REQUIRES + erased(method)));
     }
-    if (isClosed(type)) {
-      lines.add(CLOSED);
-      lines.addAll(parts(type));
-    }
+
     return lines.stream()
+        .filter(line -> line.startsWith(REQUIRES) || DeclaredApi.internalTypesIn(line).isEmpty())
         .map(line -> COMMON_PACKAGES.matcher(line).replaceAll(""))
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** {@code Semantics} is documented as growing, so a switch over it needs a default. */
-  private static boolean isClosed(Class<?> type) {
-    return DeclaredApi.isStable(type)
-        && (type.isRecord() || type.isEnum() || hasOnlyVisibleSubtypes(type))
-        && type != Semantics.class;
-  }
-
-  /** Otherwise, users cannot write an exhaustive switch over it. */
-  private static boolean hasOnlyVisibleSubtypes(Class<?> type) {
-    return type.isSealed()
-        && Arrays.stream(type.getPermittedSubclasses()).allMatch(Signatures::isVisible);
-  }
-
-  /** What a record pattern or an exhaustive switch over the type has to list. */
-  private static List<String> parts(Class<?> type) {
-    if (type.isRecord()) {
-      RecordComponent[] components = type.getRecordComponents();
-      return IntStream.range(0, components.length)
-          .mapToObj(i ->
-              COMPONENT + String.format(Locale.ROOT, "%02d %s", i + 1, components[i].getName()))
-          .toList();
-    }
-    if (type.isEnum()) {
-      return Arrays.stream(type.getDeclaredFields())
-          .filter(Field::isEnumConstant)
-          .map(constant -> CONSTANT + constant.getName())
-          .toList();
-    }
-    return Arrays.stream(type.getPermittedSubclasses())
-        .map(subtype -> PERMITS + subtype.getName())
-        .toList();
-  }
-
-  private static boolean isPart(String line) {
-    return Stream.of(COMPONENT, PERMITS, CONSTANT).anyMatch(line::startsWith);
   }
 
   /** Every object has the methods of Object, and static methods of interfaces are not inherited. */
@@ -168,7 +117,7 @@ final class Signatures {
         && (owner == type || !owner.isInterface() || !Modifier.isStatic(method.getModifiers()));
   }
 
-  private static Stream<Method> abstractMethods(Class<?> type) {
+  static Stream<Method> abstractMethods(Class<?> type) {
     Stream<Method> notPublic =
         Arrays.stream(type.getDeclaredMethods())
             .filter(method -> !Modifier.isPublic(method.getModifiers()));
@@ -193,7 +142,7 @@ final class Signatures {
     return type.isEnum() ? "enum" : type.isRecord() ? "record" : "class";
   }
 
-  private static boolean isExtensible(Class<?> type) {
+  static boolean isExtensible(Class<?> type) {
     return !type.isSealed()
         && !Modifier.isFinal(type.getModifiers())
         && (type.isInterface() || !visible(type.getDeclaredConstructors()).isEmpty());

@@ -2,7 +2,6 @@ package dev.faultline.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.fault.Effect;
 import dev.faultline.node.Node;
 import dev.faultline.reports.Charts;
 import java.io.IOException;
@@ -14,23 +13,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The types marked stable form a closed API, which is pinned and listed in the Javadoc. */
+/** The types marked stable are pinned, and listed in the Javadoc. */
 public class StableApiTest {
-  private static final Path PINNED = Release.UNRELEASED.resolve(ApiFile.FILE);
-  private static final String PINNED_HEADER =
-      "# The stable types and members that no release has. See ../README.md.\n";
+  private static final String PINNED_HEADER = "# The stable types and members. See README.md.\n";
   private static final Path OVERVIEW =
       Release.ROOT.resolve("src-test/config/javadoc-overview.html");
   private static final String LIST_START = "<!-- StableApiTest generates this list. -->\n<dl>\n";
-
-  /**
-   * The one exception. The release's {@code Effect} and its records take the injector's {@code
-   * Effects} in a method that only the injector calls, and that method cannot be removed.
-   */
-  private static final Set<String> INJECTOR_TYPES = Set.of("fault.Effects", "fault.Effects$Undo");
 
   @Test
   void everyPackageIsInternalByDefault() {
@@ -42,37 +32,23 @@ public class StableApiTest {
   }
 
   @Test
-  void stableSignaturesNameOnlyStableTypes() {
-    Map<String, Set<String>> leaks = new TreeMap<>();
-    for (Class<?> type : DeclaredApi.stableTypes()) {
-      Set<String> exposed = DeclaredApi.exposedInternals(type);
-      if (Effect.class.isAssignableFrom(type)) {
-        exposed.removeAll(INJECTOR_TYPES);
-      }
-      leaks.put(type.getName(), exposed);
-    }
-    leaks.values().removeIf(Set::isEmpty);
-    assertThat(leaks)
-        .as("stable types that expose internal ones: mark the type STABLE or the member INTERNAL")
-        .isEmpty();
+  void implementingAStableTypeNeedsNoInternalType() {
+    assertThat(DeclaredApi.stableTypes())
+        .allSatisfy(
+            type -> assertThat(DeclaredApi.requiredInternalTypes(type)).as("%s", type).isEmpty());
   }
 
   @Test
-  @DisplayName("what became stable since the release is pinned, and still offered")
-  void additionsArePinned() throws IOException {
-    ApiFile released = ApiFile.released();
-    ApiFile promised = released.plus(ApiFile.read(PINNED));
-    // Checked first, so that an update cannot accept an incompatible change.
-    assertThat(promised.incompatibilities()).isEmpty();
-
-    ApiFile current = ApiFile.of(DeclaredApi.stableTypes());
+  void theStableApiIsThePinnedOne() throws IOException {
+    String current = PINNED_HEADER + ApiFile.of(DeclaredApi.stableTypes()).text();
     if (DeclaredApi.UPDATE) {
-      promised = promised.plus(current);
-      Files.writeString(PINNED, PINNED_HEADER + promised.minus(released).text());
+      Files.writeString(ApiFile.PINNED, current);
     }
-    assertThat(current.minus(promised).text())
-        .as("stable, but not pinned: " + DeclaredApi.HOW_TO_UPDATE)
+
+    assertThat(ApiFile.read(ApiFile.PINNED).incompatibilities())
+        .as("a break needs a gain for users, and an upgrade step in the changelog")
         .isEmpty();
+    assertThat(ApiFile.PINNED).as(DeclaredApi.HOW_TO_UPDATE).hasContent(current);
   }
 
   @Test
@@ -124,10 +100,12 @@ public class StableApiTest {
   }
 
   @Test
-  void exposedInternalTypesAreFound() {
-    assertThat(DeclaredApi.exposedInternals(Leaky.class))
-        .containsExactly(
-            "compat.StableApiTest$Leaky$Hidden", "compat.StableApiTest$Unmarked", "reports.Charts");
+  void aMemberThatNamesAnInternalTypeIsNotPinned() {
+    assertThat(Signatures.of(Leaky.class))
+        .filteredOn(line -> line.contains("): "))
+        .containsExactly("nested(): compat.StableApiTest$Leaky$Nested", "stable(): node.Node<?>");
+    assertThat(DeclaredApi.requiredInternalTypes(Leaky.class))
+        .containsExactly(Leaky.Hidden.class.getName(), Charts.class.getName());
   }
 
   @Test
@@ -137,15 +115,14 @@ public class StableApiTest {
   }
 
   @Test
-  void unpinnedAndBrokenPromisesAreFound() {
+  void brokenPromisesAreFound() {
     String name = Unmarked.class.getName();
-    ApiFile current = ApiFile.of(List.of(Unmarked.class));
+
     ApiFile pinned =
         new ApiFile(
             Map.of(name, Set.of("kind interface", "gone(): void"), "a.Gone", Set.of("kind class")));
 
-    assertThat(current.minus(pinned).text()).isEqualTo(name + "\n  extensible\n");
-    assertThat(pinned.plus(current).incompatibilities())
-        .containsExactly("a.Gone: removed", name + ": removed or changed: gone(): void");
+    assertThat(pinned.incompatibilities())
+        .containsExactlyInAnyOrder("a.Gone: removed", name + ": removed or changed: gone(): void");
   }
 }

@@ -42,7 +42,8 @@ final class RaftScene {
             new Share(0.001),
             Share.NONE,
             Optional.empty(),
-            false);
+            false,
+            Optional.empty());
     FaultRule crashes =
         new FaultRule(
             "crashes",

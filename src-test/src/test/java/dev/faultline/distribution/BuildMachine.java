@@ -68,9 +68,7 @@ record BuildMachine(Path folder) {
     for (Path module : Modules.ofDefaultBuild()) {
       Path from = ROOT.resolve(module);
       Path to = checkout.resolve(module);
-      if (Files.exists(from.resolve("src/compat"))) {
-        copy(from.resolve("src/compat"), to.resolve("src/compat"));
-      }
+
       if (Files.exists(from.resolve("src/main"))) {
         copy(from.resolve("src/main"), to.resolve("src/main"));
         copy(from.resolve(BUILD).resolve("classes"), to.resolve("target/quick/classes"));

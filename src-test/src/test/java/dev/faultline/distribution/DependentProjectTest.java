@@ -4,7 +4,6 @@ import static dev.faultline.distribution.BuildMachine.ROOT;
 import static dev.faultline.distribution.BuildMachine.VERSION;
 import static dev.faultline.distribution.BuildMachine.assertRanBothTests;
 import static dev.faultline.distribution.BuildMachine.copy;
-import static dev.faultline.distribution.BuildMachine.shownBuildFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.InProcess;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,34 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 @Execution(ExecutionMode.SAME_THREAD) // The builds share a local repository.
 class DependentProjectTest {
-  private static final List<String> FORMER_VERSIONS = List.of("0.1.0", "1.0.0");
 
   private static final Path RELEASED_PROGRAMS = ROOT.resolve("src-test/compat/50d419b1b/programs");
-
-  /** The jars of the releases 587f5d9e and 95fdfa03, but for Spark's, which few builds include. */
-  private static final List<String> FORMER_JARS =
-      List.of(
-          "histories",
-          "programs",
-          "protocols",
-          "protocols-balancing",
-          "protocols-consensus",
-          "protocols-coordination",
-          "protocols-foundations",
-          "protocols-jobs",
-          "protocols-kafka",
-          "protocols-kit",
-          "protocols-services",
-          "protocols-storage",
-          "protocols-transactions",
-          "reports",
-          "scenarios",
-          "scenarios-campaigns",
-          "scenarios-cli",
-          "scenarios-junit",
-          "scenarios-language",
-          "simulator-core",
-          "testkit");
 
   @TempDir private static Path folder;
   private static BuildMachine machine;
@@ -74,13 +46,7 @@ class DependentProjectTest {
   @BeforeAll
   static void install() throws Exception {
     machine = new BuildMachine(folder);
-    for (String version : FORMER_VERSIONS) {
-      for (String ending : List.of(".pom", ".jar", "-javadoc.jar")) {
-        Path old = installed("scenarios", version, ending);
-        Files.createDirectories(old.getParent());
-        Files.writeString(old, "installed from an earlier checkout");
-      }
-    }
+
     machine.maven(
         machine.checkout(),
         "install",
@@ -144,48 +110,6 @@ class DependentProjectTest {
     String bom = Files.readString(installed("faultline-bom", VERSION, ".pom"));
 
     assertThat(artifactIds(bom)).containsExactlyInAnyOrderElementsOf(ours);
-  }
-
-  @ParameterizedTest
-  @FieldSource("FORMER_VERSIONS")
-  void everyArtifactOfAFormerVersionIsReplacedWithTheCurrentOne(String former) {
-    for (String artifact : FORMER_JARS) {
-      assertThat(installed(artifact, former, ".jar"))
-          .hasSameBinaryContentAs(installed(artifact, VERSION, ".jar"));
-    }
-    assertThat(installed("scenarios", former, "-cli.jar")).isNotEmptyFile();
-    assertThat(installed("scenarios-cli", former, "-tests.jar")).isNotEmptyFile();
-    assertThat(installed("scenarios", former, "-javadoc.jar")).doesNotExist();
-    for (String parent : List.of("faultline-parent", "protocols-parent", "scenarios-parent")) {
-      assertThat(installed(parent, former, ".pom"))
-          .content()
-          .contains("<version>" + former + "</version>");
-    }
-  }
-
-  @ParameterizedTest
-  @FieldSource("FORMER_VERSIONS")
-  void aMavenBuildThatNamesAFormerVersionPasses(String former) throws Exception {
-    String name = "old-maven-" + former.replace(".", "");
-    Path project = machine.newProtocol(name, "single");
-    Path pom = project.resolve("pom.xml");
-    Files.writeString(pom, withVersion(former, Files.readString(pom)));
-
-    machine.maven(project, "test", "-Dfaultline.seeds=2");
-
-    assertRanBothTests(project.resolve("target/surefire-reports"), name);
-  }
-
-  @Test
-  @Tag("nightly")
-  void aGradleBuildThatNamesAFormerVersionPasses() throws Exception {
-    String withoutBom =
-        shownBuildFile("groovy")
-            .replaceFirst(".*faultline-bom.*", "")
-            .replaceAll("dev\\.faultline:[a-z-]+", "$0:" + VERSION);
-
-    machine.gradleTests("old-gradle", withVersion("0.1.0", withoutBom));
-    machine.gradleTests("old-gradle-bom", withVersion("1.0.0", shownBuildFile("groovy")));
   }
 
   @Test
@@ -284,11 +208,6 @@ class DependentProjectTest {
     return machine
         .installed()
         .resolve(Path.of(artifact, version, artifact + "-" + version + ending));
-  }
-
-  private static String withVersion(String former, String buildFile) {
-    assertThat(buildFile).contains(VERSION);
-    return buildFile.replace(VERSION, former);
   }
 
   private static List<String> artifactIds(String pom) {

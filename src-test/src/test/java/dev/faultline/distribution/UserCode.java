@@ -10,15 +10,20 @@ import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
 import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.check.Violation;
+import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.order.Release;
 import dev.faultline.protocols.services.system.ServicesProtocol;
 import dev.faultline.recording.Recording;
+import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
+import dev.faultline.reports.page.TerminalSummary;
+import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.ExplanationBuilder;
 import dev.faultline.reports.story.RunExplainerPlugin;
 import dev.faultline.reports.story.Story;
@@ -32,10 +37,13 @@ import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
+import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
+import dev.faultline.values.NodeNames;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -118,9 +126,36 @@ final class UserCode {
                   settings,
                   Options.DEFAULT.taping(recording))
               .run();
-      Account account = new Account(result, recording, hosts, List.of(), Optional.empty());
+      Account account =
+          new Account(
+              result,
+              recording,
+              hosts,
+              List.of(),
+              Optional.empty(),
+              false,
+              List.of(),
+              Optional.empty());
       Story story = ExplanationBuilder.of(account);
-      PageRun page = new PageRun("run", "user", "shop", "", "", "", account, story);
+      PageRun page =
+          new PageRun(
+              "run",
+              "user",
+              "shop",
+              "",
+              "",
+              "",
+              "",
+              account,
+              story,
+              ChartThresholds.NONE,
+              NodeNames.NONE,
+              Map.of(),
+              UncheckedProblems.NONE,
+              Diagnostics.NONE,
+              Optional.empty(),
+              () -> TerminalSummary.NONE,
+              new Lazy<>(() -> DrawnState.of(account)));
       return story.headline() + "\n" + PackedRun.of(page, 1).json();
     }
   }

@@ -10,7 +10,6 @@ import java.util.List;
  *
  * <p>Arguments: how many trials a curve; the picture to write, {@code .svg} or {@code .png}.
  */
-@SuppressWarnings("deprecation") // The chart needs the package-private styles of the reports.
 public final class ElectionChart {
   private static final double NANOS = 1e6;
 

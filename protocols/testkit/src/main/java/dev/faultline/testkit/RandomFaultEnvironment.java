@@ -81,7 +81,9 @@ public record RandomFaultEnvironment(
   /** Deploys a system on this environment's servers and runs it. */
   public RunResult run(long seed, Function<List<NodeId>, Deployment<?>> system, Faults faults) {
     List<NodeId> servers = named(1, nodes);
-    LinkSettings link = new LinkSettings(latency, loss, loss, Share.NONE, Optional.empty(), false);
+    LinkSettings link =
+        new LinkSettings(
+            latency, loss, loss, Share.NONE, Optional.empty(), false, Optional.empty());
     DiskSettings disk = new DiskSettings(DiskSettings.DEFAULT.sync(), new Share(0.3), holes, true);
     RunSettings settings =
         RunSettings.calm(seed, duration, servers)

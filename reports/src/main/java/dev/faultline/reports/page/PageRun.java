@@ -7,7 +7,6 @@ import dev.faultline.reports.problems.UncheckedProblems;
 import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.Story;
-import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
 import java.util.Map;
@@ -50,35 +49,6 @@ public record PageRun(
     Optional<ModelScope> scope,
     Supplier<TerminalSummary> summary,
     Supplier<DrawnState> state) {
-  /** Creates a run without threshold lines, display names of nodes, server tiers and summary. */
-  public PageRun(
-      String label,
-      String program,
-      String scenario,
-      String expected,
-      String replay,
-      String scenarioText,
-      Account account,
-      Story story) {
-    this(
-        label,
-        program,
-        scenario,
-        "",
-        expected,
-        replay,
-        scenarioText,
-        account,
-        story,
-        ChartThresholds.NONE,
-        NodeNames.NONE,
-        Map.of(),
-        UncheckedProblems.NONE,
-        Diagnostics.NONE,
-        Optional.empty(),
-        () -> TerminalSummary.NONE,
-        new Lazy<>(() -> DrawnState.of(account)));
-  }
 
   /** Returns a copy with another label. */
   public PageRun labelled(String other) {

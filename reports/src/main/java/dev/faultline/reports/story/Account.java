@@ -57,16 +57,6 @@ public record Account(
     workloadClients = List.copyOf(workloadClients);
   }
 
-  /** Creates an instance for a run without pods whose scenario was not shrunk. */
-  public Account(
-      RunResult result,
-      Recording recording,
-      List<NodeId> system,
-      List<Invariant> rules,
-      Optional<Service> service) {
-    this(result, recording, system, rules, service, false, List.of(), Optional.empty());
-  }
-
   /** Returns the run's first violation, which is the one to explain. */
   public Optional<Violation> violation() {
     return result.violations().stream().findFirst();

@@ -7,7 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Follows causal chains backwards through a run. */
-public class CausalChainWalker {
+public final class CausalChainWalker {
   /** Most causal chains have under 30 events, and causes further back explain little. */
   private static final int MAX_LENGTH = 60;
 

@@ -3,7 +3,7 @@ package dev.faultline.reports.story;
 import dev.faultline.recording.Recording;
 
 /** Describes what a stopped server lost, as a phrase that follows a verb such as "lost". */
-public class CrashDataLossDescriber {
+public final class CrashDataLossDescriber {
   CrashDataLossDescriber() {}
 
   /** Returns {@code "3 writes that were not yet durable"}, or an empty string for 0. */

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the {@link Story} that explains a run. */
-public class ExplanationBuilder {
+public final class ExplanationBuilder {
   /** The check name that a violation has if a handler never returned. */
   public static final String HANG = "hang";
 

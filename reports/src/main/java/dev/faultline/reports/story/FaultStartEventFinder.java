@@ -7,7 +7,7 @@ import dev.faultline.trace.EventKind;
 import dev.faultline.values.BinarySearch;
 
 /** Finds the events in which faults began. */
-public class FaultStartEventFinder {
+public final class FaultStartEventFinder {
   FaultStartEventFinder() {}
 
   /** Returns the event in which a fault began; 0 if it was skipped or is not in the recording. */

@@ -6,7 +6,7 @@ import dev.faultline.values.RecordShape;
 import java.util.Optional;
 
 /** Describes what a node did in an event, as a phrase that follows the node's name. */
-public class NodeEventDescriber {
+public final class NodeEventDescriber {
   NodeEventDescriber() {}
 
   /**

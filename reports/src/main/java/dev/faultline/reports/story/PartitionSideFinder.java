@@ -7,7 +7,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** Finds the groups of nodes that could still reach each other during a partition. */
-public class PartitionSideFinder {
+public final class PartitionSideFinder {
   PartitionSideFinder() {}
 
   /** Returns the groups of nodes that a partition separated; empty if it formed no groups. */

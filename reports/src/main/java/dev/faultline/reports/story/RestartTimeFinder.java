@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Finds when stopped servers restarted, which may be after the fault's end, or never. */
-public class RestartTimeFinder {
+public final class RestartTimeFinder {
   RestartTimeFinder() {}
 
   /** Returns whether a fault stops servers, which then have to restart. */

@@ -21,7 +21,15 @@ import org.junit.jupiter.api.Test;
 
 class FaultDescriberTest {
   private final Account account =
-      new Account(SampleRun.typical(), new Recording(), List.of(), List.of(), Optional.empty());
+      new Account(
+          SampleRun.typical(),
+          new Recording(),
+          List.of(),
+          List.of(),
+          Optional.empty(),
+          false,
+          List.of(),
+          Optional.empty());
 
   @Test
   @DisplayName("an admin command of any kind is not described as a fault")
@@ -55,7 +63,15 @@ class FaultDescriberTest {
     recording.stopped(1, 1_000, node, 0, 0);
     recording.handled(2, 5_000, EventKind.START, node, null, TypeName.of("start"), null, 0, 0);
     Account restarted =
-        new Account(SampleRun.typical(), recording, List.of(node), List.of(), Optional.empty());
+        new Account(
+            SampleRun.typical(),
+            recording,
+            List.of(node),
+            List.of(),
+            Optional.empty(),
+            false,
+            List.of(),
+            Optional.empty());
     BiFunction<String, Long, String> at =
         (kind, from) ->
             new FaultDescriber(
@@ -93,7 +109,15 @@ class FaultDescriberTest {
     Recording recording = new Recording();
     recording.handled(1, nanos, EventKind.START, node, null, TypeName.of("start"), null, 0, 0);
     Account restarted =
-        new Account(SampleRun.typical(), recording, List.of(node), List.of(), Optional.empty());
+        new Account(
+            SampleRun.typical(),
+            recording,
+            List.of(node),
+            List.of(),
+            Optional.empty(),
+            false,
+            List.of(),
+            Optional.empty());
     FaultSpan fault = new FaultSpan("f", "crash", "crash n1", List.of(node), 0, nanos, "");
     return new FaultDescriber(restarted, fault, Long.MAX_VALUE).text();
   }

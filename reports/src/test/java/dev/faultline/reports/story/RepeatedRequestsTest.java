@@ -58,7 +58,15 @@ class RepeatedRequestsTest {
   private SliceContext citing(Fact cited) {
     long last = recording.events();
     Account account =
-        new Account(SampleRun.typical(), recording, List.of(N1, N2), List.of(), Optional.empty());
+        new Account(
+            SampleRun.typical(),
+            recording,
+            List.of(N1, N2),
+            List.of(),
+            Optional.empty(),
+            false,
+            List.of(),
+            Optional.empty());
     return SliceContext.of(
         account,
         new Criterion(List.of(last), List.of(), List.of(cited), List.of(), 0, last * MILLISECOND));

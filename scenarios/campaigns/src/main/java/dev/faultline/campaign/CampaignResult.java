@@ -4,7 +4,6 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.OutOfMemoryReserve;
 import dev.faultline.scenario.Protocols;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -110,45 +109,5 @@ public record CampaignResult(
         coveredBlocks,
         undecided,
         faults);
-  }
-
-  /** Creates a result without recovery phases. */
-  public CampaignResult(
-      CampaignEnd end,
-      SeedCounts counts,
-      List<FailureGroup> groups,
-      Coverage coverage,
-      List<SampledRun> sample,
-      long events,
-      long simulatedNanos,
-      long wallNanos,
-      long clientBusy) {
-    this(
-        end,
-        counts,
-        groups,
-        coverage,
-        sample,
-        events,
-        simulatedNanos,
-        wallNanos,
-        clientBusy,
-        0,
-        List.of(),
-        List.of(),
-        Collections.emptySortedMap());
-  }
-
-  /** Creates a result in which no operation was left unstarted by a busy client. */
-  public CampaignResult(
-      CampaignEnd end,
-      SeedCounts counts,
-      List<FailureGroup> groups,
-      Coverage coverage,
-      List<SampledRun> sample,
-      long events,
-      long simulatedNanos,
-      long wallNanos) {
-    this(end, counts, groups, coverage, sample, events, simulatedNanos, wallNanos, 0);
   }
 }

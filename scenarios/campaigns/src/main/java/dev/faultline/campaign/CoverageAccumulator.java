@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Accumulates the coverage of the seeds of a campaign. */
-public class CoverageAccumulator {
+public final class CoverageAccumulator {
   private final SortedMap<String, Long> facts = new TreeMap<>();
   private final SortedMap<String, Coverage.Sign> signs = new TreeMap<>();
   private final SortedMap<String, Long> checks = new TreeMap<>();

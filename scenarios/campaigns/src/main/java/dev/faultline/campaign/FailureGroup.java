@@ -20,9 +20,4 @@ public record FailureGroup(
   public FailureGroup {
     seeds = List.copyOf(seeds);
   }
-
-  /** Creates a group whose file name is derived from its signature alone. */
-  public FailureGroup(Shape shape, long count, List<Long> seeds, SeedRun smallest) {
-    this(shape, count, seeds, smallest, shape.fileName());
-  }
 }

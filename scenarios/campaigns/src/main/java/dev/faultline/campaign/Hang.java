@@ -46,11 +46,6 @@ public record Hang(
     EXITS
   }
 
-  /** Creates a hang with the cause {@link Cause#WORKS}. */
-  public Hang(Scenario scenario, Code code, long event, Duration time, String stack) {
-    this(scenario, code, Cause.WORKS, event, time, stack);
-  }
-
   /** Describes the hang in one sentence that names {@link #TIMEOUT_OPTION}. */
   public String describe() {
     return describe(TIMEOUT_OPTION);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Detects calls of {@link System#exit} by the system under test. */
-public class SystemExitDetector {
+public final class SystemExitDetector {
   SystemExitDetector() {}
 
   /** Returns whether any thread has called {@code System.exit} from within a simulation. */

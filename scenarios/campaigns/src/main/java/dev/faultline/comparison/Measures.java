@@ -35,40 +35,6 @@ public record Measures(
     levels = List.copyOf(levels);
   }
 
-  /** Creates the metrics of a run that had no warm-up, leaving the mean latency empty. */
-  public Measures(
-      Optional<Latency> latency,
-      Availability availability,
-      long messages,
-      long syncs,
-      ClientLoad clientLoad,
-      List<LevelMeasure> levels) {
-    this(
-        latency,
-        availability,
-        messages,
-        syncs,
-        clientLoad,
-        levels,
-        Optional.empty(),
-        availability.succeeded());
-  }
-
-  /** Creates the metrics of a run that has no gauges to compare. */
-  public Measures(
-      Optional<Latency> latency,
-      Availability availability,
-      long messages,
-      long syncs,
-      ClientLoad clientLoad) {
-    this(latency, availability, messages, syncs, clientLoad, List.of());
-  }
-
-  /** Creates the metrics of a run whose clients kept up with their operations. */
-  public Measures(Optional<Latency> latency, Availability availability, long messages, long syncs) {
-    this(latency, availability, messages, syncs, ClientLoad.of(List.of(), List.of(), 0));
-  }
-
   /** Computes the comparison metrics of a run, omitting its gauges. */
   public static Measures of(RunResult result) {
     return of(result, List.of());

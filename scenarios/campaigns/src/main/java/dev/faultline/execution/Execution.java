@@ -147,14 +147,6 @@ public final class Execution {
         : Optional.empty();
   }
 
-  /**
-   * @deprecated Use {@link #withListener}.
-   */
-  @Deprecated
-  public Execution watchedBy(Vigil vigil) {
-    return withListener(vigil::sees);
-  }
-
   public Scenario scenario() {
     return scenario;
   }
@@ -242,46 +234,6 @@ public final class Execution {
         .filter(event -> event != Violation.AT_THE_END)
         .findFirst()
         .orElse(result.events());
-  }
-
-  /**
-   * @deprecated Use {@link RunRequest#withContents}.
-   */
-  @Deprecated
-  public CompletedRun runWithContents(Progress progress) {
-    return run(RunRequest.withContents(), progress);
-  }
-
-  /**
-   * @deprecated Use {@link RunRequest#witnessedBy}.
-   */
-  @Deprecated
-  public CompletedRun runWitnessed(Witness witness, Progress progress) {
-    return run(RunRequest.witnessedBy(witness), progress);
-  }
-
-  /**
-   * @deprecated Use {@link RunRequest#tracedTo}.
-   */
-  @Deprecated
-  public void runToViolation(Consumer<TraceEntry> trace, Progress progress) {
-    run(RunRequest.tracedTo(trace), progress);
-  }
-
-  /**
-   * @deprecated Use {@link #record(Progress)}.
-   */
-  @Deprecated
-  public CompletedRun recordTo(Recording recording, Progress progress) {
-    return record(Optional.empty(), recording, progress).run();
-  }
-
-  /**
-   * @deprecated Use {@link RecordingRerunResult#of}.
-   */
-  @Deprecated
-  public CompletedRun recordAgain(RunResult known, Recording recording, Progress progress) {
-    return record(Optional.of(known), recording, progress).run();
   }
 
   private record PreparedResult(CompletedRun run, PreparedRun prepared) {}

@@ -3,7 +3,7 @@ package dev.faultline.execution;
 import java.util.Locale;
 
 /** Converts fingerprints to and from text of sixteen hexadecimal digits. */
-public class FingerprintFormat {
+public final class FingerprintFormat {
   FingerprintFormat() {}
 
   public static String text(long fingerprint) {

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  * A memory reserve. If the system under test exhausts the heap, even permanently through a static
  * field, releasing the reserve leaves enough memory to report what happened.
  */
-public class OutOfMemoryReserve {
+public final class OutOfMemoryReserve {
   private static final int MAX_BYTES = 8 << 20;
   private static final int MIN_BYTES = 1 << 10;
 

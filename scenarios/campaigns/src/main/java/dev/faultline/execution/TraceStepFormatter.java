@@ -5,7 +5,7 @@ import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
 
 /** Formats the steps of a run as text. */
-public class TraceStepFormatter {
+public final class TraceStepFormatter {
   TraceStepFormatter() {}
 
   /** The number of the event that a step belongs to. */

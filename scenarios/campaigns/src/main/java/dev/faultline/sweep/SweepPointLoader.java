@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Loads the scenario of every point of a grid up front, so that errors show before any run. */
-public class SweepPointLoader {
+public final class SweepPointLoader {
   private static final Pattern SPAN = Pattern.compile("[^=]*=[0-9][^:]*\\.\\.[0-9][^:]*");
 
   private final Protocols protocols;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.values.Share;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -113,7 +114,20 @@ class CampaignVerdictTest {
 
   private static CampaignVerdict verdict(CampaignEnd end, SeedCounts counts, Coverage coverage) {
     CampaignResult result =
-        new CampaignResult(end, counts, List.of(), coverage, List.of(), 0, 0, 0);
+        new CampaignResult(
+            end,
+            counts,
+            List.of(),
+            coverage,
+            List.of(),
+            0,
+            0,
+            0,
+            0,
+            0,
+            List.of(),
+            List.of(),
+            Collections.emptySortedMap());
     return CampaignVerdict.of(result, ONE_PERCENT);
   }
 

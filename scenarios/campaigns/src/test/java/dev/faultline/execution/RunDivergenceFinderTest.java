@@ -16,12 +16,12 @@ class RunDivergenceFinderTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");
   private static final TraceEntry START =
-      new TraceEntry.Handled(1, 0, EventKind.START, N1, Optional.empty(), "start", "", 0);
+      new TraceEntry.Handled(1, 0, EventKind.START, N1, Optional.empty(), "start", "", 0, 0);
   private static final TraceEntry TICK =
-      new TraceEntry.Handled(2, 5_000, EventKind.TIMER, N1, Optional.empty(), "tick", "", 1);
+      new TraceEntry.Handled(2, 5_000, EventKind.TIMER, N1, Optional.empty(), "tick", "", 1, 0);
 
   private static TraceEntry sent(String content) {
-    return new TraceEntry.Sent(2, 5_000, N1, N2, "Ping", content);
+    return new TraceEntry.Sent(2, 5_000, N1, N2, "Ping", content, 0);
   }
 
   private static RunDivergenceFinder comparedWith(String... lines) {
@@ -109,7 +109,7 @@ class RunDivergenceFinderTest {
             handled(EventKind.OPERATION),
             handled(EventKind.FAULT),
             handled(EventKind.FAULT_END),
-            new TraceEntry.Lost(1, 0, N1, N2, "Ping", "cut"));
+            new TraceEntry.Lost(1, 0, N1, N2, "Ping", "cut", 0));
 
     assertThat(steps.stream().map(TraceStepFormatter::of))
         .containsExactly(
@@ -125,6 +125,6 @@ class RunDivergenceFinderTest {
   }
 
   private static TraceEntry handled(EventKind kind) {
-    return new TraceEntry.Handled(1, 0, kind, N1, Optional.of(N2), "Ping", "a\nb", 0);
+    return new TraceEntry.Handled(1, 0, kind, N1, Optional.of(N2), "Ping", "a\nb", 0, 0);
   }
 }

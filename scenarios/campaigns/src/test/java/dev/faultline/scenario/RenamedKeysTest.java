@@ -73,9 +73,6 @@ class RenamedKeysTest {
     assertThat(read(standard)).isEqualTo(scenario);
     assertThat(SCHEMA.validate(old, InputFormat.YAML)).isEmpty();
     assertThat(SCHEMA.validate(standard, InputFormat.YAML)).isEmpty();
-    String withFormerKeys = writer.printWithFormerKeys(scenario);
-    assertThat(withFormerKeys).contains(former + ":").doesNotContain(current + ":");
-    assertThat(read(withFormerKeys)).isEqualTo(scenario);
     for (String text :
         List.of(writer.print(scenario, Optional.empty()), writer.printBriefly(scenario))) {
       assertThat(text).contains(current + ":").doesNotContain(former + ":");

@@ -9,6 +9,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,19 @@ class SeriesTest {
         0,
         0,
         0,
+        Optional.empty(),
+        Harm.NONE,
+        List.of(),
+        List.of(),
+        Map.of(),
+        Map.of(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        List.of(),
         Optional.empty());
   }
 
@@ -158,6 +172,19 @@ class SeriesTest {
         0,
         0,
         0,
+        Optional.empty(),
+        Harm.NONE,
+        List.of(),
+        List.of(),
+        Map.of(),
+        Map.of(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        List.of(),
         Optional.empty());
   }
 }

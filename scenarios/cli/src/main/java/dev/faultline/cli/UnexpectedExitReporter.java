@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * A shutdown hook that prints a failure message if the system under test exits the JVM during a
  * run. The process then fails, whatever exit code was requested.
  */
-public class UnexpectedExitReporter {
+public final class UnexpectedExitReporter {
   UnexpectedExitReporter() {}
 
   /**

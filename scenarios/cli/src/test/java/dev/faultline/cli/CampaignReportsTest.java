@@ -69,7 +69,7 @@ class CampaignReportsTest extends Fuzzing {
 
   @Test
   void theReportIsThereAfterEachCampaignAndNotBefore() {
-    Path xml = shell.write("fuzz.xml", "<testsuites/>");
+    Path xml = earlierReport("fuzz.xml");
     Path throwing = shell.scenario(THROWING, CALM);
     List<String> reports = new ArrayList<>();
     InterruptHandler watching =
@@ -98,7 +98,7 @@ class CampaignReportsTest extends Fuzzing {
 
   @Test
   void aReportGoesWhereALinkLeads() throws IOException {
-    Path real = shell.write("reports/fuzz.xml", "<testsuites/>");
+    Path real = earlierReport("reports/fuzz.xml");
     Path link = Files.createSymbolicLink(folder.resolve("fuzz.xml"), real);
 
     fuzz(shell.scenario(SOUND, CALM), "--seeds", "2", "--junit-xml", link.toString());
@@ -182,5 +182,12 @@ class CampaignReportsTest extends Fuzzing {
     assertThat(answer.code()).isEqualTo(70);
     assertThat(answer.out()).isEmpty();
     assertThat(answer.err()).startsWith("faultline: ").hasLineCount(1);
+  }
+
+  private Path earlierReport(String name) {
+    Path report = shell.write(name, "");
+    fuzz(shell.scenario(THROWING, CALM), "--seeds=1", "--no-files", "--junit-xml=" + report);
+    assertThat(report).isNotEmptyFile();
+    return report;
   }
 }

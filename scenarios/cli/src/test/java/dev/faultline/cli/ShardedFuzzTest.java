@@ -3,6 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
+import dev.faultline.cli.record.ChecksumComment;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -239,8 +241,9 @@ class ShardedFuzzTest extends Sharding {
   }
 
   @Test
-  void aRefusedMergeLeavesNoEarlierReport() {
-    shell.write("fuzz.xml", "<testsuites/>");
+  void aRefusedMergeLeavesNoEarlierReport() throws IOException {
+    new OutputFiles(note -> {})
+        .write(folder.resolve("fuzz.xml"), "<testsuites/>", ChecksumComment.JUNIT_XML);
 
     assertBadInput(merge("--junit-xml", path("fuzz.xml")), "no such folder");
     assertThat(folder.resolve("fuzz.xml")).doesNotExist();

@@ -60,8 +60,6 @@ class TraceCommandTest {
 
     assertThat(all).containsSubsequence(story).hasSizeGreaterThan(2 * story.size());
     assertThat(story.getLast()).contains("reports Wrote");
-    assertThat(shell.probe("trace", failing, "--story").out().lines()).isEqualTo(story);
-    assertThat(shell.run("trace", "--help").out()).contains("--explain").doesNotContain("--story");
   }
 
   @Test

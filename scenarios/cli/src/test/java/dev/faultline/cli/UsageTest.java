@@ -201,11 +201,8 @@ class UsageTest {
   }
 
   @Test
-  void hiddenCommandsAndOptionsAreNotSuggested() {
+  void hiddenCommandsAreNotSuggested() {
     assertThat(shell.run("canery").err()).contains("no command 'canery'").doesNotContain("canary");
-    assertThat(shell.run("trace", "x", "--stori").err())
-        .contains("no option '--stori'")
-        .doesNotContain("--story");
   }
 
   @Test

@@ -1,10 +1,8 @@
 package dev.faultline.histories;
 
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /** What says in which order the events of a history happened. */
-@API(status = API.Status.STABLE)
 public enum EventOrder {
   /** The order of the file, as for Knossos and Elle. */
   LINES,

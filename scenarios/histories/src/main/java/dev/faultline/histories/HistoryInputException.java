@@ -1,13 +1,11 @@
 package dev.faultline.histories;
 
 import dev.faultline.histories.syntax.ParsedValueHelpers;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown for a history that cannot be read. The message is one line: {@code file:line: problem}.
  */
-@API(status = API.Status.STABLE)
 public final class HistoryInputException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
   private static final int MAX_PROBLEM_LENGTH = 400;

@@ -11,14 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A Java agent that detects nondeterministic calls in classes on the ordinary class path, such as
  * in tests. Start it with {@code java -javaagent:scenarios.jar}.
  */
-@API(status = API.Status.STABLE)
 public final class Agent implements ClassFileTransformer {
   private static final ClassLoader OURS = Agent.class.getClassLoader();
 

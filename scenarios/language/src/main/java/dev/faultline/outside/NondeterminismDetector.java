@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Detects nondeterminism on the thread that executes a run. A call is detected before it is made,
  * so every run reports the same call and no race can begin.
  */
-public class NondeterminismDetector implements ThreadConfinementGuard {
+public final class NondeterminismDetector implements ThreadConfinementGuard {
   /**
    * The run that the current thread executes, set while its code is on the stack. It is static
    * because the JDK and rewritten classes have no other way to reach it, and inheritable because

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.BaseStream;
 
 /** The hooks that {@link ClassInstrumenter} inserts calls to; not for other use. */
-public class NondeterminismHooks {
+public final class NondeterminismHooks {
   NondeterminismHooks() {}
 
   /** Called before a method that reads the real clock. */

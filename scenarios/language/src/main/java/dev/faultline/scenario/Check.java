@@ -3,10 +3,8 @@ package dev.faultline.scenario;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** A check that a scenario applies to its runs. */
-@API(status = API.Status.STABLE)
 public sealed interface Check {
   /** Returns the check of a consistency model. */
   static Check of(ConsistencyModel model) {
@@ -23,7 +21,6 @@ public sealed interface Check {
   }
 
   /** Returns the word that selects it in a scenario, or the name of a gate's result. */
-  @API(status = API.Status.INTERNAL)
   default String name() {
     return switch (this) {
       case Linearizable linearizable -> ConsistencyModel.LINEARIZABLE.key();

@@ -5,10 +5,8 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The expected verdict of a run. */
-@API(status = API.Status.STABLE)
 public sealed interface Expectation {
   /** Returns whether the run ended as expected. */
   boolean metBy(RunResult result);
@@ -22,7 +20,6 @@ public sealed interface Expectation {
   }
 
   /** Returns this expectation in scenario syntax. */
-  @API(status = API.Status.INTERNAL)
   default String inWords() {
     return switch (this) {
       case Pass pass -> "pass";

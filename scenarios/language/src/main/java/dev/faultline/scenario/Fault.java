@@ -3,10 +3,8 @@ package dev.faultline.scenario;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
-import org.apiguardian.api.API;
 
 /** One entry of a scenario's {@code faults} list. */
-@API(status = API.Status.STABLE)
 public sealed interface Fault {
   /** Returns the id, which is unique within the scenario. */
   String id();

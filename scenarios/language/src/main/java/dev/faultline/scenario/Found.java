@@ -4,7 +4,6 @@ import dev.faultline.check.Verdict;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.About;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * Regression metadata: marks a scenario that reproduces a bug found by a campaign. The scenario
@@ -12,7 +11,6 @@ import org.apiguardian.api.API;
  *
  * @param witness the facts that lead to the bug; the last one must not occur
  */
-@API(status = API.Status.STABLE)
 public record Found(
     @About("The check that was violated.") String check,
     @About("The Faultline version in which the violation was found.") String version,

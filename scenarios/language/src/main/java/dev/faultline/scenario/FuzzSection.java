@@ -8,13 +8,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.apiguardian.api.API;
 
 /**
  * The {@code fuzz} section: the values that swarm testing may draw for each seed. An omitted key is
  * drawn from the protocol's default range.
  */
-@API(status = API.Status.STABLE)
 public record FuzzSection(
     @About("The number of servers.") Optional<Possible<Integer>> nodes,
     @About("The length of the fault phase, in virtual time.") Optional<Possible<Duration>> duration,

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * Precheck for an admin command that would remove the last voter. It considers only commands with a
  * fixed time and known targets.
  */
-public class LastVoterRemovalPrecheck {
+public final class LastVoterRemovalPrecheck {
   LastVoterRemovalPrecheck() {}
 
   private record FixedCommand(Fault fault, Duration time, Ask ask, Target target) {}

@@ -28,11 +28,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code network} section: the links between all nodes, including clients. */
-@API(status = API.Status.STABLE)
 public record NetworkSection(
     @About("The one-way message latency.") Distribution latency,
     @About("Share of messages lost.") Share loss,
@@ -99,123 +97,6 @@ public record NetworkSection(
     requireLevel(nested, Domain.Extent.RACK, "rackBandwidth", rackBandwidth.isPresent());
   }
 
-  /** Creates a network without a bandwidth per rack. */
-  public NetworkSection(
-      Distribution latency,
-      Share loss,
-      Share duplicate,
-      Share corrupt,
-      Optional<BurstLoss> burst,
-      boolean fifo,
-      boolean checksums,
-      List<Link> links,
-      Optional<Bandwidth> bandwidth,
-      List<Domain> regions,
-      List<Domain> zones,
-      List<Domain> racks,
-      List<Geography.RoundTrip> matrix,
-      Optional<Duration> zoneRoundTrip,
-      Optional<Bandwidth> regionBandwidth,
-      Optional<Bandwidth> nodeBandwidth,
-      Optional<TcpSettings> tcp,
-      List<MessageDelay> delays) {
-    this(
-        latency,
-        loss,
-        duplicate,
-        corrupt,
-        burst,
-        fifo,
-        checksums,
-        links,
-        bandwidth,
-        regions,
-        zones,
-        racks,
-        matrix,
-        zoneRoundTrip,
-        regionBandwidth,
-        Optional.empty(),
-        nodeBandwidth,
-        tcp,
-        delays);
-  }
-
-  /** Creates a network without a bandwidth per node and without delays by message type. */
-  public NetworkSection(
-      Distribution latency,
-      Share loss,
-      Share duplicate,
-      Share corrupt,
-      Optional<BurstLoss> burst,
-      boolean fifo,
-      boolean checksums,
-      List<Link> links,
-      Optional<Bandwidth> bandwidth,
-      List<Domain> regions,
-      List<Domain> zones,
-      List<Domain> racks,
-      List<Geography.RoundTrip> matrix,
-      Optional<Duration> zoneRoundTrip,
-      Optional<Bandwidth> regionBandwidth,
-      Optional<TcpSettings> tcp) {
-    this(
-        latency,
-        loss,
-        duplicate,
-        corrupt,
-        burst,
-        fifo,
-        checksums,
-        links,
-        bandwidth,
-        regions,
-        zones,
-        racks,
-        matrix,
-        zoneRoundTrip,
-        regionBandwidth,
-        Optional.empty(),
-        tcp,
-        List.of());
-  }
-
-  /** Creates a network without TCP. */
-  public NetworkSection(
-      Distribution latency,
-      Share loss,
-      Share duplicate,
-      Share corrupt,
-      Optional<BurstLoss> burst,
-      boolean fifo,
-      boolean checksums,
-      List<Link> links,
-      Optional<Bandwidth> bandwidth,
-      List<Domain> regions,
-      List<Domain> zones,
-      List<Domain> racks,
-      List<Geography.RoundTrip> matrix,
-      Optional<Duration> zoneRoundTrip,
-      Optional<Bandwidth> regionBandwidth) {
-    this(
-        latency,
-        loss,
-        duplicate,
-        corrupt,
-        burst,
-        fifo,
-        checksums,
-        links,
-        bandwidth,
-        regions,
-        zones,
-        racks,
-        matrix,
-        zoneRoundTrip,
-        regionBandwidth,
-        Optional.empty());
-  }
-
   /** Returns a copy with these TCP settings, or without TCP. */
   public NetworkSection over(Optional<TcpSettings> connections) {
     return new NetworkSection(
@@ -265,7 +146,11 @@ public record NetworkSection(
         List.of(),
         List.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
   }
 
   private static Domains domains(List<Domain> regions, List<Domain> zones, List<Domain> racks) {
@@ -454,7 +339,6 @@ public record NetworkSection(
   }
 
   /** Returns this network, with TCP if the system needs it. */
-  @API(status = API.Status.INTERNAL)
   public NetworkSection asRequiredBy(Deployment<?> system, Semantics semantics) {
     return tcp.isEmpty() && RequiredSimulatorFeatures.of(system, semantics).tcp()
         ? over(Optional.of(TcpSettings.DEFAULT))

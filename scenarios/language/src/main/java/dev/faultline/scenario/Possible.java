@@ -1,10 +1,8 @@
 package dev.faultline.scenario;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** A value range: the values that may be drawn for a setting. A single value pins the setting. */
-@API(status = API.Status.STABLE)
 public sealed interface Possible<T> {
   /** Returns the range that contains only this value. */
   static <T> Possible<T> only(T value) {

@@ -8,7 +8,6 @@ import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunSettings;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Everything that one run needs. Invariants and validations are stateful, so prepare each run anew.
@@ -20,7 +19,6 @@ import org.apiguardian.api.API;
  * @param observers additional listeners that receive every fact
  * @param expectation the expected verdict
  */
-@API(status = API.Status.STABLE)
 public record PreparedRun(
     Deployment<?> deployment,
     RunSettings settings,

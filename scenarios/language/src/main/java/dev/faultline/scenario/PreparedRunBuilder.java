@@ -165,7 +165,6 @@ final class PreparedRunBuilder {
     return deployment.misfits(run).stream().filter(Misfit::refused).findFirst();
   }
 
-  @SuppressWarnings("deprecation") // The operations carry the extensions.
   private static RunSettings settings(
       Scenario scenario, Deployment<?> deployment, Optional<Deployment<?>> upgrade) {
     List<FaultAction> actions = new ArrayList<>();

@@ -23,10 +23,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The registry of the protocols and services that scenarios can name. */
-@API(status = API.Status.STABLE)
 public final class Protocols {
   private final SortedMap<String, ProtocolProvider> byName;
   private final SequencedMap<String, Service> services;
@@ -200,7 +198,6 @@ public final class Protocols {
    *
    * @throws IllegalArgumentException when there is none
    */
-  @API(status = API.Status.INTERNAL)
   public Service service(String protocol, String name) {
     return Optional.ofNullable(byName.get(protocol)).stream()
         .flatMap(provider -> provider.ownServices().stream())
@@ -229,7 +226,6 @@ public final class Protocols {
   }
 
   /** Returns the service of a workload, with the operations that its mix defines, if any. */
-  @API(status = API.Status.INTERNAL)
   public Service serviceOf(SystemSection system, WorkloadSettings workload) {
     return CustomService.withMix(
         service(system.protocol(), workload.service()), workload.mix().keySet());
@@ -241,13 +237,11 @@ public final class Protocols {
   }
 
   /** Returns the classes of all protocols, without instantiating them. */
-  @API(status = API.Status.INTERNAL)
   public List<Class<?>> types() {
     return byName.values().stream().<Class<?>>map(ProtocolProvider::type).toList();
   }
 
   /** Returns the plugin interfaces of the protocols that are {@link Extensible}. */
-  @API(status = API.Status.INTERNAL)
   public List<Class<?>> extensionPoints() {
     return byName.values().stream()
         .filter(provider -> Extensible.class.isAssignableFrom(provider.type()))
@@ -261,25 +255,21 @@ public final class Protocols {
   }
 
   /** Returns a copy whose scenarios have these extensions in place of the built-in ones. */
-  @API(status = API.Status.INTERNAL)
   public Protocols with(LanguageExtensions other) {
     return new Protocols(byName, classPathError, other, secrets, fileListener);
   }
 
   /** Returns a copy whose scenarios have these secrets in place of those of the environment. */
-  @API(status = API.Status.INTERNAL)
   public Protocols withSecrets(SecretVariables other) {
     return new Protocols(byName, classPathError, language, other, fileListener);
   }
 
   /** Returns the secrets that scenario files refer to. */
-  @API(status = API.Status.INTERNAL)
   public SecretVariables secrets() {
     return secrets;
   }
 
   /** Returns a copy whose loaders report each file that a scenario names, before reading it. */
-  @API(status = API.Status.INTERNAL)
   public Protocols withFileListener(Consumer<Path> listener) {
     return new Protocols(byName, classPathError, language, secrets, listener);
   }
@@ -296,7 +286,6 @@ public final class Protocols {
    * Returns a copy that accepts only {@link ClassPathAwareProtocol} protocols, with this error for
    * others.
    */
-  @API(status = API.Status.INTERNAL)
   public Protocols onlyClassPathAware(String message) {
     return new Protocols(byName, Optional.of(message), language, secrets, fileListener);
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Decides whether {@code recovery: core}, which heals only a quorum, is valid for a scenario. */
-public class QuorumOnlyRecoveryValidator {
+public final class QuorumOnlyRecoveryValidator {
   QuorumOnlyRecoveryValidator() {}
 
   /** Returns whether the system, upgraded or not, guarantees progress with only a quorum healed. */

@@ -2,13 +2,11 @@ package dev.faultline.scenario;
 
 import dev.faultline.values.About;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Replay metadata: marks a scenario that records a run. Its faults and operations are those that
  * occurred, and none are drawn. A replay by the same version has the same fingerprint.
  */
-@API(status = API.Status.STABLE)
 public record Recording(
     @About("The Faultline version that recorded the run.") String version,
     @About("The fingerprint of the run, 16 hexadecimal digits.") long fingerprint,

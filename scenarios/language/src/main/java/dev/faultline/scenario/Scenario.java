@@ -71,125 +71,12 @@ public record Scenario(
             "The settings that a campaign may randomize for each seed; a single run ignores this section.")
         Optional<FuzzSection> fuzz,
     @About("The bug that the scenario reproduces.") Optional<Found> found) {
-  /**
-   * Creates a scenario from all components.
-   *
-   * @deprecated Load or parse a scenario, and change it with {@link #edited}. Sections such as
-   *     {@code slo} are no components, but are stored in the list object {@link #operations}. A
-   *     scenario that is constructed with another list loses them.
-   */
-  @Deprecated
   public Scenario {
     operations = RecordExtensions.copyOf(operations);
     faults = List.copyOf(faults);
     checks = List.copyOf(checks);
     // Campaigns and shrinking remove nodes, which failure domains may still list.
     network = network.among(system, workload);
-  }
-
-  /**
-   * Creates a scenario with the default semantics version.
-   *
-   * @deprecated Load or parse a scenario, and change it with {@link #edited}. The canonical
-   *     constructor says why.
-   */
-  @Deprecated
-  public Scenario(
-      String name,
-      String about,
-      Optional<Recording> recorded,
-      long seed,
-      Optional<Chance> chance,
-      Duration duration,
-      SystemSection system,
-      NetworkSection network,
-      DiskSettings disk,
-      ClockSettings clocks,
-      Optional<WorkloadSettings> workload,
-      Optional<MeasureSection> measure,
-      Optional<Retention> history,
-      List<PlannedOperation> operations,
-      List<Fault> faults,
-      List<Check> checks,
-      Expectation expect,
-      Healing recovery,
-      Bounds bounds,
-      Optional<FuzzSection> fuzz,
-      Optional<Found> found) {
-    this(
-        name,
-        about,
-        recorded,
-        defaultSemantics(recorded.isPresent() || found.isPresent()),
-        seed,
-        chance,
-        duration,
-        system,
-        network,
-        disk,
-        clocks,
-        workload,
-        measure,
-        history,
-        operations,
-        faults,
-        checks,
-        expect,
-        recovery,
-        bounds,
-        fuzz,
-        found);
-  }
-
-  /**
-   * Creates a scenario without the {@code measure} and {@code history} keys.
-   *
-   * @deprecated Load or parse a scenario, and change it with {@link #edited}. The canonical
-   *     constructor says why.
-   */
-  @Deprecated
-  public Scenario(
-      String name,
-      String about,
-      Optional<Recording> recorded,
-      long seed,
-      Optional<Chance> chance,
-      Duration duration,
-      SystemSection system,
-      NetworkSection network,
-      DiskSettings disk,
-      ClockSettings clocks,
-      Optional<WorkloadSettings> workload,
-      List<PlannedOperation> operations,
-      List<Fault> faults,
-      List<Check> checks,
-      Expectation expect,
-      Healing recovery,
-      Bounds bounds,
-      Optional<FuzzSection> fuzz,
-      Optional<Found> found) {
-    this(
-        name,
-        about,
-        recorded,
-        seed,
-        chance,
-        duration,
-        system,
-        network,
-        disk,
-        clocks,
-        workload,
-        Optional.empty(),
-        Optional.empty(),
-        operations,
-        faults,
-        checks,
-        expect,
-        recovery,
-        bounds,
-        fuzz,
-        found);
   }
 
   /**
@@ -204,25 +91,21 @@ public record Scenario(
    * Returns the sections that are newer than the components. They are stored in {@link
    * #operations}, and reach the settings of a run with that list.
    */
-  @API(status = API.Status.INTERNAL)
   public RecordExtensions extensions() {
     return RecordExtensions.in(operations);
   }
 
   /** Returns the section {@code schedule}. */
-  @API(status = API.Status.INTERNAL)
   public Optional<Schedule> schedule() {
     return extensions().get(Schedule.class);
   }
 
   /** Returns the section {@code prefix}. */
-  @API(status = API.Status.INTERNAL)
   public Optional<Prefix> prefix() {
     return extensions().get(Prefix.class);
   }
 
   /** Returns a copy without the section {@code explore}, which only that command reads. */
-  @API(status = API.Status.INTERNAL)
   public Scenario withoutExploreSection() {
     return extensions().get(ExploreSection.class).isEmpty()
         ? this
@@ -335,7 +218,6 @@ public record Scenario(
   }
 
   /** Like {@link #prepare} without the checkers, for analyses that do not run the scenario. */
-  @API(status = API.Status.INTERNAL)
   public PreparedRun prepareWithoutChecks(Protocols protocols) {
     return PreparedRunBuilder.withoutChecks(this, protocols, deployment -> {});
   }
@@ -349,7 +231,6 @@ public record Scenario(
   }
 
   /** Returns whether a result with this name is that of a gate. */
-  @API(status = API.Status.INTERNAL)
   public boolean hasGate(String name) {
     return thresholds().stream().anyMatch(gate -> gate.name().equals(name));
   }

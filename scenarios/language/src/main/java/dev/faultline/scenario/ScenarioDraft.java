@@ -13,10 +13,8 @@ import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The builder of a {@link Scenario}, with a field per component; see {@link Scenario#edited}. */
-@API(status = API.Status.STABLE)
 public final class ScenarioDraft {
   public String name;
   public String about;
@@ -41,7 +39,6 @@ public final class ScenarioDraft {
   public Optional<FuzzSection> fuzz;
   public Optional<Found> found;
 
-  @API(status = API.Status.INTERNAL)
   public RecordExtensions extensions;
 
   ScenarioDraft(Scenario from) {
@@ -70,7 +67,6 @@ public final class ScenarioDraft {
     extensions = from.extensions();
   }
 
-  @SuppressWarnings("deprecation") // The operations carry the extensions.
   Scenario scenario() {
     return new Scenario(
         name,

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /** Reads scenario files. */
 public final class ScenarioLoader {
@@ -81,7 +80,6 @@ public final class ScenarioLoader {
   }
 
   /** Like {@link #load(Path, List)}, with sections of another file in place of the file's own. */
-  @API(status = API.Status.INTERNAL)
   public Scenario load(Path file, ForeignSections foreign, List<String> overrides) {
     return load(file, Optional.of(foreign), overrides);
   }
@@ -115,7 +113,6 @@ public final class ScenarioLoader {
   }
 
   /** Like {@link #parse}, but does not require that this machine can run the scenario. */
-  @API(status = API.Status.INTERNAL)
   public Scenario parseForAnyMachine(String text, String name, Path folder) {
     return read(name, text, name, folder, Optional.empty(), List.of(), /* runsHere= */ false);
   }
@@ -130,7 +127,6 @@ public final class ScenarioLoader {
   }
 
   /** Like {@link #about}, but reads the name of the protocol. */
-  @API(status = API.Status.INTERNAL)
   public static Optional<String> protocol(Path file) {
     return scalar(file, "system", "protocol");
   }

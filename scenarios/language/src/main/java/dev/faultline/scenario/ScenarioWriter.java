@@ -3,7 +3,6 @@ package dev.faultline.scenario;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlPrinter;
-import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.UnlistedChecks;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,39 +61,6 @@ public final class ScenarioWriter {
   /** Returns a scenario with the same protocol and service, and defaults for everything else. */
   public Scenario defaults(Scenario scenario) {
     return new ScenarioDefaultsStripper(scenario, protocols).defaults();
-  }
-
-  /**
-   * Prints a scenario in full with the former names of renamed keys. Random seeds are derived from
-   * this text, so renaming a key must not change it.
-   */
-  public String printWithFormerKeys(Scenario scenario) {
-    Optional<Protocol<?>> protocol = protocols.find(scenario.system().protocol());
-    return YamlPrinter.print((Tree.Mapping) withFormerKeys(file(scenario), List.of(), protocol));
-  }
-
-  private static Tree withFormerKeys(Tree tree, List<String> path, Optional<Protocol<?>> protocol) {
-    return switch (tree) {
-      case Tree.Scalar scalar -> scalar;
-      case Tree.Sequence list ->
-          Tree.list(
-              list.items().stream()
-                  .map(item -> withFormerKeys(item, append(path, "[]"), protocol))
-                  .toList());
-      case Tree.Mapping mapping ->
-          Tree.mapping(
-              mapping.entries().stream()
-                  .map(entry -> {
-                    List<String> inner = append(path, entry.key());
-                    String key = ScenarioLoader.alias(inner, protocol).orElse(entry.key());
-                    return Tree.entry(key, withFormerKeys(entry.value(), inner, protocol));
-                  })
-                  .toList());
-    };
-  }
-
-  private static List<String> append(List<String> path, String step) {
-    return Stream.concat(path.stream(), Stream.of(step)).toList();
   }
 
   /** Like {@link #tree}, but with the checks as a file states them. */

@@ -7,7 +7,6 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param stated the paths of the settings that the user wrote; empty for a generated configuration.
  *     They affect only warnings, and are ignored by {@code equals}
  */
-@API(status = API.Status.STABLE)
 public record SystemSection(
     String protocol,
     List<NodeId> nodes,
@@ -37,18 +35,6 @@ public record SystemSection(
     nodes = List.copyOf(nodes);
     spares = List.copyOf(spares);
     stated = stated.map(List::copyOf);
-  }
-
-  /** Creates a system with a generated configuration. */
-  public SystemSection(
-      String protocol,
-      List<NodeId> nodes,
-      List<NodeId> spares,
-      Record config,
-      Optional<Record> upgrade,
-      Optional<String> flaw,
-      Optional<Distribution> serviceTime) {
-    this(protocol, nodes, spares, config, upgrade, flaw, serviceTime, Optional.empty());
   }
 
   @Override
@@ -100,7 +86,8 @@ public record SystemSection(
 
   /** Returns a copy with another configuration. */
   public SystemSection withConfig(Record other) {
-    return new SystemSection(protocol, nodes, spares, other, upgrade, flaw, serviceTime);
+    return new SystemSection(
+        protocol, nodes, spares, other, upgrade, flaw, serviceTime, Optional.empty());
   }
 
   /** Returns a copy with another upgrade configuration, or none. */
@@ -119,13 +106,11 @@ public record SystemSection(
   }
 
   /** Returns whether the nodes run in {@link ExternalProcessConfig}. */
-  @API(status = API.Status.INTERNAL)
   public boolean hasExternalProcesses() {
     return config instanceof ExternalProcessConfig;
   }
 
   /** Adds the versions of the real servers, on which a run depends too, to that of Faultline. */
-  @API(status = API.Status.INTERNAL)
   public String withServers(String version) {
     List<String> servers =
         config instanceof ExternalProcessConfig processes
@@ -135,7 +120,6 @@ public record SystemSection(
   }
 
   /** Returns whether the nodes run in {@linkplain ExternalProcessConfig#usesWorkerJvms JVMs}. */
-  @API(status = API.Status.INTERNAL)
   public boolean usesWorkerJvms() {
     return config instanceof ExternalProcessConfig processes && processes.usesWorkerJvms();
   }

@@ -6,6 +6,7 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.history.Readings;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
 import java.io.IOException;
@@ -114,6 +115,10 @@ class PreparedRunBuilderTest {
         0,
         0,
         List.of(),
-        List.of());
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Readings.NONE);
   }
 }

@@ -21,6 +21,7 @@ import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
+import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -43,7 +44,6 @@ class ScenarioLoaderTest {
   @TempDir private Path folder;
 
   @Test
-  @SuppressWarnings("deprecation") // The expected value must not come from the loader.
   void aScenarioInFull() throws IOException {
     Scenario scenario =
         load(
@@ -67,6 +67,7 @@ class ScenarioLoaderTest {
                 "minority-partition",
                 "The majority side of a partition keeps serving.",
                 Optional.empty(),
+                Semantics.CURRENT,
                 7,
                 Optional.empty(),
                 Duration.ofSeconds(60),
@@ -77,7 +78,8 @@ class ScenarioLoaderTest {
                     config(),
                     Optional.empty(),
                     Optional.of("T01"),
-                    none()),
+                    none(),
+                    Optional.empty()),
                 new NetworkSection(
                     new Distribution.Lognormal(Duration.ofMillis(1), Duration.ofMillis(8)),
                     new Share(0.001),
@@ -97,6 +99,8 @@ class ScenarioLoaderTest {
                         new Keys(16, Popularity.ZIPF),
                         Map.of("get", new Share(0.6), "put", new Share(0.3), "cas", new Share(0.1)),
                         Duration.ofSeconds(1))),
+                Optional.empty(),
+                Optional.empty(),
                 List.of(),
                 List.of(
                     once(

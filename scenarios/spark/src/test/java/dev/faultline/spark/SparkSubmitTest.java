@@ -3,6 +3,8 @@ package dev.faultline.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.cli.record.ChecksumComment;
+import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.spark.Project.Output;
 import dev.faultline.spark.shared.ZipArchives;
 import java.io.DataInputStream;
@@ -181,7 +183,8 @@ class SparkSubmitTest {
   void aMasterThatDoesNotAnswerGetsOneLine() throws Exception {
     try (ServerSocket silent = LocalSpark.listen()) {
       String master = "spark://" + LocalSpark.HOST + ":" + silent.getLocalPort();
-      project.write("fuzz.xml", "<testsuites/>");
+      new OutputFiles(note -> {})
+          .write(folder.resolve("fuzz.xml"), "<testsuites/>", ChecksumComment.JUNIT_XML);
       List<String> command = List.of("fuzz", "raft/calm", "--out=out", "--junit-xml=fuzz.xml");
 
       await(submit(master, command, "spark.faultline.timeout=5s"))

@@ -3,7 +3,6 @@ package dev.faultline.check;
 import dev.faultline.history.Operation;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A consistency anomaly: how an inconsistent history appears to clients.
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param operations the operations that show the anomaly, including the offender
  * @param report the findings, if a {@link HistoryChecker} found it
  */
-@API(status = API.Status.STABLE)
 public record Anomaly(
     String headline,
     Operation offender,

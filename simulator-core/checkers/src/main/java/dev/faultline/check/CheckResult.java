@@ -1,7 +1,6 @@
 package dev.faultline.check;
 
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The result of one check in a run.
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param why one sentence that explains a verdict other than pass, or says what a gate measured
  * @param worst the time interval that decided the verdict of a per-window or per-fault gate
  */
-@API(status = API.Status.STABLE)
 public record CheckResult(
     String name,
     Verdict verdict,

@@ -1,7 +1,5 @@
 package dev.faultline.check;
 
-import org.apiguardian.api.API;
-
 /**
  * An assertion: what one fact says about one thing, for example that log entry 15 has term 1. The
  * explanation of a violation collects the facts about the same thing and shows where they disagree.
@@ -9,5 +7,4 @@ import org.apiguardian.api.API;
  * @param subject the thing: {@code "entry 15"}, {@code "k1"}, {@code "term 4"}
  * @param value what the fact says about it: {@code "term 1"}, {@code "c4-1"}, {@code "n2"}
  */
-@API(status = API.Status.STABLE)
 public record Claim(String subject, String value) {}

@@ -37,31 +37,8 @@ public record Ending(
     faults = List.copyOf(faults);
   }
 
-  /** Creates the data of a finished run that had no faults. */
-  public Ending(
-      List<Operation> history,
-      long duration,
-      long end,
-      long messages,
-      long syncs,
-      List<LevelCurve> levels,
-      Readings readings) {
-    this(history, duration, end, messages, syncs, levels, readings, List.of());
-  }
-
-  /** Creates the data of a finished run that had no faults and no {@link Readings}. */
-  public Ending(
-      List<Operation> history,
-      long duration,
-      long end,
-      long messages,
-      long syncs,
-      List<LevelCurve> levels) {
-    this(history, duration, end, messages, syncs, levels, Readings.NONE);
-  }
-
   /** Creates the data of a finished run that had no faults, no gauges and no {@link Readings}. */
   public Ending(List<Operation> history, long duration, long end, long messages, long syncs) {
-    this(history, duration, end, messages, syncs, List.of());
+    this(history, duration, end, messages, syncs, List.of(), Readings.NONE, List.of());
   }
 }

@@ -1,10 +1,8 @@
 package dev.faultline.check;
 
 import dev.faultline.history.Operation;
-import org.apiguardian.api.API;
 
 /** Thrown when a history cannot be checked because of one of its operations. */
-@API(status = API.Status.STABLE)
 public final class InvalidHistoryException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The invariant checker: dispatches facts to invariants and collects their violations. */
-public class InvariantRunner implements Verdicts {
+public final class InvariantRunner implements Verdicts {
   private static final class InvariantState {
     private final Invariant invariant;
     private final boolean mayBeIdle;

@@ -84,12 +84,6 @@ public final class Linearizability<S, O, R> {
       culprits = List.copyOf(culprits);
     }
 
-    /** Creates a counterexample that is not classified as an {@link Anomaly}. */
-    public Counterexample(
-        List<Operation> prefix, Operation unplaced, List<Operation> culprits, String message) {
-      this(prefix, unplaced, culprits, message, Optional.empty());
-    }
-
     /**
      * Returns when the last of the operations that the message names ended, in virtual nanoseconds.
      */

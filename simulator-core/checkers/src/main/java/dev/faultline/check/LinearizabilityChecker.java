@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * Checks histories for linearizability against a sequential {@link Model}. Its search stops at the
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * <p>Partitions are checked separately. So if a process invokes an operation at the very time at
  * which its previous one completed, their order counts only if they are in the same partition.
  */
-@API(status = API.Status.STABLE)
 public final class LinearizabilityChecker implements HistoryChecker {
   // The default limits: a base amount plus an amount per operation.
   private static final long STEPS = 50_000_000;
@@ -48,7 +46,6 @@ public final class LinearizabilityChecker implements HistoryChecker {
   }
 
   /** Returns a copy that chooses its example in this way. */
-  @API(status = API.Status.INTERNAL)
   public LinearizabilityChecker withExamples(ExampleChoice choice) {
     return new LinearizabilityChecker(specification, maxSteps, choice);
   }

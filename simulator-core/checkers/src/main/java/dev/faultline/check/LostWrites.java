@@ -3,10 +3,8 @@ package dev.faultline.check;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** Counts the writes that a system acknowledged and then lost. One instance serves one run. */
-@API(status = API.Status.STABLE)
 public interface LostWrites {
   /** Returns the fact classes that are passed to {@link #on}. */
   List<Class<? extends Fact>> observes();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A stall diagnosis: what a stalled system does instead of making progress: who leads, and which
@@ -18,7 +17,6 @@ import org.apiguardian.api.API;
  * @param leaders the current leaders if it is {@link Lead#STEADY}
  * @param messages the message types that servers keep sending to each other
  */
-@API(status = API.Status.STABLE)
 public record Standstill(Lead lead, List<NodeId> leaders, List<String> messages) {
   /**
    * The summary for leader churn: leaders keep changing, whether or not the system makes progress.

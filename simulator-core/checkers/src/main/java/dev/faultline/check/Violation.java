@@ -61,30 +61,6 @@ public record Violation(
     operations = List.copyOf(operations);
   }
 
-  /** Creates a violation without an {@link Anomaly}, which only linearizability violations have. */
-  public Violation(
-      String check,
-      String message,
-      long time,
-      long event,
-      List<Sighting> evidence,
-      Optional<String> stack,
-      boolean needsRecovery,
-      List<Operation> operations,
-      Optional<Standstill> standstill) {
-    this(
-        check,
-        message,
-        time,
-        event,
-        evidence,
-        stack,
-        needsRecovery,
-        operations,
-        standstill,
-        Optional.empty());
-  }
-
   /** Creates a violation without a {@link Standstill} (liveness) or an {@link Anomaly}. */
   public Violation(
       String check,
@@ -95,7 +71,17 @@ public record Violation(
       Optional<String> stack,
       boolean needsRecovery,
       List<Operation> operations) {
-    this(check, message, time, event, evidence, stack, needsRecovery, operations, Optional.empty());
+    this(
+        check,
+        message,
+        time,
+        event,
+        evidence,
+        stack,
+        needsRecovery,
+        operations,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Creates a violation that cites no operations. */

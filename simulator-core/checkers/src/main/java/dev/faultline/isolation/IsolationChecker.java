@@ -16,7 +16,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Checks transactions against isolation levels, by inferring their dependencies as Elle does
@@ -27,7 +26,6 @@ import org.apiguardian.api.API;
  * the orders of writes that it leaves open. If that search reaches its limit, the verdict is that
  * of the inference, with a warning.
  */
-@API(status = API.Status.STABLE)
 public final class IsolationChecker implements HistoryChecker {
   private static final long BASE_STEPS = 50_000_000;
   private static final long STEPS_PER_TRANSACTION = 1_000;
@@ -91,7 +89,6 @@ public final class IsolationChecker implements HistoryChecker {
    * @param otherwise the initial value of the keys that are not in the map; empty if they are
    *     absent
    */
-  @API(status = API.Status.INTERNAL)
   public IsolationChecker withInitialValues(Map<?, ?> byKey, Optional<?> otherwise) {
     if (type != KeyDataType.REGISTER) {
       throw new IllegalStateException(

@@ -1,13 +1,11 @@
 package dev.faultline.isolation;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A read or a write within a transaction. Keys and values are compared with {@code equals} and
  * shown with {@code toString}.
  */
-@API(status = API.Status.STABLE)
 public sealed interface MicroOp {
   /** Returns the key that is read or written. */
   Object key();

@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
-import org.apiguardian.api.API;
 
-public class ServiceRegistry {
+public final class ServiceRegistry {
   private static final List<Service> DECLARED = declared(ServiceRegistry.class.getClassLoader());
   private static final List<Service> ALL = withoutShadowed(DECLARED);
 
@@ -27,7 +26,6 @@ public class ServiceRegistry {
   }
 
   /** Returns the {@linkplain ProtocolSpecificService own services} of a built-in protocol. */
-  @API(status = API.Status.INTERNAL)
   public static List<Service> ownedBy(String protocol) {
     return DECLARED.stream()
         .filter(service ->
@@ -36,7 +34,6 @@ public class ServiceRegistry {
   }
 
   /** Leaves out each {@link ProtocolSpecificService} whose name a general service has too. */
-  @API(status = API.Status.INTERNAL)
   public static List<Service> withoutShadowed(List<Service> services) {
     return services.stream()
         .filter(service ->
@@ -81,7 +78,6 @@ public class ServiceRegistry {
   }
 
   /** Like {@link #named(String, Class)}, for the class loader itself. */
-  @API(status = API.Status.INTERNAL)
   public static Service named(String name, ClassLoader loader) {
     boolean known = loader == ServiceRegistry.class.getClassLoader() || hasGeneral(ALL, name);
     return named(name, known ? ALL : visibleTo(loader));

@@ -1,7 +1,5 @@
 package dev.faultline.callgraph;
 
-import org.apiguardian.api.API;
-
 /**
  * A period in which an alert fired. Times are virtual nanoseconds.
  *
@@ -9,5 +7,4 @@ import org.apiguardian.api.API;
  * @param to at the latest, the end of the fault phase
  * @param lagNanos how long after the end of an incident the alert can still start to fire for it
  */
-@API(status = API.Status.STABLE)
 public record Alert(String name, boolean pages, long from, long to, long lagNanos) {}

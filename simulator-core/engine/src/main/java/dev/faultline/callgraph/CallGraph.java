@@ -1,14 +1,12 @@
 package dev.faultline.callgraph;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The services of a system, and who calls whom. Facts refer to both by their index.
  *
  * @param services the names, callers before their callees where cycles allow it
  */
-@API(status = API.Status.STABLE)
 public record CallGraph(List<String> services, List<Edge> edges) {
 
   /** The caller's name on the edges by which clients enter the system. */

@@ -2,7 +2,6 @@ package dev.faultline.callgraph;
 
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * What a run measured of a system of services.
@@ -10,7 +9,6 @@ import org.apiguardian.api.API;
  * @param windowNanos the length of each window of the series in {@link CallStats}
  * @param alerts the alerts that fired in the fault phase; empty if the system has no monitoring
  */
-@API(status = API.Status.STABLE)
 public record CallGraphFigures(
     List<ServiceFigures> services,
     List<EdgeFigures> edges,

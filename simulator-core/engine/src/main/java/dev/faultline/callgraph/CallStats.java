@@ -1,7 +1,6 @@
 package dev.faultline.callgraph;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The calls on an edge or into a service, as their callers saw them after retries. The totals count
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param p50 the median latency of the successful calls in nanoseconds, within 1 %; 0 if none
  * @param p99 their 99th percentile
  */
-@API(status = API.Status.STABLE)
 public record CallStats(
     long calls,
     long failed,

@@ -1,13 +1,10 @@
 package dev.faultline.callgraph;
 
-import org.apiguardian.api.API;
-
 /**
  * Something that the orchestrator did, once or repeatedly. Times are virtual nanoseconds.
  *
  * @param text a sentence without a capital or a full stop, which all repetitions share
  */
-@API(status = API.Status.STABLE)
 public record ClusterEvent(Kind kind, String text, long first, long last, long count) {
 
   /** What an event is about, the most important first. */

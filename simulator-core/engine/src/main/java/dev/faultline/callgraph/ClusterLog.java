@@ -9,14 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * What the orchestrator did in a whole run, including the warm-up and the recovery phase.
  *
  * @param events in time order; at most {@link #MAX_PER_KIND} of each kind
  */
-@API(status = API.Status.STABLE)
 public record ClusterLog(List<ClusterEvent> events, List<Binding> bindings) {
   public static final int MAX_PER_KIND = 100;
   public static final ClusterLog EMPTY = new ClusterLog(List.of(), List.of());

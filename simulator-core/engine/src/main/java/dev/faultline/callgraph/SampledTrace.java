@@ -1,14 +1,12 @@
 package dev.faultline.callgraph;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The spans of one request, in the order in which they started; the first is the root.
  *
  * @param dropped the number of further spans that exceeded the limit of a trace
  */
-@API(status = API.Status.STABLE)
 public record SampledTrace(long id, List<Span> spans, int dropped) {
 
   public SampledTrace {

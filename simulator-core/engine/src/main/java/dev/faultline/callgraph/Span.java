@@ -1,7 +1,6 @@
 package dev.faultline.callgraph;
 
 import dev.faultline.values.NodeId;
-import org.apiguardian.api.API;
 
 /**
  * A span of a sampled request, as in OpenTelemetry. Times are virtual nanoseconds.
@@ -10,7 +9,6 @@ import org.apiguardian.api.API;
  * @param node the container or client that recorded it
  * @param error why it failed; empty if it succeeded
  */
-@API(status = API.Status.STABLE)
 public record Span(
     long id,
     long parent,

@@ -7,7 +7,6 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The accuracy of the clocks in a run. Each node draws its own drift and offset.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param drift the maximum drift in either direction; at most 90%
  * @param offset the maximum initial error of a wall clock in either direction
  */
-@API(status = API.Status.STABLE)
 public record ClockSettings(Drift drift, Duration offset) {
   public static final ClockSettings TRUE = new ClockSettings(Drift.NONE, Duration.ZERO);
 

@@ -4,13 +4,11 @@ import dev.faultline.engine.Engine;
 import dev.faultline.values.Drift;
 import java.time.Instant;
 import java.time.InstantSource;
-import org.apiguardian.api.API;
 
 /**
  * The clocks of one node, in integer arithmetic: a monotonic clock that drifts, and a wall clock
  * that drifts alike and also jumps.
  */
-@API(status = API.Status.STABLE)
 public final class NodeClock implements InstantSource {
   /** The initial time of wall clocks: a fixed, realistic date, for code that expects one. */
   public static final Instant EPOCH = Instant.parse("2025-01-01T00:00:00Z");

@@ -1,6 +1,5 @@
 package dev.faultline.engine;
 
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * it was scheduled. A replay of recorded faults and operations therefore runs in the same order as
  * the run that generated them.
  */
-@API(status = API.Status.STABLE)
 public final class Engine {
   private static final long FIRST_FAULT = 1L << 24;
   private static final long FIRST_OPERATION = 1L << 25;

@@ -1,13 +1,11 @@
 package dev.faultline.engine;
 
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of the event queue. Entries are pooled, so a receiver must not retain one after it has
  * fired unless it calls {@link #keep}.
  */
-@API(status = API.Status.STABLE)
 public final class Event {
   final int slot;
   boolean kept;

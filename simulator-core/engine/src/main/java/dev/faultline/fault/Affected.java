@@ -4,7 +4,6 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The nodes that failure detectors may suspect because of a fault: the fault's targets, or the
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param isolated whether all links of these nodes are affected, so that they may themselves
  *     suspect any other node
  */
-@API(status = API.Status.STABLE)
 public record Affected(List<NodeId> nodes, boolean isolated) {
   public Affected {
     nodes = List.copyOf(nodes);

@@ -4,10 +4,8 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** A trigger: the condition on which a fault begins. */
-@API(status = API.Status.STABLE)
 public sealed interface Anchor {
   /** Triggers at a fixed virtual time. */
   record At(Duration time) implements Anchor {

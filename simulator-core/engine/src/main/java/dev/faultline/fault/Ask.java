@@ -6,13 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * An admin request: the kind of admin command that a fault issues, such as adding or removing a
  * member, without the servers that it applies to.
  */
-@API(status = API.Status.STABLE)
 public sealed interface Ask {
   /** Adds the servers as voting members, or as non-voting learners. */
   record Add(boolean learner) implements Ask {}

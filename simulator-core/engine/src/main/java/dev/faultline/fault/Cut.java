@@ -5,14 +5,12 @@ import dev.faultline.values.RecordExtensions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * The shape of a partition. Nodes that a shape does not name stay connected to everyone, clients
  * included. The exception is a standalone server, such as a cache, which {@link Isolate} and {@link
  * Split} cut off from clients too.
  */
-@API(status = API.Status.STABLE)
 public sealed interface Cut {
   /** Nodes in different groups cannot communicate. */
   record Groups(List<List<NodeId>> groups) implements Cut {

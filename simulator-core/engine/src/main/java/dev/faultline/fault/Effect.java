@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a fault does while it lasts, such as crashing nodes or cutting links. Each implementation
  * defines its own name and how it is applied.
  */
-@API(status = API.Status.STABLE)
 public sealed interface Effect {
   /**
    * Returns whether this fault is aimed at the given target. Faults that list their links

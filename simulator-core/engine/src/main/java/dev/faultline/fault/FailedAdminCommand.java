@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * An admin command of a scenario that did not complete, so its change may not have been tested.
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param outcome {@code refused} or {@code given up}
  * @param reason why the system refused it
  */
-@API(status = API.Status.INTERNAL)
 public record FailedAdminCommand(String command, String outcome, Optional<String> reason) {
   static final String REFUSED = "refused";
   static final String GIVEN_UP = "given up";

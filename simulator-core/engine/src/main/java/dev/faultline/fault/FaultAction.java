@@ -3,7 +3,6 @@ package dev.faultline.fault;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * One fault: its trigger, its duration and its effect.
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * @param lasts its duration; empty for the rest of the fault phase
  * @param effect what it does
  */
-@API(status = API.Status.STABLE)
 public record FaultAction(String id, Anchor anchor, Optional<Duration> lasts, Effect effect) {
   public FaultAction {
     lasts.ifPresent(duration -> Require.notNegative("for", duration));

@@ -8,7 +8,6 @@ import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A recurring fault. During the run, a rule expands into explicit {@link FaultAction}s named {@code
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param lasts the duration of each action, drawn each time; empty for the rest of the fault phase
  * @param effect the effect of each action
  */
-@API(status = API.Status.STABLE)
 public record FaultRule(
     String id, Schedule schedule, Optional<DurationRange> lasts, Effect effect) {
   /** Returns the id of the n-th fault that this rule generates. */

@@ -4,7 +4,6 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordExtensions;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The record of an injected or skipped fault, for summaries and charts.
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param spent when its impact ended; before {@code to} if a message fault reached its count
  * @param affected the nodes that it may cause others to suspect
  */
-@API(status = API.Status.STABLE)
 public record FaultSpan(
     String id,
     String kind,
@@ -34,28 +32,6 @@ public record FaultSpan(
     nodes = RecordExtensions.copyOf(nodes);
   }
 
-  /** Creates a fault record in which only the nodes that were hit may be suspected of failing. */
-  public FaultSpan(
-      String id,
-      String kind,
-      String label,
-      List<NodeId> nodes,
-      long from,
-      long to,
-      String skipped,
-      long spent) {
-    this(
-        id,
-        kind,
-        label,
-        nodes,
-        from,
-        to,
-        skipped,
-        spent,
-        new Affected(nodes, EffectKind.of(kind) == EffectKind.PARTITION));
-  }
-
   /** Creates the record of a fault whose impact lasts until the fault ends. */
   public FaultSpan(
       String id,
@@ -65,7 +41,16 @@ public record FaultSpan(
       long from,
       long to,
       String skipped) {
-    this(id, kind, label, nodes, from, to, skipped, to);
+    this(
+        id,
+        kind,
+        label,
+        nodes,
+        from,
+        to,
+        skipped,
+        to,
+        new Affected(nodes, EffectKind.of(kind) == EffectKind.PARTITION));
   }
 
   /** Returns whether the fault keeps its nodes down while it lasts, and then restarts them. */
@@ -78,26 +63,22 @@ public record FaultSpan(
     return effectKind().isAdminCommand();
   }
 
-  @API(status = API.Status.INTERNAL)
   public EffectKind effectKind() {
     return EffectKind.of(kind);
   }
 
   /** Returns whether the events of this fault have the given type in a trace. */
-  @API(status = API.Status.INTERNAL)
   public boolean isOfType(String eventType) {
     return kind.equals(eventType);
   }
 
   /** Returns the label, after the kind for a partition, whose label is only the cut. */
-  @API(status = API.Status.INTERNAL)
   public String title() {
     boolean wasInjected = skipped.isEmpty() || to > from;
     return wasInjected && effectKind() == EffectKind.PARTITION ? kind + " " + label : label;
   }
 
   /** Returns the data behind the label. It follows from the label, so equality ignores it. */
-  @API(status = API.Status.INTERNAL)
   public FaultLabelDetails extent() {
     return RecordExtensions.in(nodes).get(FaultLabelDetails.class).orElse(FaultLabelDetails.NONE);
   }
@@ -106,7 +87,6 @@ public record FaultSpan(
    * Returns until when the fault can lose operations. A rollout or drain ends before the pods that
    * it removes have exited and left all routes. For other faults, this is {@link #spent}.
    */
-  @API(status = API.Status.INTERNAL)
   public long settled() {
     return RecordExtensions.in(nodes).get(Settled.class).map(Settled::time).orElse(spent);
   }
@@ -118,7 +98,6 @@ public record FaultSpan(
    * Returns whether the fault had an effect on the system. One that was injected can still have
    * none, such as a clock jump on a node that never reads its clock.
    */
-  @API(status = API.Status.INTERNAL)
   public boolean hasActed() {
     return skipped.isEmpty() && RecordExtensions.in(nodes).get(Idle.class).isEmpty();
   }

@@ -1,7 +1,5 @@
 package dev.faultline.fault;
 
-import org.apiguardian.api.API;
-
 /**
  * A fault in a scenario that had no effect in the whole run, so its case was not tested.
  *
@@ -9,7 +7,6 @@ import org.apiguardian.api.API;
  * @param label a short description: {@code "crash n1"}
  * @param why the reason: {@code "Truncated came once, not 4 times"}
  */
-@API(status = API.Status.STABLE)
 public record IdleFault(String id, String label, String why) {
   /** Returns whether the given fault record is a skipped occurrence of this fault or rule. */
   public boolean covers(FaultSpan span) {
@@ -17,7 +14,6 @@ public record IdleFault(String id, String label, String why) {
   }
 
   /** Returns whether the given fault record is any occurrence of this fault or rule. */
-  @API(status = API.Status.INTERNAL)
   public boolean includes(FaultSpan span) {
     return span.id().equals(id) || FaultRule.idOf(span.id()).equals(id);
   }

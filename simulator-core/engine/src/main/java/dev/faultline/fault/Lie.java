@@ -7,7 +7,6 @@ import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * A rule for what a {@linkplain Effect.Traitor traitor} sends in place of some of its messages.
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param share the probability that the rule applies to a matching message
  * @param after how long the traitor waits before it sends
  */
-@API(status = API.Status.STABLE)
 public record Lie(
     String send, List<NodeId> to, Optional<String> message, Share share, Duration after) {
   /** Omits the message. */

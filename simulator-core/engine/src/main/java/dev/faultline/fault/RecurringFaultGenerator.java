@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Generates the individual faults of recurring fault rules, one after another, during the run. */
-public class RecurringFaultGenerator {
+public final class RecurringFaultGenerator {
   private final FaultInjector injector;
   private final Engine engine;
   private final Choices choices;

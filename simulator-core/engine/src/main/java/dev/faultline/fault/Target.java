@@ -4,10 +4,8 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.util.List;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /** Which nodes a fault hits, resolved when it begins. */
-@API(status = API.Status.STABLE)
 public sealed interface Target {
   /** Returns whether this target resolves to at most one server. */
   default boolean isOne() {

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The time that the clients of a closed-loop workload spent waiting for operations that hung or
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  *
  * @param steps the changes in the number of blocked loops, by time
  */
-@API(status = API.Status.STABLE)
 public record BlockedTime(NavigableMap<Long, Step> steps) {
 
   /** No blocked time, as in an open loop. */

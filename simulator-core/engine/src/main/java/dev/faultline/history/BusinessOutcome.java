@@ -1,9 +1,6 @@
 package dev.faultline.history;
 
-import org.apiguardian.api.API;
-
 /** How a business transaction, such as an order, ended for its customer. */
-@API(status = API.Status.STABLE)
 public enum BusinessOutcome {
   /** Every step is done. */
   COMPLETED("completed", "completed", OperationClass.SUCCEEDED),

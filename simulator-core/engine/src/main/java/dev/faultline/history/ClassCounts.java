@@ -2,7 +2,6 @@ package dev.faultline.history;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * {@link BusinessOutcome}.
  */
 @SuppressWarnings("EnumOrdinal") // Every operation of a run passes here; an EnumMap would box.
-@API(status = API.Status.STABLE)
 public final class ClassCounts {
   private final long[] byClass = new long[OperationClass.values().length];
   private final long[] byOutcome = new long[BusinessOutcome.values().length];

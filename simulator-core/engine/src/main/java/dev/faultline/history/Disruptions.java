@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import org.apiguardian.api.API;
 
 /**
  * The outages and per-second losses of a run. Times are virtual nanoseconds.
@@ -25,7 +24,6 @@ import org.apiguardian.api.API;
  * @param blocked the time that closed-loop clients spent waiting instead of sending
  * @param onlyRefusals the first long period in which operations were refused and none succeeded
  */
-@API(status = API.Status.STABLE)
 public record Disruptions(
     long outageThreshold,
     boolean steadilySlow,
@@ -45,7 +43,6 @@ public record Disruptions(
   public static final double SLOW_SHARE = 0.1;
 
   /** The outage threshold of a service whose operations are too long to show outages. */
-  @API(status = API.Status.INTERNAL)
   public static final long NO_THRESHOLD = Long.MAX_VALUE;
 
   /** The minimum wait that counts as a hang, however fast the system was before. */

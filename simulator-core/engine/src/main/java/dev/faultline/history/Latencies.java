@@ -4,14 +4,12 @@ import java.util.Arrays;
 import java.util.function.DoubleUnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A latency histogram in virtual nanoseconds, whose size does not grow with the number of
  * operations. The mean and the maximum are exact; quantiles are rounded up.
  */
-@API(status = API.Status.STABLE)
 public final class Latencies {
   /**
    * Up to this many latencies are only listed. Most runs of a campaign are short and read no

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The data that the ledger needs, in addition to the history, to classify operations as succeeded,
@@ -18,7 +17,6 @@ import org.apiguardian.api.API;
  *     ended; 0 in an open loop
  * @param saturation the busiest server, if it limited the load
  */
-@API(status = API.Status.STABLE)
 public record LedgerContext(
     SortedMap<Long, LedgerEntry> interrupted,
     Optional<Tally.Breakdown> totals,

@@ -2,7 +2,6 @@ package dev.faultline.history;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.apiguardian.api.API;
 
 /**
  * An operation together with how it is counted: succeeded, timed out and so on. All client-side
@@ -12,7 +11,6 @@ import org.apiguardian.api.API;
  * @param cutOffAfter present if the end of the load, the fault phase or the run cut the operation
  *     off: how many nanoseconds it had waited, or the oldest operation ahead of it at its client
  */
-@API(status = API.Status.STABLE)
 public record LedgerEntry(
     Operation operation, OperationClass type, boolean counted, OptionalLong cutOffAfter) {
 

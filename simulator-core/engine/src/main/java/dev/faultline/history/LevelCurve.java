@@ -2,7 +2,6 @@ package dev.faultline.history;
 
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The time series of a gauge, summed over the nodes that were up.
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param changes in time order, including several at one instant; the value is 0 before the first
  * @param comparedAs the heading of its column where systems are compared, if it has one
  */
-@API(status = API.Status.STABLE)
 public record LevelCurve(String name, List<Change> changes, Optional<String> comparedAs) {
   /**
    * The value of the gauge from a given time on.

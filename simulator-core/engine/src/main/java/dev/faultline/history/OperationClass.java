@@ -1,12 +1,9 @@
 package dev.faultline.history;
 
-import org.apiguardian.api.API;
-
 /**
  * How an operation ended, as counted in reports: succeeded, refused, timed out and so on. Each
  * scheduled operation is in exactly one of these classes.
  */
-@API(status = API.Status.STABLE)
 public enum OperationClass {
   /** The system did what was asked. */
   SUCCEEDED("succeeded", "ok"),

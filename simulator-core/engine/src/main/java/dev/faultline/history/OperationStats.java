@@ -1,7 +1,5 @@
 package dev.faultline.history;
 
-import org.apiguardian.api.API;
-
 /**
  * The counts and latencies that a gate needs about a set of operations, in constant space.
  *
@@ -9,7 +7,6 @@ import org.apiguardian.api.API;
  * @param unanswered the waiting times of operations that timed out, never started or were still
  *     open
  */
-@API(status = API.Status.STABLE)
 public record OperationStats(ClassCounts counts, Latencies latencies, Latencies unanswered) {
   public static OperationStats empty() {
     return new OperationStats(new ClassCounts(), Latencies.fine(), Latencies.fine());

@@ -31,7 +31,6 @@ import org.apiguardian.api.API;
  * @param figures what the run's collectors measured, and what else a result has no component for;
  *     internal
  */
-@API(status = API.Status.STABLE)
 public record Readings(
     Period period,
     Optional<Tally> tally,
@@ -50,84 +49,10 @@ public record Readings(
   public static final Readings NONE =
       new Readings(Period.NEVER, Optional.empty(), List.of(), List.of(), false);
 
-  @API(status = API.Status.INTERNAL)
   public Readings {
     servers = List.copyOf(servers);
     groups = List.copyOf(groups);
     kinds = Collections.unmodifiableSortedMap(new TreeMap<>(kinds));
-  }
-
-  /** Creates the readings of a system that has no meters. */
-  public Readings(
-      Period period,
-      Optional<Tally> tally,
-      List<ServerLoad> servers,
-      List<ServerLoad> groups,
-      boolean severalOpen,
-      Symptoms symptoms,
-      SortedMap<String, String> kinds,
-      boolean idleBandwidth,
-      LedgerContext ledger,
-      Optional<CallGraphFigures> callGraph) {
-    this(
-        period,
-        tally,
-        servers,
-        groups,
-        severalOpen,
-        symptoms,
-        kinds,
-        idleBandwidth,
-        ledger,
-        callGraph,
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  /** Creates the readings of a system without a call graph. */
-  public Readings(
-      Period period,
-      Optional<Tally> tally,
-      List<ServerLoad> servers,
-      List<ServerLoad> groups,
-      boolean severalOpen,
-      Symptoms symptoms,
-      SortedMap<String, String> kinds,
-      boolean idleBandwidth,
-      LedgerContext ledger) {
-    this(
-        period,
-        tally,
-        servers,
-        groups,
-        severalOpen,
-        symptoms,
-        kinds,
-        idleBandwidth,
-        ledger,
-        Optional.empty());
-  }
-
-  /** Creates the readings of a fault-free run in which no operation was interrupted. */
-  public Readings(
-      Period period,
-      Optional<Tally> tally,
-      List<ServerLoad> servers,
-      List<ServerLoad> groups,
-      boolean severalOpen,
-      Symptoms symptoms,
-      SortedMap<String, String> kinds,
-      boolean idleBandwidth) {
-    this(
-        period,
-        tally,
-        servers,
-        groups,
-        severalOpen,
-        symptoms,
-        kinds,
-        idleBandwidth,
-        LedgerContext.none());
   }
 
   /** Creates measurements without {@link Symptoms} and without names for the kinds of operation. */
@@ -137,7 +62,19 @@ public record Readings(
       List<ServerLoad> servers,
       List<ServerLoad> groups,
       boolean severalOpen) {
-    this(period, tally, servers, groups, severalOpen, Symptoms.NONE, new TreeMap<>(), false);
+    this(
+        period,
+        tally,
+        servers,
+        groups,
+        severalOpen,
+        Symptoms.NONE,
+        new TreeMap<>(),
+        false,
+        LedgerContext.none(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns the figures of each service and edge, if the system consists of services. */

@@ -1,14 +1,12 @@
 package dev.faultline.history;
 
 import dev.faultline.values.NodeId;
-import org.apiguardian.api.API;
 
 /**
  * A server that had practically no idle time, so that more clients would not help.
  *
  * @param utilisation of its workers, or of the thread that serves its messages; in [0, 1]
  */
-@API(status = API.Status.STABLE)
 public record Saturation(NodeId server, double utilisation) {
 
   /** The utilisation from which a server counts as saturated. */

@@ -2,14 +2,12 @@ package dev.faultline.history;
 
 import dev.faultline.work.Period;
 import java.util.Arrays;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Aggregates the operations of a fault phase in time slots of a hundredth of a window, in constant
  * space. Times are virtual nanoseconds; 0 means that the event did not occur.
  */
-@API(status = API.Status.STABLE)
 public final class Slots {
   private static final int PER_WINDOW = 100;
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The fault observations that nodes reported during a run: suspected failures, duplicate executions
@@ -15,7 +14,6 @@ import org.apiguardian.api.API;
  * @param writesUnsettled acknowledged writes that had not reached their servers at the end
  * @param escalations how often a business transaction was set aside for an operator
  */
-@API(status = API.Status.STABLE)
 public record Symptoms(
     Optional<List<Suspicion>> suspicions,
     Optional<Counts> executedTwice,
@@ -24,18 +22,7 @@ public record Symptoms(
     long escalations) {
   /** The symptoms of a system that reports none. */
   public static final Symptoms NONE =
-      new Symptoms(Optional.empty(), Optional.empty(), Optional.empty());
-
-  /**
-   * Creates an instance in which all acknowledged writes reached their servers and no transaction
-   * was set aside.
-   */
-  public Symptoms(
-      Optional<List<Suspicion>> suspicions,
-      Optional<Counts> executedTwice,
-      Optional<Counts> writesLost) {
-    this(suspicions, executedTwice, writesLost, 0, 0);
-  }
+      new Symptoms(Optional.empty(), Optional.empty(), Optional.empty(), 0, 0);
 
   /** A node suspected another of having failed, at a time in virtual nanoseconds. */
   public record Suspicion(long time, NodeId node, NodeId suspect) {}

@@ -1,6 +1,5 @@
 package dev.faultline.history;
 
-import dev.faultline.work.Period;
 import java.util.AbstractList;
 import java.util.Collections;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param breakdown the operation counts by {@link OperationClass}
  * @param byClass the operations of {@code asked}, by the name of the request's Java class
  */
-@API(status = API.Status.STABLE)
 public record Tally(
     Outcomes outcomes,
     SortedMap<String, Long> answers,
@@ -70,7 +67,6 @@ public record Tally(
     }
 
     /** Creates counts whose disruptions are computed on first use, which may take a second run. */
-    @API(status = API.Status.INTERNAL)
     public static Breakdown deferred(
         ClassCounts classes,
         Outcomes outcomes,
@@ -92,7 +88,6 @@ public record Tally(
     }
 
     /** Returns what computes the disruptions, if they are deferred. */
-    @API(status = API.Status.INTERNAL)
     public Optional<Supplier<Disruptions>> source() {
       return business instanceof WithSource list ? Optional.of(list.source) : Optional.empty();
     }
@@ -198,64 +193,5 @@ public record Tally(
     byClass = Collections.unmodifiableSortedMap(new TreeMap<>(byClass));
     boolean isDeferred = outages.isEmpty() && breakdown.source().isPresent();
     outages = isDeferred ? new DeferredOutages(breakdown) : List.copyOf(outages);
-  }
-
-  /**
-   * Creates a summary without counts by {@link OperationClass} and without the data from which
-   * fault impacts are computed.
-   */
-  public Tally(
-      Outcomes outcomes,
-      SortedMap<String, Long> answers,
-      long asked,
-      Latencies latencies,
-      long neverStarted,
-      List<Window> windows,
-      List<Span> outages,
-      Slots slots,
-      SortedMap<String, Served> byClass) {
-    this(
-        outcomes,
-        answers,
-        asked,
-        latencies,
-        neverStarted,
-        windows,
-        outages,
-        slots,
-        byClass,
-        new Breakdown(
-            new ClassCounts(),
-            outcomes,
-            answers,
-            outcomes.clientBusy(),
-            outcomes.ok() > 0,
-            new OperationStats(new ClassCounts(), latencies, Latencies.fine()),
-            Collections.nCopies(windows.size(), Map.of()),
-            new Disruptions(0, 0, outages)));
-  }
-
-  /**
-   * Creates a summary of a fault-free run, without fine-grained counts over time or counts by
-   * {@link OperationClass}.
-   */
-  public Tally(
-      Outcomes outcomes,
-      SortedMap<String, Long> answers,
-      long asked,
-      Latencies latencies,
-      long neverStarted,
-      List<Window> windows,
-      List<Span> outages) {
-    this(
-        outcomes,
-        answers,
-        asked,
-        latencies,
-        neverStarted,
-        windows,
-        outages,
-        new Slots(Period.NEVER),
-        new TreeMap<>());
   }
 }

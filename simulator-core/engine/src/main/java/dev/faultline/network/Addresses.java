@@ -1,7 +1,6 @@
 package dev.faultline.network;
 
 import dev.faultline.values.NodeId;
-import org.apiguardian.api.API;
 
 /**
  * The sender and receiver of a message when one of them is an additional {@linkplain NodeId#session
@@ -10,5 +9,4 @@ import org.apiguardian.api.API;
  *
  * @param machine the sender's machine
  */
-@API(status = API.Status.STABLE)
 public record Addresses(NodeId machine, NodeId sender, NodeId receiver) {}

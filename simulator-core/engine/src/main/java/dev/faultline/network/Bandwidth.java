@@ -5,11 +5,9 @@ import dev.faultline.values.AsText;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /** The bandwidth of a link, from 1bit/s to 1000Tbit/s. */
 @AsText(what = Bandwidth.WHAT, pattern = Bandwidth.PATTERN)
-@API(status = API.Status.STABLE)
 public record Bandwidth(long bitsPerSecond) {
   static final String WHAT = "a bandwidth such as 100Mbit/s or 10MB/s";
   static final String PATTERN = "^([0-9]{0,18}\\.?[0-9]{1,18}) *(?:([kKMGT])(i?))?(bit/s|bps|B/s)$";

@@ -3,7 +3,6 @@ package dev.faultline.network;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Share;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * Loss that comes in bursts: each link is good or bad for exponentially distributed stretches of
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * @param bad mean length of a bad stretch, above 0
  * @param loss share of messages lost in a bad stretch, on top of the link's own loss
  */
-@API(status = API.Status.STABLE)
 public record BurstLoss(Duration good, Duration bad, Share loss) {
   public BurstLoss {
     if (!good.isPositive() || !bad.isPositive()) {

@@ -3,7 +3,6 @@ package dev.faultline.network;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /**
  * A failure domain: a region, a zone or a rack.
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param nodes the nodes declared to be in it
  * @param parts the names of the next-level domains declared to be in it
  */
-@API(status = API.Status.STABLE)
 public record Domain(String name, List<NodeId> nodes, List<String> parts) {
   public Domain {
     nodes = List.copyOf(nodes);

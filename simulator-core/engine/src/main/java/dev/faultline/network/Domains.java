@@ -10,14 +10,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The hierarchy of failure domains in a network: regions, zones and racks. Any level may be left
  * out. A domain's parent is the domain one level up that lists it, or that lists one of its nodes.
  */
-@API(status = API.Status.STABLE)
 public final class Domains {
   public static final Domains NONE = new Domains(List.of(), List.of(), List.of());
 

@@ -2,11 +2,9 @@ package dev.faultline.network;
 
 import dev.faultline.engine.Event;
 import dev.faultline.values.NodeId;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** An end of a link: a machine that sends and receives. */
-@API(status = API.Status.STABLE)
 public interface Endpoint {
   /** Returns the id of the node. */
   NodeId id();
@@ -24,7 +22,6 @@ public interface Endpoint {
   boolean isUp();
 
   /** Starts a node that has waited for its first message, and returns whether it is now up. */
-  @API(status = API.Status.INTERNAL)
   default boolean startOnDemand(long cause) {
     return false;
   }

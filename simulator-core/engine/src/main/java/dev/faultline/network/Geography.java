@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The failure domains of a network, and the latency and bandwidth between them.
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param zoneRoundTrip the round-trip time between zones of a region without a diagonal entry
  * @param regionBandwidth the bandwidth shared by all traffic from one region to another
  */
-@API(status = API.Status.STABLE)
 public record Geography(
     Domains domains,
     List<RoundTrip> matrix,

@@ -2,7 +2,6 @@ package dev.faultline.network;
 
 import dev.faultline.values.NodeId;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * Overrides the settings of the one-way links from one set of nodes to another.
@@ -10,7 +9,6 @@ import org.apiguardian.api.API;
  * @param from the senders; empty for all
  * @param to the receivers; empty for all
  */
-@API(status = API.Status.STABLE)
 public record LinkClass(List<NodeId> from, List<NodeId> to, LinkSettings settings) {
   public LinkClass {
     from = List.copyOf(from);

@@ -4,7 +4,6 @@ import dev.faultline.random.Distribution;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The behaviour of one direction of a link.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param fifo whether order is kept and a crash of either end drops the messages in flight
  * @param bandwidth the limit for {@link Sized} messages; empty for none
  */
-@API(status = API.Status.STABLE)
 public record LinkSettings(
     Distribution latency,
     Share loss,
@@ -29,19 +27,9 @@ public record LinkSettings(
   /** A fault-free link with a latency of 1 ms. */
   public static final LinkSettings CALM = calm(new Distribution.Constant(Duration.ofMillis(1)));
 
-  /** Creates a link of unlimited bandwidth. */
-  public LinkSettings(
-      Distribution latency,
-      Share loss,
-      Share duplicate,
-      Share corrupt,
-      Optional<BurstLoss> burst,
-      boolean fifo) {
-    this(latency, loss, duplicate, corrupt, burst, fifo, Optional.empty());
-  }
-
   /** Returns a faultless link with this latency. */
   public static LinkSettings calm(Distribution latency) {
-    return new LinkSettings(latency, Share.NONE, Share.NONE, Share.NONE, Optional.empty(), false);
+    return new LinkSettings(
+        latency, Share.NONE, Share.NONE, Share.NONE, Optional.empty(), false, Optional.empty());
   }
 }

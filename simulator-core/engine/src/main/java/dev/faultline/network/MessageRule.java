@@ -1,10 +1,8 @@
 package dev.faultline.network;
 
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** Intercepts individual messages when they are sent, to drop, delay, duplicate or corrupt them. */
-@API(status = API.Status.STABLE)
 public interface MessageRule {
   /**
    * Returns what to do with a message, or empty to leave it alone. A rule may keep a count, and

@@ -3,7 +3,6 @@ package dev.faultline.network;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * The network settings of a run.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param nodeBandwidth the bandwidth shared by all links of a machine, in each direction
  * @param rackBandwidth the bandwidth between a rack and everything outside it, in each direction
  */
-@API(status = API.Status.STABLE)
 public record NetworkSettings(
     LinkSettings link,
     List<LinkClass> classes,
@@ -34,37 +32,17 @@ public record NetworkSettings(
     delays = List.copyOf(delays);
   }
 
-  /** Creates a network without a bandwidth per rack. */
-  public NetworkSettings(
-      LinkSettings link,
-      List<LinkClass> classes,
-      boolean checksums,
-      Geography geography,
-      Optional<TcpSettings> tcp,
-      List<MessageDelay> delays,
-      Optional<Bandwidth> nodeBandwidth) {
-    this(link, classes, checksums, geography, tcp, delays, nodeBandwidth, Optional.empty());
-  }
-
-  /** Creates a network without delays by message type, and without a bandwidth per node. */
-  public NetworkSettings(
-      LinkSettings link,
-      List<LinkClass> classes,
-      boolean checksums,
-      Geography geography,
-      Optional<TcpSettings> tcp) {
-    this(link, classes, checksums, geography, tcp, List.of(), Optional.empty());
-  }
-
-  /** Creates a network without TCP. */
-  public NetworkSettings(
-      LinkSettings link, List<LinkClass> classes, boolean checksums, Geography geography) {
-    this(link, classes, checksums, geography, Optional.empty());
-  }
-
   /** Creates a network without regions, zones and racks. */
   public NetworkSettings(LinkSettings link, List<LinkClass> classes, boolean checksums) {
-    this(link, classes, checksums, Geography.NONE);
+    this(
+        link,
+        classes,
+        checksums,
+        Geography.NONE,
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns whether any link loses or corrupts messages even when no fault is injected. */

@@ -11,14 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * Assigns nodes to failure domains. At each level, a node without a declared location goes to the
  * first domain with the fewest nodes of its kind, where the kind is the first letter of the name.
  * Clients are in no rack unless a rack lists them.
  */
-@API(status = API.Status.STABLE)
 public final class Placement {
   public static final Placement NONE = new Placement(Domains.NONE, List.of(), List.of());
 

@@ -4,10 +4,8 @@ import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Require;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /** The settings of a network of TCP connections: ordered and lossless until they break. */
-@API(status = API.Status.STABLE)
 public record TcpSettings(
     @About("How long data may stay unacknowledged before the connection breaks.")
         Duration userTimeout) {

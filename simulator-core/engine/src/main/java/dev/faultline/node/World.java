@@ -122,32 +122,6 @@ public final class World {
     this.handler = new CurrentHandlerState(choices);
   }
 
-  /**
-   * @deprecated Pass a {@link ThreadConfinementGuard}.
-   */
-  @Deprecated
-  public World(
-      Engine engine,
-      Network network,
-      Recorder recorder,
-      Choices choices,
-      Ordinals ordinals,
-      DiskSettings disk,
-      ClockSettings clock,
-      Hooks hooks,
-      OwnThread thread) {
-    this(
-        engine,
-        network,
-        recorder,
-        choices,
-        ordinals,
-        disk,
-        clock,
-        hooks,
-        (ThreadConfinementGuard) thread);
-  }
-
   public Engine engine() {
     return engine;
   }

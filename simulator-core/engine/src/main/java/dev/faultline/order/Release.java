@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The version that a rollout deploys, with its defects.
@@ -19,7 +18,6 @@ import org.apiguardian.api.API;
  * @param crashAfter how long each process runs before it exits
  * @param neverReady whether its readiness probe always fails
  */
-@API(status = API.Status.STABLE)
 public record Release(
     boolean restart,
     Share errors,

@@ -6,14 +6,12 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Overrides of the random draws that a run's seed would produce. A search strategy generates them
  * and the scenario file stores them, so that the run can be replayed.
  */
-@API(status = API.Status.STABLE)
 public record Chance(
     @About("Forks of the run: each changes the random draws from a given time on.")
         List<Salt> salts,

@@ -1,13 +1,10 @@
 package dev.faultline.random;
 
-import org.apiguardian.api.API;
-
 /**
  * The only source of randomness. Every random decision of a run is one call to {@link #bits}. By
  * default {@link KeyedRandomSource} derives the result from the seed; a search strategy may
  * override it.
  */
-@API(status = API.Status.STABLE)
 public interface Choices {
   /**
    * Returns the random bits for one decision.

@@ -1,13 +1,11 @@
 package dev.faultline.random;
 
 import dev.faultline.values.Hash;
-import org.apiguardian.api.API;
 
 /**
  * The kinds of random decision in a run. Random values depend on the kind's name, not its position,
  * so adding a kind does not change the values of the others.
  */
-@API(status = API.Status.STABLE)
 public enum Decision {
   /** Whether a message is lost. */
   LOSS(Type.TIMED),

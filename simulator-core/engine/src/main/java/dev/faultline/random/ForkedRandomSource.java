@@ -7,7 +7,7 @@ import dev.faultline.values.Hash;
  * ones from then on. Values that are keyed by an index rather than by time do not change: those for
  * operations, fault rules, clocks and burst-loss intervals.
  */
-public class ForkedRandomSource implements Choices {
+public final class ForkedRandomSource implements Choices {
   private final Choices before;
   private final long fromNanos;
   private final long salt;

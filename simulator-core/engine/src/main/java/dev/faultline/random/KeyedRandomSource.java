@@ -3,7 +3,7 @@ package dev.faultline.random;
 import dev.faultline.values.Hash;
 
 /** Derives each random draw as a pure function of the seed and the key of the decision. */
-public class KeyedRandomSource implements Choices {
+public final class KeyedRandomSource implements Choices {
   private final long seed;
 
   public KeyedRandomSource(long seed) {

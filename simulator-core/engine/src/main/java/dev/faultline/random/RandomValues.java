@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Converts 64 random bits into numbers, booleans and selections. */
-public class RandomValues {
+public final class RandomValues {
   RandomValues() {}
 
   /** Returns a number in [0, 1) with 53 bits. */

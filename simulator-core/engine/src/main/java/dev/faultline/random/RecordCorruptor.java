@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates bit errors by rebuilding a record, through its constructor, with one field altered. */
-public class RecordCorruptor {
+public final class RecordCorruptor {
   RecordCorruptor() {}
 
   /**

@@ -3,11 +3,9 @@ package dev.faultline.random;
 import dev.faultline.values.DurationRange;
 import java.time.Duration;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** Draws samples from a {@link Distribution}, using precomputed parameters. */
 @FunctionalInterface
-@API(status = API.Status.STABLE)
 public interface Sampler {
   /** Maps 64 random bits, read as a quantile, to a duration in nanoseconds. */
   long sample(long bits);

@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
  * one value: calling it again gives the same result, so take each value from its own {@link #at}.
  */
 @API(status = API.Status.STABLE)
-public class SeededRandom {
+public final class SeededRandom {
   private final long key;
 
   private SeededRandom(long key) {

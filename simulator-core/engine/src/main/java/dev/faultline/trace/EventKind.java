@@ -1,10 +1,8 @@
 package dev.faultline.trace;
 
 import dev.faultline.values.Hash;
-import org.apiguardian.api.API;
 
 /** The kinds of simulation event. */
-@API(status = API.Status.STABLE)
 public enum EventKind {
   /** A new incarnation of a node starts. */
   START,

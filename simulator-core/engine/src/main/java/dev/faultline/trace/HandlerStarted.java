@@ -1,7 +1,5 @@
 package dev.faultline.trace;
 
-import org.apiguardian.api.API;
-
 /**
  * A handler of a node has started. The simulator reports it before the handler's own facts, so that
  * checkers can derive causality without trusting the contents of messages. Only runs of a
@@ -11,5 +9,4 @@ import org.apiguardian.api.API;
  * @param cause the number of the event that sent the message, issued the sync or started the timer;
  *     0 if the scenario caused it
  */
-@API(status = API.Status.STABLE)
 public record HandlerStarted(EventKind kind, long event, long cause) implements SilentFact {}

@@ -2,13 +2,11 @@ package dev.faultline.trace;
 
 import dev.faultline.values.NodeId;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The fact that the reporting node has learnt a new set of voting members. Fault targets such as
  * {@code majority} and {@code follower} use the latest one.
  */
-@API(status = API.Status.STABLE)
 public interface Membership extends Fact {
   /** Returns the position of this change among all membership changes, such as its log index. */
   long position();

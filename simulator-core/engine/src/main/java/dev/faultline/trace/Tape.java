@@ -3,11 +3,9 @@ package dev.faultline.trace;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A trace listener: receives a run's events as unformatted objects. It cannot affect the run. */
-@API(status = API.Status.STABLE)
 public interface Tape {
   /** The reason passed to {@link #held} for a message that a fault delayed. */
   String DELAYED = "a fault delayed it";
@@ -70,7 +68,6 @@ public interface Tape {
   }
 
   /** Called for a {@link SilentFact}, which is no part of a trace. */
-  @API(status = API.Status.INTERNAL)
   default void reportedSilently(long event, long time, NodeId node, Fact fact) {}
 
   /** Called with a snapshot of a node's state after one of its handlers. */
@@ -85,7 +82,6 @@ public interface Tape {
   default void stopped(long event, long time, NodeId node, long unhandled, long writes) {}
 
   /** Called instead if the node stops after that event and before the next, as when it exits. */
-  @API(status = API.Status.INTERNAL)
   default void stoppedAfter(long event, long time, NodeId node, long unhandled, long writes) {
     stopped(event, time, node, unhandled, writes);
   }

@@ -2,10 +2,8 @@ package dev.faultline.trace;
 
 import dev.faultline.values.NodeId;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** A line of a trace. Times are virtual nanoseconds. */
-@API(status = API.Status.STABLE)
 public sealed interface TraceEntry {
   /** Returns the virtual time of the entry. */
   long time();
@@ -30,20 +28,7 @@ public sealed interface TraceEntry {
       String content,
       long cause,
       long message)
-      implements TraceEntry {
-    /** Creates an event that was not caused by a message. */
-    public Handled(
-        long id,
-        long time,
-        EventKind kind,
-        NodeId node,
-        Optional<NodeId> peer,
-        String type,
-        String content,
-        long cause) {
-      this(id, time, kind, node, peer, type, content, cause, 0);
-    }
-  }
+      implements TraceEntry {}
 
   /** A fact that a node reported in an event. */
   record Reported(long event, long time, NodeId node, Fact fact) implements TraceEntry {}
@@ -56,12 +41,7 @@ public sealed interface TraceEntry {
    * @param message the number that it was sent under
    */
   record Lost(long event, long time, NodeId from, NodeId to, String type, String why, long message)
-      implements TraceEntry {
-    /** Creates an entry without a message number. */
-    public Lost(long event, long time, NodeId from, NodeId to, String type, String why) {
-      this(event, time, from, to, type, why, 0);
-    }
-  }
+      implements TraceEntry {}
 
   /**
    * A message that was sent.
@@ -70,10 +50,5 @@ public sealed interface TraceEntry {
    */
   record Sent(
       long event, long time, NodeId from, NodeId to, String type, String content, long message)
-      implements TraceEntry {
-    /** Creates an entry without a message number. */
-    public Sent(long event, long time, NodeId from, NodeId to, String type, String content) {
-      this(event, time, from, to, type, content, 0);
-    }
-  }
+      implements TraceEntry {}
 }

@@ -2,10 +2,8 @@ package dev.faultline.trace;
 
 import dev.faultline.values.ClassValues;
 import dev.faultline.values.Hash;
-import org.apiguardian.api.API;
 
 /** The name of an event type, with its hash: a message's class, a timer's name or a fault's key. */
-@API(status = API.Status.STABLE)
 public record TypeName(String name, long key) {
   private static final ClassValue<TypeName> OF_CLASS =
       ClassValues.of(type -> of(type.getSimpleName()));

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** A per-run cache of {@link TypeName}s, so that each name is hashed once. */
-public class TypeNameCache {
+public final class TypeNameCache {
   private final Map<String, TypeName> known = new HashMap<>();
   private final PerClassCache<TypeName> classes = new PerClassCache<>(TypeName::of);
 

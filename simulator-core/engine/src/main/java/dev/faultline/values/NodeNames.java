@@ -3,13 +3,11 @@ package dev.faultline.values;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * User-defined display names of nodes, such as {@code payment} for {@code n4}. Keys of random
  * draws, fingerprints and JSON output always use the ids.
  */
-@API(status = API.Status.STABLE)
 public record NodeNames(Map<NodeId, String> byNode) {
   /** Every node is shown under its id. */
   public static final NodeNames NONE = new NodeNames(Map.of());

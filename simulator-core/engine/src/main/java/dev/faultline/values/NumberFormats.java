@@ -8,7 +8,7 @@ import java.math.RoundingMode;
  * Formats counts, plurals, times and shares for display, independently of the locale. Text that is
  * parsed again comes from {@link Durations} and {@link Share} instead.
  */
-public class NumberFormats {
+public final class NumberFormats {
   private static final long MICROSECOND = 1_000;
   private static final long MILLISECOND = 1_000_000;
   private static final long SECOND = 1_000_000_000;
@@ -17,7 +17,7 @@ public class NumberFormats {
   private static final long SHORT = 100 * MILLISECOND;
   private static final MathContext THREE_DIGITS = new MathContext(3, RoundingMode.HALF_UP);
 
-  protected NumberFormats() {}
+  private NumberFormats() {}
 
   /** A whole number in groups of three digits: {@code 251 934}. */
   public static String count(long number) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A lazily computed value per class: a single-threaded {@link ClassValue} that is cheap enough to
  * query on every event. It cannot be iterated, so identity hash codes never affect a run.
  */
-public class PerClassCache<V> {
+public final class PerClassCache<V> {
   /** Keeps the table sparse, because a collision costs a second probe and a mispredicted branch. */
   private static final int BUCKETS = 256;
 

@@ -1,7 +1,7 @@
 package dev.faultline.values;
 
 /** Parses seeds, which other tools print as either signed or unsigned 64-bit numbers. */
-public class SeedParser {
+public final class SeedParser {
   SeedParser() {}
 
   /**

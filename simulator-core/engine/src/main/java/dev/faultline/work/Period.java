@@ -1,7 +1,5 @@
 package dev.faultline.work;
 
-import org.apiguardian.api.API;
-
 /**
  * The measurement period of a run, in virtual nanoseconds.
  *
@@ -9,7 +7,6 @@ import org.apiguardian.api.API;
  * @param until the end of the fault phase
  * @param window the positive window length of time series, which start at time 0
  */
-@API(status = API.Status.STABLE)
 public record Period(long from, long until, long window) {
   /** An empty period: nothing is measured. */
   public static final Period NEVER = new Period(0, 0, 1);

@@ -3,7 +3,6 @@ package dev.faultline.work;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * The load on the workers of a server or a group of servers, from the end of the warm-up to the end
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  *     observed maximum, and at most 64
  * @param overTime one slice per window of the fault phase, including the warm-up
  */
-@API(status = API.Status.STABLE)
 public record ServerLoad(
     String name,
     long workers,
@@ -46,17 +44,6 @@ public record ServerLoad(
       long delayed,
       double waitedNanos,
       long cancelled) {
-    /** Creates job counts in which no job was cancelled. */
-    public Requests(
-        long arrived,
-        long served,
-        long shed,
-        long lost,
-        long begun,
-        long delayed,
-        double waitedNanos) {
-      this(arrived, served, shed, lost, begun, delayed, waitedNanos, 0);
-    }
 
     private Requests plus(Requests other) {
       return new Requests(
@@ -76,12 +63,7 @@ public record ServerLoad(
    *
    * @param up the fraction of the window in which the server was up
    */
-  public record Slice(long arrived, double utilisation, double meanQueue, double up) {
-    /** Creates a slice for a server that was up throughout. */
-    public Slice(long arrived, double utilisation, double meanQueue) {
-      this(arrived, utilisation, meanQueue, 1);
-    }
-  }
+  public record Slice(long arrived, double utilisation, double meanQueue, double up) {}
 
   public ServerLoad {
     atLeast = List.copyOf(atLeast);

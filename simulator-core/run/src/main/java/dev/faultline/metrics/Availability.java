@@ -8,7 +8,6 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.history.Tally;
 import dev.faultline.work.Period;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The share of scheduled operations that succeeded, in total and over time. Times are virtual
@@ -20,7 +19,6 @@ import org.apiguardian.api.API;
  * @param perWindow the same counts over time, one for each window
  * @param outages in order, and merged where those of several subjects overlap
  */
-@API(status = API.Status.STABLE)
 public record Availability(
     long due, long succeeded, Windows windows, List<Counts> perWindow, List<Outage> outages) {
   public Availability {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * Whether the clients of a run kept up with the offered load; operations that arrive too fast queue
@@ -25,7 +24,6 @@ import org.apiguardian.api.API;
  * @param rateCarried the operations per second that the run's clients can sustain; infinite if that
  *     was enough
  */
-@API(status = API.Status.STABLE)
 public record ClientLoad(
     int clients, double rate, long neverStarted, int clientsNeeded, double rateCarried) {
   private static final double NANOS_PER_SECOND = 1e9;
@@ -105,7 +103,6 @@ public record ClientLoad(
   }
 
   /** Like {@link #of(List, List, long)}, but computed once for the run of these readings. */
-  @API(status = API.Status.INTERNAL)
   public static ClientLoad of(
       List<PlannedOperation> due, List<Operation> history, long until, Readings readings) {
     return RunAnalyses.once(

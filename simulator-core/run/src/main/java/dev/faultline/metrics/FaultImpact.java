@@ -7,7 +7,6 @@ import dev.faultline.servicelevel.RecoveryRange;
 import dev.faultline.servicelevel.ServiceLevels;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The impact of one fault; {@code docs/reference/figures.md} defines each metric. Times are virtual
@@ -27,7 +26,6 @@ import org.apiguardian.api.API;
  * @param writesLost the lost writes that it adds to earlier faults; empty if the system does not
  *     report them, or if the reruns did not suffice to tell
  */
-@API(status = API.Status.STABLE)
 public record FaultImpact(
     FaultSpan fault,
     long until,
@@ -72,7 +70,6 @@ public record FaultImpact(
   }
 
   /** Returns the bounds on {@link #recover}, if service came back while the load paused. */
-  @API(status = API.Status.INTERNAL)
   public Optional<RecoveryRange> recoveryRange(ServiceLevels levels) {
     return recover
         .measured()
@@ -80,7 +77,6 @@ public record FaultImpact(
   }
 
   /** Returns the phrase that names the fault in messages. */
-  @API(status = API.Status.INTERNAL)
   public String inWords() {
     return FaultLabels.phrase(fault, ThresholdResultBuilder::time);
   }

@@ -3,10 +3,8 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The impact of each fault of a run, and the service dips that are attributed to no fault. */
-@API(status = API.Status.STABLE)
 public record ImpactReport(List<FaultImpact> faults, List<UnexplainedLoss> unexplained) {
   /** Computes the impact of each fault and the unattributed dips from one analysis of the run. */
   public static ImpactReport of(Ending ending) {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * How long successful operations took, from when the workload wanted them to start until they
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  *
  * @param count how many operations succeeded, at least 1
  */
-@API(status = API.Status.STABLE)
 public record Latency(long count, long p50, long p90, long p95, long p99, long max) {
 
   /** Returns the standard quantiles; empty if there are no operations. */

@@ -2,7 +2,6 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.LevelCurve.Change;
-import org.apiguardian.api.API;
 
 /**
  * A gauge's maximum in the fault phase, and its longest time above zero. A period that begins in
@@ -12,7 +11,6 @@ import org.apiguardian.api.API;
  * @param from when the longest period above zero began, virtual nanoseconds
  * @param to when it ended; the same moment if there was none
  */
-@API(status = API.Status.STABLE)
 public record LevelSummary(long greatest, long from, long to) {
   /**
    * Summarizes a gauge.

@@ -6,7 +6,6 @@ import dev.faultline.callgraph.RoutineCommands;
 import dev.faultline.check.Ending;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Matches the pages of a run with its faults. A page belongs to a fault if it starts between the
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  * @param faults one entry for each fault that had an effect, in order
  * @param falsePages the pages after the warm-up that belong to no fault
  */
-@API(status = API.Status.STABLE)
 public record PagingReport(List<FaultPage> faults, List<Alert> falsePages) {
 
   public PagingReport {

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An operation counter: it summarizes operations as they end, in bounded space. */
-public class StreamingOperationStats implements Counter {
+public final class StreamingOperationStats implements Counter {
   private final Period period;
   private final OperationStatsAccumulator totals;
   private final OperationKindCounter kinds = new OperationKindCounter();

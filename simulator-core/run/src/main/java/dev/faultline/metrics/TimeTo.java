@@ -5,14 +5,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A time to detect or to recover, measured from the start of a fault.
  *
  * @param nanos virtual nanoseconds; for an event that did not occur, how long it was awaited
  */
-@API(status = API.Status.STABLE)
 public record TimeTo(Kind kind, long nanos) {
   public static final TimeTo UNTOLD = new TimeTo(Kind.UNTOLD, 0);
   public static final TimeTo NO_DIP = new TimeTo(Kind.NO_DIP, 0);

@@ -17,13 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.apiguardian.api.API;
 
 /**
  * The client-side statistics of the fault phase, with or without a history. Overall latency and
  * availability exclude the warm-up and the start-up; counts and time series include them.
  */
-@API(status = API.Status.STABLE)
 public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTrafficStats {
   /**
    * Returns the statistics of a run, from its history or else from the counts in its readings.
@@ -75,7 +73,6 @@ public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTr
   }
 
   /** Returns the outages by subject, the dips, and the figures of any period. */
-  @API(status = API.Status.INTERNAL)
   default ServiceLevels serviceLevels() {
     return OperationStatsAccumulator.serviceLevels(breakdown());
   }

@@ -1,12 +1,9 @@
 package dev.faultline.metrics;
 
-import org.apiguardian.api.API;
-
 /**
  * A service dip after the first fault that is attributed to no fault, and so appears in no {@link
  * FaultImpact}. Times are virtual nanoseconds.
  */
-@API(status = API.Status.STABLE)
 public record UnexplainedLoss(long from, long to, long lost) {
 
   /** The minimum number of lost operations to report; fewer may be noise. */

@@ -1,7 +1,5 @@
 package dev.faultline.metrics;
 
-import org.apiguardian.api.API;
-
 /**
  * A division of a run into about 60 to 120 windows of equal, round length, for time series. Times
  * are virtual nanoseconds.
@@ -9,7 +7,6 @@ import org.apiguardian.api.API;
  * @param length of each window, above 0
  * @param count how many; together they cover the run, and the last may reach beyond it
  */
-@API(status = API.Status.STABLE)
 public record Windows(long length, int count) {
   private static final int MAX_COUNT = 120;
   private static final int MIN_OPERATIONS = 10;

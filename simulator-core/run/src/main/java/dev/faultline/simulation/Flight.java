@@ -1,7 +1,6 @@
 package dev.faultline.simulation;
 
 import dev.faultline.values.NodeId;
-import org.apiguardian.api.API;
 
 /**
  * An in-flight message.
@@ -11,11 +10,5 @@ import org.apiguardian.api.API;
  * @param sent the message number shown in traces; a duplicate has the number of its original
  * @param event the number of the event that sent it; 0 when it was sent between events
  */
-@API(status = API.Status.STABLE)
 public record Flight(
-    NodeId from, NodeId to, Object message, long arrives, long number, long sent, long event) {
-  /** Creates an in-flight message that is not linked to its send event. */
-  public Flight(NodeId from, NodeId to, Object message, long arrives, long number) {
-    this(from, to, message, arrives, number, 0, 0);
-  }
-}
+    NodeId from, NodeId to, Object message, long arrives, long number, long sent, long event) {}

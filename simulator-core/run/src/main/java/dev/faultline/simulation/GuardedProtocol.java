@@ -5,7 +5,6 @@ import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.node.OwnThread;
 import dev.faultline.node.ThreadConfinementGuard;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
@@ -43,14 +42,6 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   public static <C extends Record> GuardedProtocol<C> of(
       Protocol<C> protocol, Function<Class<?>, ThreadConfinementGuard> threads) {
     return new GuardedProtocol<>(protocol, threads, ContractViolations::new);
-  }
-
-  /**
-   * @deprecated Use {@link #of}.
-   */
-  @Deprecated
-  public GuardedProtocol(Protocol<C> protocol, Function<Class<?>, OwnThread> threads) {
-    this(protocol, threads::apply, ContractViolations::new);
   }
 
   private GuardedProtocol(

@@ -1,9 +1,6 @@
 package dev.faultline.simulation;
 
-import org.apiguardian.api.API;
-
 /** Selects which faults are healed before the recovery phase checks for progress. */
-@API(status = API.Status.STABLE)
 public enum Healing {
   /** No faults are healed: the run ends, and progress is not checked. */
   NONE,

@@ -1,7 +1,6 @@
 package dev.faultline.simulation;
 
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A setting or flaw that has no effect under a configuration; setting it causes a warning.
@@ -10,7 +9,6 @@ import org.apiguardian.api.API;
  * @param needs what would give it an effect, in words that follow "it needs": {@code "mode:
  *     asynchronous"}
  */
-@API(status = API.Status.STABLE)
 public record InactiveSetting(String name, String needs) {
   /** Returns the named settings and flaws as inactive, or none if {@code met} is true. */
   public static Stream<InactiveSetting> unless(boolean met, String needs, String... names) {

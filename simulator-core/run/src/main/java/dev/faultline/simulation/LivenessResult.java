@@ -27,7 +27,16 @@ record LivenessResult(Verdict verdict, ViolationMessage why, Optional<Standstill
 
   Violation asViolation(long time, long event) {
     return new Violation(
-            NAME, "", time, event, List.of(), Optional.empty(), true, List.of(), standstill)
+            NAME,
+            "",
+            time,
+            event,
+            List.of(),
+            Optional.empty(),
+            true,
+            List.of(),
+            standstill,
+            Optional.empty())
         .withMessage(why);
   }
 }

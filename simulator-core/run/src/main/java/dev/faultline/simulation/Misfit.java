@@ -1,7 +1,6 @@
 package dev.faultline.simulation;
 
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A configuration warning or error: a setting that does not work as intended with the network or
@@ -11,10 +10,8 @@ import org.apiguardian.api.API;
  * @param problem a phrase that follows a colon in the message
  * @param refused whether the scenario is rejected; otherwise it gets a warning
  */
-@API(status = API.Status.STABLE)
 public record Misfit(String setting, String problem, boolean refused) {
   /** Returns a warning if its condition holds, as one row of a table of warnings. */
-  @API(status = API.Status.INTERNAL)
   public static Stream<Misfit> warningIf(boolean holds, String setting, String problem) {
     return holds ? Stream.of(new Misfit(setting, problem, false)) : Stream.empty();
   }

@@ -43,37 +43,31 @@ public record Options(
    */
   public static final Options DEFAULT =
       new Options(
-          Optional.empty(), List.of(), false, false, Optional.empty(), Optional.empty(), List.of());
+          Optional.empty(),
+          List.of(),
+          false,
+          false,
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          Optional.empty());
 
   public Options {
     validations = List.copyOf(validations);
     observers = List.copyOf(observers);
   }
 
-  /** Creates options without a trace listener ({@link Tape}) other than one for {@code trace}. */
-  public Options(
-      Optional<List<Invariant>> invariants,
-      List<Validation> validations,
-      boolean keepGoing,
-      boolean withContents,
-      Optional<Consumer<TraceEntry>> trace,
-      Optional<Choices> choices,
-      List<FactObserver> observers) {
-    this(
+  /** Returns a copy that sends every step to a trace. */
+  public Options tracing(Consumer<TraceEntry> sink) {
+    return new Options(
         invariants,
         validations,
         keepGoing,
         withContents,
-        trace,
+        Optional.of(sink),
         choices,
         observers,
-        trace.map(TapeToEntries::new));
-  }
-
-  /** Returns a copy that sends every step to a trace. */
-  public Options tracing(Consumer<TraceEntry> sink) {
-    return new Options(
-        invariants, validations, keepGoing, withContents, Optional.of(sink), choices, observers);
+        Optional.of(new TapeToEntries(sink)));
   }
 
   /** Returns a copy that sends every event to this trace listener instead of to {@link #trace}. */

@@ -3,10 +3,8 @@ package dev.faultline.simulation;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Topology;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** A deployment whose replica sets depend on the failure domains of a run. */
-@API(status = API.Status.INTERNAL)
 public interface PlacedReplicaSets {
   /** Returns the replica sets that hold throughout a run; none if they are not known. */
   static List<ReplicaSet> of(Deployment<?> deployment, RunSettings run) {

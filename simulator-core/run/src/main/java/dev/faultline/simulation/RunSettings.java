@@ -77,117 +77,12 @@ public record RunSettings(
     Duration warmUp,
     Retention history,
     Semantics semantics) {
-  /**
-   * Creates settings from all components.
-   *
-   * @deprecated Start from {@link #calm} or a prepared scenario, and use the {@code with} methods.
-   *     The scenario's sections such as {@code slo} are no components, but are stored in the list
-   *     object {@link #operations}. Settings that are constructed with another list lose them.
-   */
-  @Deprecated
   public RunSettings {
     nodes = List.copyOf(nodes);
     spares = List.copyOf(spares);
     actions = List.copyOf(actions);
     rules = List.copyOf(rules);
     operations = RecordExtensions.copyOf(operations);
-  }
-
-  /**
-   * Creates settings with the current semantics version.
-   *
-   * @deprecated Start from {@link #calm} or a prepared scenario, and use the {@code with} methods.
-   *     The canonical constructor says why.
-   */
-  @Deprecated
-  public RunSettings(
-      long seed,
-      Chance chance,
-      Duration duration,
-      List<NodeId> nodes,
-      List<NodeId> spares,
-      Optional<Deployment<?>> upgrade,
-      NetworkSettings network,
-      DiskSettings disk,
-      ClockSettings clock,
-      Optional<Distribution> service,
-      List<FaultAction> actions,
-      List<FaultRule> rules,
-      Optional<WorkloadSettings> workload,
-      List<PlannedOperation> operations,
-      boolean replayed,
-      Healing recovery,
-      Bounds bounds,
-      Duration warmUp,
-      Retention history) {
-    this(
-        seed,
-        chance,
-        duration,
-        nodes,
-        spares,
-        upgrade,
-        network,
-        disk,
-        clock,
-        service,
-        actions,
-        rules,
-        workload,
-        operations,
-        replayed,
-        recovery,
-        bounds,
-        warmUp,
-        history,
-        Semantics.CURRENT);
-  }
-
-  /**
-   * Creates settings that have no warm-up and keep the full history.
-   *
-   * @deprecated Start from {@link #calm} or a prepared scenario, and use the {@code with} methods.
-   *     The canonical constructor says why.
-   */
-  @Deprecated
-  public RunSettings(
-      long seed,
-      Chance chance,
-      Duration duration,
-      List<NodeId> nodes,
-      List<NodeId> spares,
-      Optional<Deployment<?>> upgrade,
-      NetworkSettings network,
-      DiskSettings disk,
-      ClockSettings clock,
-      Optional<Distribution> service,
-      List<FaultAction> actions,
-      List<FaultRule> rules,
-      Optional<WorkloadSettings> workload,
-      List<PlannedOperation> operations,
-      boolean replayed,
-      Healing recovery,
-      Bounds bounds) {
-    this(
-        seed,
-        chance,
-        duration,
-        nodes,
-        spares,
-        upgrade,
-        network,
-        disk,
-        clock,
-        service,
-        actions,
-        rules,
-        workload,
-        operations,
-        replayed,
-        recovery,
-        bounds,
-        Duration.ZERO,
-        Retention.FULL);
   }
 
   /** Returns settings without faults or clients, with default disks and accurate clocks. */
@@ -209,7 +104,10 @@ public record RunSettings(
         List.of(),
         false,
         Healing.ALL,
-        Bounds.DEFAULT);
+        Bounds.DEFAULT,
+        Duration.ZERO,
+        Retention.FULL,
+        Semantics.CURRENT);
   }
 
   /** Returns all servers: the members and then the spares. */

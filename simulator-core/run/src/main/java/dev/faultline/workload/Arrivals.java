@@ -7,10 +7,8 @@ import dev.faultline.values.Require;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** The arrival process of an open loop, which schedules its operations. */
-@API(status = API.Status.STABLE)
 public sealed interface Arrivals {
   /** Returns whether the workload must set a rate; otherwise a rate only scales the arrivals. */
   default boolean needRate() {

@@ -2,7 +2,6 @@ package dev.faultline.workload;
 
 import dev.faultline.values.NodeId;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * One operation of an explicit workload.
@@ -11,5 +10,4 @@ import org.apiguardian.api.API;
  * @param client who performs it
  * @param operation a record of the service
  */
-@API(status = API.Status.STABLE)
 public record PlannedOperation(Duration at, NodeId client, Record operation) {}

@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The settings of the client workload.
@@ -32,7 +31,6 @@ import org.apiguardian.api.API;
  * @param think how long a client of a closed loop waits before each operation
  * @param work the server-side service time of an operation; empty for the service's default
  */
-@API(status = API.Status.STABLE)
 public record WorkloadSettings(
     String service,
     int clients,

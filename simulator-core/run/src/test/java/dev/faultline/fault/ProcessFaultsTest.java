@@ -54,7 +54,13 @@ class ProcessFaultsTest {
 
   private static LinkSettings link(Distribution latency, double duplicate, boolean fifo) {
     return new LinkSettings(
-        latency, Share.NONE, new Share(duplicate), Share.NONE, Optional.empty(), fifo);
+        latency,
+        Share.NONE,
+        new Share(duplicate),
+        Share.NONE,
+        Optional.empty(),
+        fifo,
+        Optional.empty());
   }
 
   @Test
@@ -170,7 +176,10 @@ class ProcessFaultsTest {
             List.of(),
             true,
             Geography.NONE,
-            Optional.of(TcpSettings.DEFAULT).filter(tcp -> kind.equals("tcp"))));
+            Optional.of(TcpSettings.DEFAULT).filter(tcp -> kind.equals("tcp")),
+            List.of(),
+            Optional.empty(),
+            Optional.empty()));
     stage.listening((context, shutdown) ->
         context
             .timer(

@@ -11,6 +11,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.history.LevelCurve;
 import dev.faultline.history.LevelCurve.Change;
 import dev.faultline.history.Operation;
+import dev.faultline.history.Readings;
 import dev.faultline.metrics.LatencyThreshold.Quantile;
 import dev.faultline.metrics.LevelThreshold.Measure;
 import dev.faultline.values.Share;
@@ -200,7 +201,8 @@ class ThresholdsTest {
   }
 
   private static Ending ending(LevelCurve... levels) {
-    return new Ending(List.of(), millis(1000), millis(1200), 0, 0, List.of(levels));
+    return new Ending(
+        List.of(), millis(1000), millis(1200), 0, 0, List.of(levels), Readings.NONE, List.of());
   }
 
   @Test

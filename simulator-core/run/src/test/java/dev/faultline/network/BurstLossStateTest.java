@@ -102,7 +102,8 @@ class BurstLossStateTest {
             Share.NONE,
             Share.NONE,
             Optional.of(BURST),
-            false);
+            false,
+            Optional.empty());
     Simulation simulation =
         stage.play(
             new Runs().link(link),

@@ -118,7 +118,8 @@ class ContainerNetworkTest {
                 Geography.NONE,
                 Optional.empty(),
                 List.of(),
-                Links.NARROW));
+                Links.NARROW,
+                Optional.empty()));
     Stage.Parcel parcel = new Stage.Parcel(100);
     limited.send("api-1", "db-1", parcel).send("db-2", "n3", parcel).send("api-1", "db-2", parcel);
 

@@ -67,7 +67,8 @@ class GeographyTest {
                         geography,
                         Optional.empty(),
                         List.of(),
-                        nodeBandwidth))
+                        nodeBandwidth,
+                        Optional.empty()))
                 .faults(List.of(faults)));
   }
 

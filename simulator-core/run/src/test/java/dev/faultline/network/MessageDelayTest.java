@@ -34,6 +34,7 @@ class MessageDelayTest {
                     Geography.NONE,
                     tcp,
                     delays,
+                    Optional.empty(),
                     Optional.empty())));
   }
 

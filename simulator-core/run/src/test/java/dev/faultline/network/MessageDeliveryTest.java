@@ -111,6 +111,7 @@ class MessageDeliveryTest {
                 Geography.NONE,
                 Optional.empty(),
                 List.of(used, unused),
+                Optional.empty(),
                 Optional.empty()));
     bed.plan(
         fault(

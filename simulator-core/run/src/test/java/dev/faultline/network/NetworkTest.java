@@ -56,7 +56,13 @@ class NetworkTest {
   private static LinkSettings link(
       Distribution latency, double loss, double duplicate, double corrupt, boolean fifo) {
     return new LinkSettings(
-        latency, new Share(loss), new Share(duplicate), new Share(corrupt), Optional.empty(), fifo);
+        latency,
+        new Share(loss),
+        new Share(duplicate),
+        new Share(corrupt),
+        Optional.empty(),
+        fifo,
+        Optional.empty());
   }
 
   private void run(long millis) {

@@ -259,6 +259,7 @@ class TcpSocketTest {
                 geography,
                 Optional.of(TcpSettings.DEFAULT),
                 delays,
+                Optional.empty(),
                 Optional.empty()));
     far.plan(fault("slow", 0, latency(20))).at(0);
 

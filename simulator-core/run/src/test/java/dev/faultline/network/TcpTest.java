@@ -37,7 +37,14 @@ class TcpTest {
   private void play(FaultAction... faults) {
     runs.network(
         new NetworkSettings(
-            link, List.of(), true, Geography.NONE, Optional.of(new TcpSettings(userTimeout))));
+            link,
+            List.of(),
+            true,
+            Geography.NONE,
+            Optional.of(new TcpSettings(userTimeout)),
+            List.of(),
+            Optional.empty(),
+            Optional.empty()));
     simulation = stage.play(runs.faults(List.of(faults)));
   }
 
@@ -175,7 +182,13 @@ class TcpTest {
         new Distribution.Uniform(new DurationRange(Duration.ZERO, Duration.ofMillis(40)));
     link =
         new LinkSettings(
-            jitter, new Share(0.05), new Share(0.2), new Share(0.02), Optional.empty(), false);
+            jitter,
+            new Share(0.05),
+            new Share(0.2),
+            new Share(0.02),
+            Optional.empty(),
+            false,
+            Optional.empty());
     userTimeout = Duration.ofSeconds(random.nextInt(1, 4));
     List<Effect> effects = List.of(ISOLATE, crash("n2"), new Effect.Kill(named("n2")));
     runs.seed(seed);

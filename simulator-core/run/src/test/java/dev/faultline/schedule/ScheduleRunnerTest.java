@@ -102,7 +102,8 @@ class ScheduleRunnerTest {
             Share.NONE,
             Share.NONE,
             Optional.empty(),
-            true));
+            true,
+            Optional.empty()));
 
     assertThat(whyImpossible(note(Fate.DELIVER, 2), note(Fate.DELIVER, 1)))
         .startsWith("step 2")

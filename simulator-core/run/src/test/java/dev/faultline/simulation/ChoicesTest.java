@@ -51,7 +51,8 @@ class ChoicesTest {
             new Share(0.05),
             Optional.of(
                 new BurstLoss(Duration.ofMillis(50), Duration.ofMillis(50), new Share(0.5))),
-            false);
+            false,
+            Optional.empty());
     return new Runs()
         .lasting(Duration.ofSeconds(3))
         .network(new NetworkSettings(link, List.of(), false))

@@ -118,7 +118,8 @@ class DeterminismTest {
             new Share(0.01),
             Optional.of(
                 new BurstLoss(Duration.ofMillis(500), Duration.ofMillis(20), new Share(0.5))),
-            false);
+            false,
+            Optional.empty());
     return new Runs()
         .seed(seed)
         .lasting(LENGTH)

@@ -27,7 +27,16 @@ class FaultTargetMatcherTest {
   private final RunSettings run =
       new Runs()
           .nodes(List.of(SERVER.getFirst(), BROKER.getFirst()))
-          .network(new NetworkSettings(LinkSettings.CALM, List.of(), true, Geography.of(ZONES)))
+          .network(
+              new NetworkSettings(
+                  LinkSettings.CALM,
+                  List.of(),
+                  true,
+                  Geography.of(ZONES),
+                  Optional.empty(),
+                  List.of(),
+                  Optional.empty(),
+                  Optional.empty()))
           .workload(Runs.kv(1, Optional.empty()))
           .settings();
   private final FaultTargetMatcher brokers =

@@ -7,6 +7,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.fixtures.DurableCounter;
 import dev.faultline.history.LeaderSpan;
+import dev.faultline.history.Readings;
 import dev.faultline.random.Chance;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.RegisterOperation;
@@ -139,6 +140,8 @@ class FrozenApiTest {
                 List.of(),
                 READS,
                 List.of(),
-                leaders));
+                leaders,
+                List.of(),
+                Readings.NONE));
   }
 }

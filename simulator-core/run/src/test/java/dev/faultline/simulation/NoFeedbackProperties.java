@@ -101,7 +101,8 @@ class NoFeedbackProperties {
             Share.NONE,
             Optional.of(
                 new BurstLoss(Duration.ofMillis(40), Duration.ofMillis(10), new Share(0.7))),
-            false);
+            false,
+            Optional.empty());
     return new Runs()
         .seed(seed)
         .lasting(Duration.ofMillis(300))

@@ -85,7 +85,8 @@ class RecoveryPhaseTest {
             Share.NONE,
             Share.NONE,
             Optional.empty(),
-            false);
+            false,
+            Optional.empty());
     RunResult result =
         new Simulation(
                 new SingleKv(),

@@ -57,7 +57,14 @@ class RecoveryTest {
   @DisplayName("a connection may first deliver what is on its way over it")
   void connections() {
     LinkSettings connection =
-        new LinkSettings(MILLISECOND, Share.NONE, Share.NONE, Share.NONE, Optional.empty(), true);
+        new LinkSettings(
+            MILLISECOND,
+            Share.NONE,
+            Share.NONE,
+            Share.NONE,
+            Optional.empty(),
+            true,
+            Optional.empty());
     Effect delay = message(new Effect.Fate.Delay(Duration.ofSeconds(20)), "c1", "n1", 1);
     RunResult result = recover(new Runs().link(connection).fault(fault("delay", 1900, delay)));
     assertThat(result.violations()).isEmpty();

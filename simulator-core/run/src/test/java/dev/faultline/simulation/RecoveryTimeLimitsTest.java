@@ -51,7 +51,13 @@ class RecoveryTimeLimitsTest {
             runs.serviceTime(millis(10))
                 .link(
                     new LinkSettings(
-                        millis(400), Share.NONE, Share.NONE, Share.NONE, Optional.empty(), true)));
+                        millis(400),
+                        Share.NONE,
+                        Share.NONE,
+                        Share.NONE,
+                        Optional.empty(),
+                        true,
+                        Optional.empty())));
     stage.say("n2", "n1", "measures the service time");
     simulation.runFor(Duration.ofMillis(500));
     List.of("a", "b", "c").forEach(text -> stage.say("n2", "n1", text));

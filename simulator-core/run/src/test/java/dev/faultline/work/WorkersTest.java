@@ -123,12 +123,12 @@ class WorkersTest {
   void loadIsAddedUpOverTime() {
     ServerLoad load =
         submit(2, 1, QueuePolicy.REJECT, "a", "b", "c", "d").run().readings().servers().getFirst();
-    assertThat(load.requests()).isEqualTo(new ServerLoad.Requests(4, 3, 1, 0, 3, 1, 100 * MS));
+    assertThat(load.requests()).isEqualTo(new ServerLoad.Requests(4, 3, 1, 0, 3, 1, 100 * MS, 0));
     assertThat(load.utilisation()).isEqualTo(0.15);
     assertThat(load.meanQueue()).isEqualTo(0.1);
     assertThat(load.atLeast()).containsExactly(1.0, 0.2, 0.1, 0.1);
-    assertThat(load.overTime()).hasSize(100).startsWith(new ServerLoad.Slice(4, 1, 1));
-    assertThat(load.overTime().get(10)).isEqualTo(new ServerLoad.Slice(0, 0.5, 0));
+    assertThat(load.overTime()).hasSize(100).startsWith(new ServerLoad.Slice(4, 1, 1, 1));
+    assertThat(load.overTime().get(10)).isEqualTo(new ServerLoad.Slice(0, 0.5, 0, 1));
     assertThat(workers.busyNanos()).isEqualTo(300 * MS);
   }
 

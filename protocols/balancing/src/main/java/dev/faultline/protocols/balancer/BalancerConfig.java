@@ -131,7 +131,9 @@ public record BalancerConfig(
           /* balancers= */ Optional.empty(),
           /* shedding= */ Optional.empty(),
           /* cache= */ Optional.empty(),
-          /* bytes= */ Optional.empty());
+          /* bytes= */ Optional.empty(),
+          new TreeMap<>(),
+          Optional.empty());
 
   /** The metric that a server reports as its load. */
   public enum Metric {
@@ -166,66 +168,6 @@ public record BalancerConfig(
       Require.positive("recoverWithin", recoverWithin.get());
       Require.withinADay("recoverWithin", recoverWithin.get());
     }
-  }
-
-  public BalancerConfig(
-      PolicyName policy,
-      SortedMap<NodeId, Integer> weights,
-      int choices,
-      double activeRequestBias,
-      Duration decay,
-      Duration failurePenalty,
-      Duration reportPeriod,
-      Duration reportDelay,
-      Metric reportMetric,
-      Capacity reportChoices,
-      int workers,
-      Capacity queue,
-      QueuePolicy queuePolicy,
-      SortedMap<NodeId, Double> speeds,
-      Duration coldStart,
-      Share coldSpeed,
-      SortedMap<NodeId, Share> errors,
-      Duration errorTime,
-      Optional<Duration> recoverWithin,
-      Optional<HashSettings> hashing,
-      Optional<HealthSettings> health,
-      Optional<RoutingSettings> routing,
-      Optional<CallSettings> clients,
-      Optional<CallSettings> balancers,
-      Optional<Shedding> shedding,
-      Optional<Cache.Settings> cache,
-      Optional<Sizes> bytes) {
-    this(
-        policy,
-        weights,
-        choices,
-        activeRequestBias,
-        decay,
-        failurePenalty,
-        reportPeriod,
-        reportDelay,
-        reportMetric,
-        reportChoices,
-        workers,
-        queue,
-        queuePolicy,
-        speeds,
-        coldStart,
-        coldSpeed,
-        errors,
-        errorTime,
-        recoverWithin,
-        hashing,
-        health,
-        routing,
-        clients,
-        balancers,
-        shedding,
-        cache,
-        bytes,
-        new TreeMap<>(),
-        Optional.empty());
   }
 
   public CallSettings clientCalls() {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to a balancer or straight to a server. */
-public class LoadBalancerClient
+public final class LoadBalancerClient
     implements Client<BalancerMessage, Operation, Served>, ConnectionListener<BalancerMessage> {
   private static final Outcome<Served> SERVED = new Outcome.Ok<>(new Served());
 

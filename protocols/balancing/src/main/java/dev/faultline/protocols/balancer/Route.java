@@ -32,12 +32,6 @@ public record Route(
     balancers = List.copyOf(balancers);
   }
 
-  /** Creates a route from clients directly to servers. */
-  public Route(
-      List<NodeId> hosts, PolicyProvider policy, BalancerConfig config, BalancerRules rules) {
-    this(hosts, policy, config, rules, List.of());
-  }
-
   /**
    * Returns the clients' route: to the balancers, or this route if there are none. Clients pick a
    * balancer at random, so that each balancer sees Poisson arrivals if the clients send them.

@@ -46,7 +46,12 @@ class BalancerAttemptTransportTest {
     public Node<BalancerMessage> node(Context<BalancerMessage> context) {
       return new ServerNode(
           context,
-          new Route(servers(), StandardPolicy.RANDOM, BalancerConfig.DEFAULT, new BalancerRules()));
+          new Route(
+              servers(),
+              StandardPolicy.RANDOM,
+              BalancerConfig.DEFAULT,
+              new BalancerRules(),
+              List.of()));
     }
 
     @Override
@@ -56,7 +61,11 @@ class BalancerAttemptTransportTest {
           new BalancerAttemptTransport(
               context,
               new Route(
-                  servers(), StandardPolicy.RANDOM, BalancerConfig.DEFAULT, new BalancerRules()),
+                  servers(),
+                  StandardPolicy.RANDOM,
+                  BalancerConfig.DEFAULT,
+                  new BalancerRules(),
+                  List.of()),
               CallSettings.ONCE);
       return new Client<>() {
         @Override

@@ -85,7 +85,8 @@ class BalancerNodeTest {
                 Caller.SERVERS.numbered(3),
                 new ByKey(),
                 BalancerConfig.DEFAULT,
-                new BalancerRules()));
+                new BalancerRules(),
+                List.of()));
     node.start();
     return node;
   }

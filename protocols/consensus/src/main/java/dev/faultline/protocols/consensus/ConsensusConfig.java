@@ -52,22 +52,13 @@ public record ConsensusConfig(
           Duration.ofMillis(20),
           Duration.ofMillis(100),
           DurationRange.parse("5ms..55ms"),
-          Duration.ofMillis(200));
+          Duration.ofMillis(200),
+          Optional.empty());
 
   public ConsensusConfig {
     Pace.require(patience, backOff);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
-  }
-
-  /** Creates settings without compaction. */
-  public ConsensusConfig(
-      Quorum quorum,
-      Duration groupPatience,
-      Duration patience,
-      DurationRange backOff,
-      Duration clientRetry) {
-    this(quorum, groupPatience, patience, backOff, clientRetry, Optional.empty());
   }
 
   /**
@@ -81,7 +72,8 @@ public record ConsensusConfig(
         Waits.fitting(DEFAULT.groupPatience, 3, roundTrip),
         pace.patience(),
         pace.backOff(),
-        Waits.fitting(DEFAULT.clientRetry, 6, roundTrip));
+        Waits.fitting(DEFAULT.clientRetry, 6, roundTrip),
+        Optional.empty());
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.faultline.protocols.multipaxos;
 
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
-import org.apiguardian.api.API;
 
 /**
  * A proposal number (Paxos Made Simple, section 2.2). It includes the server's name, which keeps
@@ -11,7 +10,6 @@ import org.apiguardian.api.API;
  * @param round from 1; 0 only in {@link #NONE}
  * @param server the server that owns the ballot
  */
-@API(status = API.Status.STABLE)
 public record Ballot(long round, NodeId server) implements Comparable<Ballot> {
   /** A sentinel that is lower than every real ballot. */
   public static final Ballot NONE = new Ballot(0, NodeId.of("nobody"));

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * Tracks which cluster configuration (membership) applies to each log slot. A configuration chosen
@@ -16,7 +15,6 @@ import org.apiguardian.api.API;
  * before a slot also knows the voters for the next {@code window} slots (Paxos Made Simple, section
  * 3; Reconfiguring a State Machine, section 3).
  */
-@API(status = API.Status.STABLE)
 public final class Configurations {
   private final Quorum shape;
   private final int window;

@@ -6,14 +6,12 @@ import dev.faultline.protocols.quorum.Votes;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A cluster configuration together with the quorum system of its voters.
  *
  * @param quorums the quorum system over the voters' servers
  */
-@API(status = API.Status.STABLE)
 public record Electorate(Configuration configuration, QuorumSystem quorums) {
   /** Returns an empty tally for a phase. */
   public Tally tally(Phase phase) {

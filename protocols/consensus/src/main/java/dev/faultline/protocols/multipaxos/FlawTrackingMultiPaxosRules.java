@@ -4,7 +4,7 @@ import dev.faultline.simulation.FlawedVariants;
 import java.util.NavigableMap;
 
 /** The correct Multi-Paxos rules, instrumented to report each flaw that would change a decision. */
-public class FlawTrackingMultiPaxosRules extends MultiPaxosRules {
+public final class FlawTrackingMultiPaxosRules extends MultiPaxosRules {
   private final FlawedVariants<MultiPaxosRules> variants;
 
   public FlawTrackingMultiPaxosRules(FlawedVariants<MultiPaxosRules> variants) {

@@ -14,7 +14,7 @@ import dev.faultline.service.KvOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Converts client requests and replies to and from Multi-Paxos messages. */
-public class MultiPaxosClientCodec implements Wire<MultiPaxosMessage> {
+public final class MultiPaxosClientCodec implements Wire<MultiPaxosMessage> {
   private final boolean opensSessions;
 
   public MultiPaxosClientCodec(MultiPaxosConfig config) {

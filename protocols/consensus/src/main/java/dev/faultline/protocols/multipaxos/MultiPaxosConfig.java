@@ -13,7 +13,6 @@ import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
 import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The settings of Multi-Paxos. Settings that Raft also has use the same names.
@@ -39,7 +38,6 @@ import org.apiguardian.api.API;
  * @param followerReads whether any server serves reads, after asking the leader for a read slot
  *     (dissertation, section 6.4)
  */
-@API(status = API.Status.STABLE)
 @UnknownKeyHint(
     keys = "minInSync",
     advice = "set quorum, which says how many servers must accept a value")

@@ -6,10 +6,8 @@ import dev.faultline.protocols.replicated.Session;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /** The messages between servers, and between servers and clients. */
-@API(status = API.Status.STABLE)
 public sealed interface MultiPaxosMessage {
   /** A message between servers. */
   sealed interface Internal extends MultiPaxosMessage {}

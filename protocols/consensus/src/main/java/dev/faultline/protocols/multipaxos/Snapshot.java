@@ -5,7 +5,6 @@ import dev.faultline.protocols.replicated.Item;
 import dev.faultline.trace.StructuralHash;
 import dev.faultline.values.Hash;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A snapshot that replaces the log up to and including a slot (Paxos Made Live, section 5.5).
@@ -14,7 +13,6 @@ import org.apiguardian.api.API;
  * @param governing the configurations that were chosen up to {@code slot} and apply to later slots
  * @param items the contents of the state machine after {@code slot}
  */
-@API(status = API.Status.STABLE)
 public record Snapshot(long slot, List<Governing> governing, List<Item> items) {
   static final Snapshot NONE = new Snapshot(0, List.of(), List.of());
 

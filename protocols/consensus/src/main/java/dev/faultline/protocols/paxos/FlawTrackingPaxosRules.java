@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The correct Paxos rules, instrumented to report each flaw that would change a decision. */
-public class FlawTrackingPaxosRules extends PaxosRules {
+public final class FlawTrackingPaxosRules extends PaxosRules {
   private final PaxosRules correct = new PaxosRules();
   private final FlawedVariants<PaxosRules> variants;
 

@@ -58,7 +58,8 @@ public record PaxosConfig(
           false,
           Duration.ofMillis(100),
           DurationRange.parse("5ms..55ms"),
-          Duration.ofMillis(200));
+          Duration.ofMillis(200),
+          Optional.empty());
 
   public PaxosConfig {
     proposers = List.copyOf(proposers);
@@ -67,30 +68,6 @@ public record PaxosConfig(
     Pace.require(patience, backOff);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
-  }
-
-  /** Creates settings without compaction. */
-  public PaxosConfig(
-      List<NodeId> proposers,
-      List<NodeId> acceptors,
-      List<NodeId> learners,
-      Quorum quorum,
-      Learning learning,
-      boolean thrifty,
-      Duration patience,
-      DurationRange backOff,
-      Duration clientRetry) {
-    this(
-        proposers,
-        acceptors,
-        learners,
-        quorum,
-        learning,
-        thrifty,
-        patience,
-        backOff,
-        clientRetry,
-        Optional.empty());
   }
 
   /**
@@ -108,7 +85,8 @@ public record PaxosConfig(
         DEFAULT.thrifty,
         pace.patience(),
         pace.backOff(),
-        Waits.fitting(DEFAULT.clientRetry, 4, roundTrip));
+        Waits.fitting(DEFAULT.clientRetry, 4, roundTrip),
+        Optional.empty());
   }
 
   public Pace pace() {

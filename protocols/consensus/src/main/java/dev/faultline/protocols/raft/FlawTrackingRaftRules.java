@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
 /** The correct Raft rules, instrumented to report each flaw that would change a decision. */
-public class FlawTrackingRaftRules extends RaftRules {
+public final class FlawTrackingRaftRules extends RaftRules {
   private final RaftRules correct = new RaftRules();
   private final FlawedVariants<RaftRules> variants;
 

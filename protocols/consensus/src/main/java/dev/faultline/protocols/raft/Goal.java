@@ -3,13 +3,11 @@ package dev.faultline.protocols.raft;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The cluster membership that an admin command asks for. It states the outcome rather than the
  * steps, so a retry is idempotent unless the membership has changed in between.
  */
-@API(status = API.Status.STABLE)
 public sealed interface Goal {
   /** The member is a voter, and its server is not a voter under any other disk ID. */
   record Voting(Member member) implements Goal {}

@@ -17,7 +17,7 @@ import dev.faultline.service.KvOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Converts client requests and replies to and from Raft messages. */
-public class RaftClientCodec implements Wire<RaftMessage> {
+public final class RaftClientCodec implements Wire<RaftMessage> {
   private final boolean opensSessions;
 
   public RaftClientCodec(RaftConfig config) {

@@ -13,7 +13,6 @@ import dev.faultline.values.Require;
 import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * The settings of Raft.
@@ -40,7 +39,6 @@ import org.apiguardian.api.API;
  * @param followerReads whether any server serves reads, after asking the leader for a read index
  *     (dissertation, section 6.4)
  */
-@API(status = API.Status.STABLE)
 @UnknownKeyHint(
     keys = "minInSync",
     advice = "a write needs a majority of the servers, whose number is system.nodes")

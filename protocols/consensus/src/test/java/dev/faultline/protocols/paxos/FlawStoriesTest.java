@@ -10,6 +10,7 @@ import dev.faultline.protocols.paxos.PaxosMessage.Prepare;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -173,7 +174,8 @@ class FlawStoriesTest {
             false,
             usual.patience(),
             usual.backOff(),
-            usual.clientRetry());
+            usual.clientRetry(),
+            Optional.empty());
     return new PaxosStory(apart, 5);
   }
 }

@@ -8,6 +8,7 @@ import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ class MessageCountTest {
         false,
         usual.patience(),
         usual.backOff(),
-        usual.clientRetry());
+        usual.clientRetry(),
+        Optional.empty());
   }
 }

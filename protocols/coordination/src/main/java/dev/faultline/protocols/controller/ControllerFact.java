@@ -29,12 +29,6 @@ public sealed interface ControllerFact extends Fact {
     }
   }
 
-  /**
-   * @deprecated Servers report {@link dev.faultline.protocols.kit.FoundDamage} instead.
-   */
-  @Deprecated
-  record FoundDamage(long position) implements ControllerFact {}
-
   /** A gauge: 1 while a controller believes that it is the leader. */
   record InControl(long value) implements ControllerFact, Level {
     @Override

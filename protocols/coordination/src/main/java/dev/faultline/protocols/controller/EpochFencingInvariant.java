@@ -44,12 +44,9 @@ final class EpochFencingInvariant extends NamedInvariant {
         && earlier.epoch() > obeyed.epoch()) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s obeyed the controller of epoch %d after that of epoch %d",
+          ViolationMessage.of(
               "%s accepted a command of controller epoch %d after one of the newer epoch %d",
-              node,
-              obeyed.epoch(),
-              earlier.epoch()));
+              node, obeyed.epoch(), earlier.epoch()));
     }
   }
 }

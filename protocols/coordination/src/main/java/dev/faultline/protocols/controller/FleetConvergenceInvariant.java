@@ -77,12 +77,9 @@ final class FleetConvergenceInvariant extends DataTreeInvariant {
       if (!runs.equals(Optional.of(release))) {
         verdicts.violated(
             last == null ? List.of(desired) : inOrder(desired, last),
-            ViolationMessage.withSignature(
-                "%s runs %s at rest, and %s is wanted",
+            ViolationMessage.of(
                 "%s runs %s at quiescence, but the desired version is %s",
-                worker,
-                runs.orElse("nothing"),
-                release));
+                worker, runs.orElse("nothing"), release));
         return;
       }
     }

@@ -78,18 +78,14 @@ final class EndpointTtlInvariant extends DataTreeInvariant {
     if (removal == null) {
       verdicts.violated(
           List.of(now),
-          ViolationMessage.withSignature(
-              "%s served %s, which never registered",
+          ViolationMessage.of(
               "%s resolved the instance %s, which never registered", client, instance));
     } else if (begun.getOrDefault(client, now.time()) - removal.time() > ttl.toNanos()) {
       verdicts.violated(
           List.of(removal, now),
-          ViolationMessage.withSignature(
-              "%s served %s later than the time to live of %s after it left the registry",
+          ViolationMessage.of(
               "%s resolved the instance %s more than the TTL of %s after it was deregistered",
-              client,
-              instance,
-              Durations.format(ttl)));
+              client, instance, Durations.format(ttl)));
     }
   }
 }

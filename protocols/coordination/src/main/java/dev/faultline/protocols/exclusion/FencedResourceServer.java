@@ -27,7 +27,7 @@ import java.util.Map;
  * tokens. Reads also raise the highest token; otherwise a stale holder could write between a later
  * holder's read and write.
  */
-public class FencedResourceServer extends DurableNode<ResourceMessage> {
+public final class FencedResourceServer extends DurableNode<ResourceMessage> {
   /** The tier of resources, which all lock protocols share. */
   public static final Tier TIER = new Tier("resources", 'r', 1, 1);
 

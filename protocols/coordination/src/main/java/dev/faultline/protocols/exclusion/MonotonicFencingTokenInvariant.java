@@ -56,13 +56,9 @@ public final class MonotonicFencingTokenInvariant extends RootCauseInvariant {
     } else {
       verdicts.violated(
           List.of(before.sighting(), verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s served token %d for %s after token %d",
+          ViolationMessage.of(
               "%s accepted the fencing token %d for %s after the higher token %d",
-              resource,
-              token,
-              lock,
-              before.token()));
+              resource, token, lock, before.token()));
     }
   }
 }

@@ -79,14 +79,9 @@ public final class MutualExclusion extends NamedInvariant {
         read != null && readBy(read, stored.tenure())
             ? inOrder(read, before, verdicts.sighting())
             : List.of(before, verdicts.sighting()),
-        ViolationMessage.withSignature(
-            "%s wrote %s = %d over the %d that %s had written since it read",
+        ViolationMessage.of(
             "%s wrote %s = %d, overwriting the value %d that %s had written since its read (lost update)",
-            client,
-            stored.lock(),
-            stored.value(),
-            lost.value(),
-            lost.tenure().session().client()));
+            client, stored.lock(), stored.value(), lost.value(), lost.tenure().session().client()));
   }
 
   private static boolean readBy(Sighting read, Tenure tenure) {

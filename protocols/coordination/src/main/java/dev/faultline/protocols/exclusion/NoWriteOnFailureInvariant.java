@@ -30,8 +30,7 @@ public final class NoWriteOnFailureInvariant extends RootCauseInvariant {
     if (before != null && before.fact().getClass() != fact.getClass()) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s reported its work as failed, but the resource stored its write",
+          ViolationMessage.of(
               "%s reported its critical section as failed, but the resource stored its write",
               tenure.session().client()));
     }

@@ -111,13 +111,9 @@ final class LeaseSafetyInvariant extends RootCauseInvariant {
       evidence.add(now);
       verdicts.violated(
           inOrder(evidence.toArray(Sighting[]::new)),
-          ViolationMessage.withSignature(
-              "%s took the lock %s with %d of the %d grants that it needs",
+          ViolationMessage.of(
               "%s took the lock %s with unexpired grants from only %d of the %d servers that it needs",
-              client,
-              locked.lock(),
-              grants,
-              quorum));
+              client, locked.lock(), grants, quorum));
     }
   }
 

@@ -46,17 +46,14 @@ public record TimedLockConfig(
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
-  /** Creates a configuration whose holders refuse work that does not fit in the lease. */
-  public TimedLockConfig(Duration lease, DurationRange backOff, Duration clientRetry) {
-    this(lease, backOff, clientRetry, Optional.empty(), Optional.empty());
-  }
-
   /** Returns the defaults for a network with the given round-trip time. */
   public static TimedLockConfig fitting(Duration roundTrip) {
     return new TimedLockConfig(
         Waits.fitting(Duration.ofSeconds(1), 20, roundTrip),
         DurationRange.parse("10ms..50ms"),
-        Waits.fitting(Duration.ofMillis(200), 3, roundTrip));
+        Waits.fitting(Duration.ofMillis(200), 3, roundTrip),
+        Optional.empty(),
+        Optional.empty());
   }
 
   boolean beginsLongWork() {

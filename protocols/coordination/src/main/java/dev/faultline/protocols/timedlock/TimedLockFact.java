@@ -30,10 +30,4 @@ public sealed interface TimedLockFact extends Fact {
           : "removed " + lock + " of " + owner + " when " + by + " released";
     }
   }
-
-  /**
-   * @deprecated Servers report {@link dev.faultline.protocols.kit.FoundDamage} instead.
-   */
-  @Deprecated
-  record FoundDamage(long position) implements TimedLockFact {}
 }

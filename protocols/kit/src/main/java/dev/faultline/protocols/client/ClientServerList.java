@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * operation was. Otherwise a client whose operations time out before its retries would never fail
  * over.
  */
-public class ClientServerList {
+public final class ClientServerList {
   private final List<NodeId> servers;
 
   /** The unresponsive servers, the least recently tried first. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the protocol's messages
  */
-public class FailoverRetryLoop<M> {
+public final class FailoverRetryLoop<M> {
   private final Context<M> context;
   private final ClientServerList servers;
   private final Duration timeout;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  *
  * @param <K> the keys of requests, with {@code equals} and {@code hashCode}
  */
-public class RequestRetrier<K> {
+public final class RequestRetrier<K> {
   /**
    * How many retries each response adds to the retry budget. It exceeds one, so that all requests
    * to a recovered server are soon retried.

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  *
  * @param <K> the keys, with {@code equals} and {@code hashCode}
  */
-public class TimerQueue<K> {
+public final class TimerQueue<K> {
   private final Context<?> context;
   private final Consumer<K> action;
   private final Timer timer;

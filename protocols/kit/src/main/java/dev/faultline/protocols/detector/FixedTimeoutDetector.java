@@ -3,7 +3,7 @@ package dev.faultline.protocols.detector;
 import java.time.Duration;
 
 /** Suspects a peer that has been silent for a fixed time. */
-public class FixedTimeoutDetector implements Suspicion {
+public final class FixedTimeoutDetector implements Suspicion {
   private final long timeoutNanos;
   private long lastHeartbeat;
 

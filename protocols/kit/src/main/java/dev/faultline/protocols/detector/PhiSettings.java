@@ -20,7 +20,8 @@ public record PhiSettings(
             "A margin added to the mean heartbeat interval, like Akka's acceptable-heartbeat-pause; 0s to 24h.")
         Duration acceptablePause) {
   @Defaults
-  public static final PhiSettings DEFAULT = new PhiSettings(8, 100, Duration.ofMillis(20));
+  public static final PhiSettings DEFAULT =
+      new PhiSettings(8, 100, Duration.ofMillis(20), Duration.ZERO);
 
   public PhiSettings {
     Require.between("threshold", threshold, 1, 16);
@@ -28,11 +29,6 @@ public record PhiSettings(
     Require.positive("minDeviation", minDeviation);
     Require.withinADay("minDeviation", minDeviation);
     Require.withinADay("acceptablePause", acceptablePause);
-  }
-
-  /** Creates settings without an acceptable pause, as in the paper. */
-  public PhiSettings(double threshold, int window, Duration minDeviation) {
-    this(threshold, window, minDeviation, Duration.ZERO);
   }
 
   /**

@@ -6,14 +6,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * The lookup table of Maglev (NSDI 2016). Members take turns claiming the next free slot of their
  * own permutation until each has its share. Shares are exact to one slot, but a membership change
  * also moves a few keys between the remaining members.
  */
-@API(status = API.Status.STABLE)
 public final class Maglev implements Placement {
   public static final int USUAL_SIZE = 65_537;
 

@@ -4,14 +4,12 @@ import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A node that owns keys. Its name determines which keys it gets.
  *
  * @param weight at least 1; its share of the keys is proportional to it
  */
-@API(status = API.Status.STABLE)
 public record Member(NodeId id, int weight) {
   /** The maximum number of members: tables store a member's index in 16 bits. */
   static final int MOST = 1 << Character.SIZE;

@@ -2,14 +2,12 @@ package dev.faultline.protocols.hashing;
 
 import java.util.List;
 import java.util.function.IntPredicate;
-import org.apiguardian.api.API;
 
 /**
  * Rendezvous hashing (highest random weight): the member with the highest score for a key owns it.
  * Weights use the logarithmic method, −weight / ln(hash). There is no table, so a lookup scores
  * every member.
  */
-@API(status = API.Status.STABLE)
 public final class Rendezvous implements Placement {
   private final List<Member> members;
   private final boolean weightsDiffer;

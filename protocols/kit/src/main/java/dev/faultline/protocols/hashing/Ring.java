@@ -5,14 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /**
  * Consistent hashing in the manner of Ketama: each member has many points on a circle, and a key
  * belongs to the next point. As in nginx, the points of a member depend on its own weight alone, so
  * no key moves between members that stay.
  */
-@API(status = API.Status.STABLE)
 public final class Ring implements Placement {
   public static final int KETAMA_POINTS = 160;
 
@@ -47,19 +45,16 @@ public final class Ring implements Placement {
   }
 
   /** Returns one key of each range between two points. */
-  @API(status = API.Status.INTERNAL)
   public LongStream keysOfRanges() {
     return Arrays.stream(points);
   }
 
   /** Returns the number of ranges. */
-  @API(status = API.Status.INTERNAL)
   public int ranges() {
     return points.length;
   }
 
   /** Returns the index of a key's range. {@link #first} treats all its keys alike. */
-  @API(status = API.Status.INTERNAL)
   public int rangeOf(long key) {
     int found = Arrays.binarySearch(points, key & ~INDEX_MASK);
     return (found >= 0 ? found : -found - 1) % points.length;

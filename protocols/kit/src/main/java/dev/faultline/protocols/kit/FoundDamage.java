@@ -1,12 +1,10 @@
 package dev.faultline.protocols.kit;
 
 import dev.faultline.trace.Fact;
-import org.apiguardian.api.API;
 
 /**
  * The fact that a server's disk lost a synced record. The server takes no further part.
  *
  * @param position of the record in the write-ahead log
  */
-@API(status = API.Status.STABLE)
 public record FoundDamage(long position) implements Fact {}

@@ -38,12 +38,9 @@ final class MonotonicValueInvariant<F extends Fact> extends NamedInvariant {
     if (before != null && number.applyAsLong(fact) < number.applyAsLong(before.fact())) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s went back from %d to %d",
+          ViolationMessage.of(
               "the value that %s reports went back from %d to %d, but it must never decrease",
-              node,
-              number.applyAsLong(before.fact()),
-              number.applyAsLong(fact)));
+              node, number.applyAsLong(before.fact()), number.applyAsLong(fact)));
     }
   }
 }

@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apiguardian.api.API;
 
 /** The members of a quorum system, each with its bit position in a bit set. */
-@API(status = API.Status.STABLE)
 public final class Members {
   /** The maximum number of members, which is the number of bits in a {@code long}. */
   public static final int MOST = Long.SIZE;

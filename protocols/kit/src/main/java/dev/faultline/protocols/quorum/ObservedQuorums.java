@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param <P> what a quorum decides on, such as a key or a log slot
  * @param <A> the type that identifies an acceptor
  */
-public class ObservedQuorums<P, A> {
+public final class ObservedQuorums<P, A> {
   private final Map<P, List<Taken<A>>> bySubject = new HashMap<>();
 
   private record Taken<A>(Phase phase, Set<A> acceptors, Sighting seen) {}

@@ -1,12 +1,9 @@
 package dev.faultline.protocols.quorum;
 
-import org.apiguardian.api.API;
-
 /**
  * The phase in which a quorum is used. Only quorums of different phases have to intersect (Howard
  * et al. 2016, section 4).
  */
-@API(status = API.Status.STABLE)
 public enum Phase {
   /** Phase 1 of Paxos, or an election, which learns what earlier ballots may have chosen. */
   PREPARE,

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /** The configuration of a quorum system: its kind and parameters. */
-@API(status = API.Status.STABLE)
 public sealed interface Quorum extends Varied {
   /**
    * Creates the quorum system for these members.

@@ -4,7 +4,6 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A quorum system, which defines the sets of members that can decide. Every quorum of one phase
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * <p>A set of members is a {@code long}: bit <i>i</i> stands for the member at position <i>i</i>.
  * {@link Votes} collects such a set.
  */
-@API(status = API.Status.STABLE)
 public interface QuorumSystem {
   /** Returns the voting members. */
   Members members();

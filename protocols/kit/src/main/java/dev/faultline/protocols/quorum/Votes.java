@@ -1,10 +1,8 @@
 package dev.faultline.protocols.quorum;
 
 import dev.faultline.values.NodeId;
-import org.apiguardian.api.API;
 
 /** A vote tally that counts each member once. */
-@API(status = API.Status.STABLE)
 public final class Votes {
   private final QuorumSystem system;
   private final Phase phase;
@@ -27,7 +25,6 @@ public final class Votes {
   }
 
   /** Returns the members whose votes count. */
-  @API(status = API.Status.INTERNAL)
   public Members members() {
     return system.members();
   }

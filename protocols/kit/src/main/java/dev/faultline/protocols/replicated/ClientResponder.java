@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the messages of the protocol
  */
-public class ClientResponder<M> {
+public final class ClientResponder<M> {
   private final Context<M> context;
   private final Sessions machine;
   private final SessionRateLimiter sessionLimiter;

@@ -44,13 +44,6 @@ public sealed interface Command
    * @param operation an operation of the state machine; reads never enter the log
    */
   record Write(Session session, long sequence, Object operation) implements Command {
-    /**
-     * Creates a key-value write. This overload keeps binary compatibility with programs that were
-     * compiled against key-value logs.
-     */
-    public Write(Session session, long sequence, KvOperation operation) {
-      this(session, sequence, (Object) operation);
-    }
 
     @Override
     public String inWords() {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * The cluster membership, as a log entry sets it.
@@ -17,7 +16,6 @@ import org.apiguardian.api.API;
  *     section 6); otherwise empty
  * @param learners the members that receive the log but do not vote
  */
-@API(status = API.Status.STABLE)
 public record Configuration(List<Member> voters, List<Member> outgoing, List<Member> learners)
     implements Command {
   /** The configuration of a server that has not joined a cluster. */

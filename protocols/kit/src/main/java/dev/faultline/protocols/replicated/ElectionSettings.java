@@ -3,7 +3,6 @@ package dev.faultline.protocols.replicated;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Durations;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /**
  * The election settings of a leader-based system.
@@ -13,7 +12,6 @@ import org.apiguardian.api.API;
  * @param preVote whether a server asks if it could win before it starts an election
  * @param checkQuorum whether a leader steps down when no quorum responds
  */
-@API(status = API.Status.STABLE)
 public record ElectionSettings(
     Lease.Settings leases, Duration heartbeat, boolean preVote, boolean checkQuorum) {
   /** Returns the election timeout. */

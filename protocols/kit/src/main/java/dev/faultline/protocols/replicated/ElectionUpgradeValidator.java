@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 
 /** Validates that old and new election settings can coexist during a rolling upgrade. */
-public class ElectionUpgradeValidator {
+public final class ElectionUpgradeValidator {
   ElectionUpgradeValidator() {}
 
   public static void check(ElectionSettings before, ElectionSettings after) {

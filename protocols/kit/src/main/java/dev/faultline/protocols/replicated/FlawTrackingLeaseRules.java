@@ -5,7 +5,7 @@ import dev.faultline.values.Drift;
 import java.time.Duration;
 
 /** The correct lease rules, which also report each flaw that would have decided differently. */
-public class FlawTrackingLeaseRules extends LeaseRules {
+public final class FlawTrackingLeaseRules extends LeaseRules {
   private final FlawedVariants<LeaseRules> variants;
 
   public FlawTrackingLeaseRules(FlawedVariants<LeaseRules> variants) {

@@ -3,7 +3,7 @@ package dev.faultline.protocols.replicated;
 import dev.faultline.simulation.FlawedVariants;
 
 /** The correct session rules, which also report each flaw that would have decided differently. */
-public class FlawTrackingSessionRules extends SessionRules {
+public final class FlawTrackingSessionRules extends SessionRules {
   private final FlawedVariants<SessionRules> variants;
 
   public FlawTrackingSessionRules(FlawedVariants<SessionRules> variants) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <L> identifies a leadership: a term or a ballot
  */
-public class LeaderContactTracker<L> {
+public final class LeaderContactTracker<L> {
   private final Context<?> context;
   private final long leastTimeoutNanos;
   private final boolean beginsAsFollower;

@@ -2,10 +2,8 @@ package dev.faultline.protocols.replicated;
 
 import dev.faultline.values.Drift;
 import java.time.Duration;
-import org.apiguardian.api.API;
 
 /** The rules for lease reads, which flaws override (Ongaro's dissertation, section 6.4.1). */
-@API(status = API.Status.STABLE)
 public class LeaseRules {
   /**
    * Returns the lease duration: the time that passes on the slowest allowed clock while the

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 
 /** Short labels for log entries, with which reports show where two logs differ. */
-public class LogEntryLabels {
+public final class LogEntryLabels {
   LogEntryLabels() {}
 
   /** Returns a label for a command's content, such as the value written or the servers named. */

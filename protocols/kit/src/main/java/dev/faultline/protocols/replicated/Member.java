@@ -1,7 +1,6 @@
 package dev.faultline.protocols.replicated;
 
 import dev.faultline.values.NodeId;
-import org.apiguardian.api.API;
 
 /**
  * A cluster member: a server with one particular disk. A server that has lost its disk is a
@@ -10,7 +9,6 @@ import org.apiguardian.api.API;
  * @param disk 0 for a disk that was formatted before the run; otherwise the random id that the
  *     server drew when it found its disk blank
  */
-@API(status = API.Status.STABLE)
 public record Member(NodeId server, long disk) {
   /** The disk id of every initial member. */
   public static final long FORMATTED = 0;

@@ -1,9 +1,6 @@
 package dev.faultline.protocols.replicated;
 
-import org.apiguardian.api.API;
-
 /** How a leader confirms its leadership before it serves a read. */
-@API(status = API.Status.STABLE)
 public enum ReadMode {
   /** Read index: a quorum confirms the leadership first (Ongaro's dissertation, section 6.4). */
   INDEX,

@@ -10,7 +10,7 @@ import java.util.Optional;
  * Time bounds for the recovery phase of a leader-based system. Each protocol combines them into its
  * own liveness bound.
  */
-public class RecoveryTimeBounds {
+public final class RecoveryTimeBounds {
   /** The longest sync of a healthy disk. */
   private static final Duration SYNC = Duration.ofMillis(10);
 

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.replicated;
 
-import dev.faultline.service.KvResult;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -15,15 +14,7 @@ public sealed interface Reply {
   long sequence();
 
   /** The operation took effect. */
-  record Done(Session session, long sequence, Object result) implements Reply {
-    /**
-     * Creates a reply with a key-value result. This overload keeps binary compatibility with
-     * programs that were compiled against key-value logs.
-     */
-    public Done(Session session, long sequence, KvResult result) {
-      this(session, sequence, (Object) result);
-    }
-  }
+  record Done(Session session, long sequence, Object result) implements Reply {}
 
   /**
    * A session was registered.

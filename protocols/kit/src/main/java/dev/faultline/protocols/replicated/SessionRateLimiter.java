@@ -11,7 +11,7 @@ import java.time.Duration;
  *
  * <p>The leader applies the limit before proposing; a registration in the log always takes effect.
  */
-public class SessionRateLimiter {
+public final class SessionRateLimiter {
   private final Context<?> context;
   private final int most;
   private final long pauseNanos;

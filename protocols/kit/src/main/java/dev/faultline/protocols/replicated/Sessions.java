@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * expires. From then on, only registered sessions that have not expired can execute commands. Ids
  * are never reused, so an expired session never returns.
  */
-@API(status = API.Status.STABLE)
 public final class Sessions {
   private final SessionRules rules;
   private final StateMachine<Object, ?> machine;

@@ -66,14 +66,9 @@ public abstract class TakesEffectOnce implements Invariant {
     if (first != null && first.sequence() == sequence && first.place() != place) {
       verdicts.violated(
           List.of(first.sighting(), verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s executed %s's command %d again at %d, which had taken effect at %d",
+          ViolationMessage.of(
               "%s executed %s's command %d again at index %d, although it had taken effect at index %d",
-              node,
-              session.client(),
-              sequence,
-              place,
-              first.place()));
+              node, session.client(), sequence, place, first.place()));
     }
   }
 }

@@ -63,32 +63,4 @@ class MultiStepClientTest {
     assertThat(cleared).containsExactly("first");
     assertThat(begun).containsOnlyKeys("first");
   }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void theDeprecatedErrandClientAnswersItsCaller() {
-    ErrandClient<Nothing, String, String> old =
-        new ErrandClient<>(context) {
-          @Override
-          protected void run(String operation, Errand<String> errand) {
-            errand.succeed(operation);
-          }
-
-          @Override
-          public void start() {}
-
-          @Override
-          public void receive(NodeId from, Nothing message) {}
-
-          @Override
-          public Record view() {
-            return new Nothing();
-          }
-        };
-
-    old.invoke("first", told::add);
-    old.invoke("second", told::add);
-
-    assertThat(told).containsExactly(new Outcome.Ok<>("first"), new Outcome.Ok<>("second"));
-  }
 }

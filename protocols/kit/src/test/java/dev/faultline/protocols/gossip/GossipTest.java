@@ -31,7 +31,7 @@ class GossipTest {
   private final List<NodeId> told = new ArrayList<>();
 
   private Gossip member(int members, int fanOut, Detector detector) {
-    PhiSettings phi = new PhiSettings(8, 100, Duration.ofMillis(1));
+    PhiSettings phi = new PhiSettings(8, 100, Duration.ofMillis(1), Duration.ZERO);
     Gossip gossip =
         new Gossip(
             context,

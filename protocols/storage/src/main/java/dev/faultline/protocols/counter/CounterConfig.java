@@ -41,29 +41,6 @@ public record CounterConfig(
     @About(SharedSettings.COMPACT_EVERY) Optional<Integer> compactEvery) {
   public static final CounterConfig DEFAULT = fitting(Duration.ZERO);
 
-  public CounterConfig(
-      Kind kind,
-      LogKind log,
-      DurationRange electionTimeout,
-      int snapshotEvery,
-      Duration round,
-      int fanOut,
-      GossipSettings.Detector detector,
-      PhiSettings phi,
-      Duration clientRetry) {
-    this(
-        kind,
-        log,
-        electionTimeout,
-        snapshotEvery,
-        round,
-        fanOut,
-        detector,
-        phi,
-        clientRetry,
-        Optional.empty());
-  }
-
   public enum Kind {
     SINGLE,
     REPLICATED,
@@ -87,7 +64,8 @@ public record CounterConfig(
         1,
         GossipSettings.Detector.SWIM,
         PhiSettings.DEFAULT,
-        Waits.fitting(Duration.ofMillis(200), 3, roundTrip));
+        Waits.fitting(Duration.ofMillis(200), 3, roundTrip),
+        Optional.empty());
   }
 
   public LogSettings logSettings() {

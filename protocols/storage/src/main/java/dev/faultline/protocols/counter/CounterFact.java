@@ -39,10 +39,4 @@ public sealed interface CounterFact extends Fact {
       return "had " + counter + " = " + value;
     }
   }
-
-  /**
-   * @deprecated Servers report {@link dev.faultline.protocols.kit.FoundDamage} instead.
-   */
-  @Deprecated
-  record FoundDamage(long position) implements CounterFact {}
 }

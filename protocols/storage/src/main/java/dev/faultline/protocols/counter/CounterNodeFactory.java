@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Creates the server and client nodes for each kind of counter. */
-public class CounterNodeFactory {
+public final class CounterNodeFactory {
   private static final int ATTEMPTS = 3;
 
   private final CounterConfig config;

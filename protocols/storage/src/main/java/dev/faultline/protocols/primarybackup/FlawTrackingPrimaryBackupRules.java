@@ -4,7 +4,7 @@ import dev.faultline.simulation.FlawedVariants;
 import dev.faultline.values.NodeId;
 
 /** The correct rules, instrumented to report where a flawed variant would behave differently. */
-public class FlawTrackingPrimaryBackupRules extends PrimaryBackupRules {
+public final class FlawTrackingPrimaryBackupRules extends PrimaryBackupRules {
   private final FlawedVariants<PrimaryBackupRules> variants;
 
   public FlawTrackingPrimaryBackupRules(FlawedVariants<PrimaryBackupRules> variants) {

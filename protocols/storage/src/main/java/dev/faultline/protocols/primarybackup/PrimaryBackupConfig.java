@@ -102,40 +102,6 @@ public record PrimaryBackupConfig(
     Require.withinADay("clientRetry", clientRetry);
   }
 
-  /** Creates a configuration in which a semi-synchronous primary waits for one backup. */
-  public PrimaryBackupConfig(
-      Mode mode,
-      int groups,
-      Optional<Integer> minInSync,
-      Unreachable whenUnreachable,
-      Duration heartbeat,
-      Detector detector,
-      Duration silence,
-      PhiSettings phi,
-      Duration lease,
-      Failback failback,
-      int batch,
-      int logLength,
-      int writeBytes,
-      Duration clientRetry) {
-    this(
-        mode,
-        groups,
-        minInSync,
-        whenUnreachable,
-        heartbeat,
-        detector,
-        silence,
-        phi,
-        lease,
-        failback,
-        batch,
-        logLength,
-        writeBytes,
-        clientRetry,
-        1);
-  }
-
   /** Returns the defaults for a network with the given round-trip time. */
   public static PrimaryBackupConfig fitting(Duration roundTrip) {
     return new PrimaryBackupConfig(
@@ -152,7 +118,8 @@ public record PrimaryBackupConfig(
         256,
         1000,
         1000,
-        Waits.fitting(Duration.ofMillis(200), 4, roundTrip));
+        Waits.fitting(Duration.ofMillis(200), 4, roundTrip),
+        1);
   }
 
   /** Rejects timeouts that are shorter than two heartbeat intervals. */

@@ -106,7 +106,11 @@ record ScriptedSystem(Script script) implements Deployment<ScriptedSystem.Inject
         true,
         script.regions() == 1
             ? Geography.NONE
-            : Geography.of(new Domains(regions, List.of(), List.of())));
+            : Geography.of(new Domains(regions, List.of(), List.of())),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private WorkloadSettings workload() {

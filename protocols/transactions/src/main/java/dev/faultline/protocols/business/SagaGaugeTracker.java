@@ -8,7 +8,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /** Maintains the order gauges of a saga. */
-public class SagaGaugeTracker {
+public final class SagaGaugeTracker {
   private final Plan plan;
   private final OrderGauges gauges;
 

@@ -73,57 +73,17 @@ public record Step(
     reconcileEvery.ifPresent(interval -> Require.positive("reconcileEvery", interval));
   }
 
-  /** Creates a step that is cancellable and idempotent. */
-  public Step(
-      String name,
-      Optional<String> undo,
-      String at,
-      Optional<List<String>> after,
-      Optional<Amount> take,
-      Optional<Owner> of,
-      Optional<Share> refuses,
-      Optional<Share> sticks,
-      Optional<Boolean> pivot,
-      Optional<Duration> within,
-      Optional<Distribution> duration) {
-    this(
-        name,
-        undo,
-        at,
-        after,
-        take,
-        of,
-        refuses,
-        sticks,
-        pivot,
-        within,
-        duration,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  public Step(
-      String name,
-      Optional<String> undo,
-      String at,
-      Optional<List<String>> after,
-      Optional<Amount> take,
-      Optional<Owner> of,
-      Optional<Share> refuses,
-      Optional<Share> sticks,
-      Optional<Boolean> pivot,
-      Optional<Duration> within) {
-    this(name, undo, at, after, take, of, refuses, sticks, pivot, within, Optional.empty());
-  }
-
   /** Creates a step that always succeeds and takes no resource. */
   static Step plain(String name, Optional<String> undo, String at) {
     return new Step(
         name,
         undo,
         at,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -145,7 +105,11 @@ public record Step(
         sticks,
         pivot,
         within,
-        duration);
+        duration,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns a copy for try-confirm-cancel: it has no predecessors and can be cancelled. */
@@ -161,7 +125,11 @@ public record Step(
         Optional.empty(),
         Optional.empty(),
         within,
-        duration);
+        duration,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Returns a copy for an atomic commit protocol, in which every step is rolled back alike. */
@@ -177,12 +145,30 @@ public record Step(
         Optional.empty(),
         Optional.empty(),
         within,
-        duration);
+        duration,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   Step asPivot() {
     return new Step(
-        name, undo, at, after, take, of, refuses, sticks, Optional.of(true), within, duration);
+        name,
+        undo,
+        at,
+        after,
+        take,
+        of,
+        refuses,
+        sticks,
+        Optional.of(true),
+        within,
+        duration,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**

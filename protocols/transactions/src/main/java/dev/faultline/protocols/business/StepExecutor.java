@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The step executor of one server: it executes and compensates the steps of that server's services.
  * Each decision becomes a ledger entry, which the server logs before it replies.
  */
-public class StepExecutor {
+public final class StepExecutor {
   private final Context<?> context;
   private final Books books;
   private final StepRules rules;

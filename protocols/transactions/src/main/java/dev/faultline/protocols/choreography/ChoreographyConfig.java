@@ -48,27 +48,6 @@ public record ChoreographyConfig(
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
-  public ChoreographyConfig(
-      List<String> services,
-      List<Step> steps,
-      long opening,
-      List<Countermeasure> isolation,
-      Duration patience,
-      DurationRange retry,
-      int attempts,
-      Duration clientRetry) {
-    this(
-        services,
-        steps,
-        opening,
-        isolation,
-        patience,
-        retry,
-        attempts,
-        clientRetry,
-        Optional.empty());
-  }
-
   /** Returns the defaults for a network with this round-trip time. */
   public static ChoreographyConfig fitting(Duration roundTrip) {
     SagaConfig saga = SagaConfig.DEFAULT;
@@ -80,6 +59,7 @@ public record ChoreographyConfig(
         Waits.fitting(saga.patience(), 12, roundTrip),
         WorkflowConfig.defaultRetry(roundTrip),
         saga.attempts(),
-        Waits.fitting(saga.clientRetry(), 30, roundTrip));
+        Waits.fitting(saga.clientRetry(), 30, roundTrip),
+        Optional.empty());
   }
 }

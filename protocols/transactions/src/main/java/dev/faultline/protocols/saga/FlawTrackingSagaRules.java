@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The correct rules, which also report each flaw that would have decided differently. */
-public class FlawTrackingSagaRules extends SagaRules {
+public final class FlawTrackingSagaRules extends SagaRules {
   private final FlawedVariants<SagaRules> variants;
 
   public FlawTrackingSagaRules(FlawedVariants<SagaRules> variants) {

@@ -65,50 +65,6 @@ public record SagaConfig(
     Require.positive("clientRetry", clientRetry);
   }
 
-  public SagaConfig(
-      List<String> services,
-      List<Step> steps,
-      long opening,
-      List<Countermeasure> isolation,
-      Duration patience,
-      DurationRange retry,
-      int attempts,
-      Duration clientRetry) {
-    this(
-        services,
-        steps,
-        opening,
-        isolation,
-        patience,
-        retry,
-        attempts,
-        clientRetry,
-        Optional.empty());
-  }
-
-  public SagaConfig(
-      List<String> services,
-      List<Step> steps,
-      long opening,
-      List<Countermeasure> isolation,
-      Duration patience,
-      DurationRange retry,
-      int attempts,
-      Duration clientRetry,
-      Optional<Integer> compactEvery) {
-    this(
-        services,
-        steps,
-        opening,
-        isolation,
-        patience,
-        retry,
-        attempts,
-        clientRetry,
-        compactEvery,
-        Optional.empty());
-  }
-
   /**
    * Returns whether the orchestrator probes a step that has no response, instead of sending it
    * again. For an idempotent step that takes no time, the request is as good as a probe.
@@ -133,6 +89,8 @@ public record SagaConfig(
         Waits.fitting(Duration.ofSeconds(1), 8, roundTrip),
         WorkflowConfig.defaultRetry(roundTrip),
         /* attempts= */ 3,
-        Waits.fitting(Duration.ofSeconds(1), 20, roundTrip));
+        Waits.fitting(Duration.ofSeconds(1), 20, roundTrip),
+        Optional.empty(),
+        Optional.empty());
   }
 }

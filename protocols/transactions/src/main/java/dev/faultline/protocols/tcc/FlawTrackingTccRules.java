@@ -5,7 +5,7 @@ import dev.faultline.simulation.FlawedVariants;
 import java.util.Optional;
 
 /** The correct rules, which also report each flaw that would have decided differently. */
-public class FlawTrackingTccRules extends TccRules {
+public final class FlawTrackingTccRules extends TccRules {
   private final FlawedVariants<TccRules> variants;
 
   public FlawTrackingTccRules(FlawedVariants<TccRules> variants) {

@@ -57,17 +57,6 @@ public record TccConfig(
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
-  public TccConfig(
-      List<String> services,
-      List<Step> steps,
-      long opening,
-      Duration patience,
-      DurationRange retry,
-      Duration expires,
-      Duration clientRetry) {
-    this(services, steps, opening, patience, retry, expires, clientRetry, Optional.empty());
-  }
-
   /** Returns the defaults for a network with this round-trip time. */
   public static TccConfig fitting(Duration roundTrip) {
     return new TccConfig(
@@ -77,6 +66,7 @@ public record TccConfig(
         Waits.fitting(Duration.ofSeconds(1), 8, roundTrip),
         WorkflowConfig.defaultRetry(roundTrip),
         Waits.fitting(Duration.ofSeconds(2), 12, roundTrip),
-        Waits.fitting(Duration.ofSeconds(1), 12, roundTrip));
+        Waits.fitting(Duration.ofSeconds(1), 12, roundTrip),
+        Optional.empty());
   }
 }

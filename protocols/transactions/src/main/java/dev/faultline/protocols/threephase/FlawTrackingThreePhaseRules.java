@@ -5,7 +5,7 @@ import dev.faultline.simulation.FlawedVariants;
 import java.util.Collection;
 
 /** The correct rules, which also report each flaw that would have decided differently. */
-public class FlawTrackingThreePhaseRules extends ThreePhaseRules {
+public final class FlawTrackingThreePhaseRules extends ThreePhaseRules {
   private final FlawedVariants<ThreePhaseRules> variants;
 
   public FlawTrackingThreePhaseRules(FlawedVariants<ThreePhaseRules> variants) {

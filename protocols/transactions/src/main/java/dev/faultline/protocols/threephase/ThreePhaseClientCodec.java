@@ -8,7 +8,7 @@ import dev.faultline.protocols.transactions.commitment.TransactionWire;
 import java.util.Optional;
 
 /** Adapts client requests and replies to the messages of three-phase commit. */
-public class ThreePhaseClientCodec implements TransactionWire<ThreePhaseMessage> {
+public final class ThreePhaseClientCodec implements TransactionWire<ThreePhaseMessage> {
   public static TransactionClient.Patience patience(ThreePhaseConfig config) {
     return new TransactionClient.Patience(config.clientRetry(), config.backOff());
   }

@@ -44,23 +44,14 @@ public record ThreePhaseConfig(
           Duration.ofMillis(50),
           Duration.ofMillis(250),
           DurationRange.parse("5ms..30ms"),
-          Duration.ofMillis(500));
+          Duration.ofMillis(500),
+          Optional.empty());
 
   public ThreePhaseConfig {
     Require.positive("timeout", patience);
     Require.positive("heartbeat", heartbeat);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
-  }
-
-  public ThreePhaseConfig(
-      LockPolicy locks,
-      Duration patience,
-      Duration heartbeat,
-      Duration silence,
-      DurationRange backOff,
-      Duration clientRetry) {
-    this(locks, patience, heartbeat, silence, backOff, clientRetry, Optional.empty());
   }
 
   /** Returns the defaults for a network with this round-trip time. */
@@ -71,7 +62,8 @@ public record ThreePhaseConfig(
         DEFAULT.heartbeat,
         Waits.fitting(DEFAULT.silence, 8, roundTrip),
         DEFAULT.backOff,
-        Waits.fitting(DEFAULT.clientRetry, 8, roundTrip));
+        Waits.fitting(DEFAULT.clientRetry, 8, roundTrip),
+        Optional.empty());
   }
 
   public Heartbeats heartbeats() {

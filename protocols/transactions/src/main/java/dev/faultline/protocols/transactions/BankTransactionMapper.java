@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Translates {@code bank} operations to items. A transfer with insufficient funds is refused. */
-public class BankTransactionMapper implements Translation<BankOperation, BankResult> {
+public final class BankTransactionMapper implements Translation<BankOperation, BankResult> {
   @Override
   public List<Item> items(BankOperation operation) {
     return switch (operation) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Translates {@code txn} operations to items. They are never refused. */
-public class KvTransactionMapper implements Translation<TxnOperation, Found> {
+public final class KvTransactionMapper implements Translation<TxnOperation, Found> {
   @Override
   public List<Item> items(TxnOperation operation) {
     List<Item> items = new ArrayList<>();

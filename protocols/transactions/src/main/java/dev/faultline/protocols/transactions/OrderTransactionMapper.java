@@ -14,7 +14,7 @@ import java.util.Optional;
  * Translates an order to one transaction over its four services. The key suffixes place each
  * service on its own server. Each withdrawal has a matching deposit, so totals are conserved.
  */
-public class OrderTransactionMapper implements Translation<OrdersOperation, OrdersResult> {
+public final class OrderTransactionMapper implements Translation<OrdersOperation, OrdersResult> {
   @Override
   public List<Item> items(OrdersOperation operation) {
     return switch (operation) {

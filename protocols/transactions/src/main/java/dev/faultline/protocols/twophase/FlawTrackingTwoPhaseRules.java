@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.Set;
 
 /** The correct rules, which also report each flaw that would have decided differently. */
-public class FlawTrackingTwoPhaseRules extends TwoPhaseRules {
+public final class FlawTrackingTwoPhaseRules extends TwoPhaseRules {
   private final FlawedVariants<TwoPhaseRules> variants;
 
   public FlawTrackingTwoPhaseRules(FlawedVariants<TwoPhaseRules> variants) {

@@ -12,7 +12,7 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.Submit;
 import java.util.Optional;
 
 /** Adapts client requests and replies to the messages of two-phase commit. */
-public class TwoPhaseClientCodec implements TransactionWire<TwoPhaseMessage> {
+public final class TwoPhaseClientCodec implements TransactionWire<TwoPhaseMessage> {
   public static TransactionClient.Patience patience(TwoPhaseConfig config) {
     return new TransactionClient.Patience(config.clientRetry(), config.backOff());
   }

@@ -92,7 +92,13 @@ public record TwoPhaseConfig(
           Duration.ofMillis(200),
           Duration.ofMillis(100),
           DurationRange.parse("5ms..30ms"),
-          Duration.ofMillis(500));
+          Duration.ofMillis(500),
+          Optional.empty(),
+          Isolation.SERIALIZABLE,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   public TwoPhaseConfig {
     Require.atLeast(1, "replicas", replicas);
@@ -107,32 +113,6 @@ public record TwoPhaseConfig(
     stepTimeout.ifPresent(timeout -> Require.positive("stepTimeout", timeout));
   }
 
-  public TwoPhaseConfig(
-      Coordination coordinator,
-      int replicas,
-      DurationRange electionTimeout,
-      LockPolicy locks,
-      Duration patience,
-      Duration inquiry,
-      DurationRange backOff,
-      Duration clientRetry) {
-    this(
-        coordinator,
-        replicas,
-        electionTimeout,
-        locks,
-        patience,
-        inquiry,
-        backOff,
-        clientRetry,
-        Optional.empty(),
-        Isolation.SERIALIZABLE,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
-  }
-
   /** Returns the defaults for a network with this round-trip time. */
   public static TwoPhaseConfig fitting(Duration roundTrip) {
     return new TwoPhaseConfig(
@@ -143,7 +123,13 @@ public record TwoPhaseConfig(
         Waits.fitting(DEFAULT.patience, 4, roundTrip),
         Waits.fitting(DEFAULT.inquiry, 3, roundTrip),
         DEFAULT.backOff,
-        Waits.fitting(DEFAULT.clientRetry, 6, roundTrip));
+        Waits.fitting(DEFAULT.clientRetry, 6, roundTrip),
+        Optional.empty(),
+        Isolation.SERIALIZABLE,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   public int coordinators() {

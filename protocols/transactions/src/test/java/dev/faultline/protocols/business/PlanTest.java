@@ -33,7 +33,12 @@ class PlanTest {
         plain.refuses(),
         plain.sticks(),
         plain.pivot(),
-        plain.within());
+        plain.within(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static Step last(String name, String... after) {

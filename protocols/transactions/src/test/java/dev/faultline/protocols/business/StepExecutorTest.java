@@ -147,7 +147,12 @@ class StepExecutorTest {
             RESERVE.refuses(),
             Optional.of(Share.ALL),
             RESERVE.pivot(),
-            RESERVE.within());
+            RESERVE.within(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     StepExecutor executor = executor(Countermeasure.values());
     executor.carryOut(FIRST, ORDER, sticky);
     executor.undo(FIRST, ORDER, sticky, false);

@@ -53,6 +53,11 @@ final class SagaStory extends SteppedSimulationFixture<SagaStory> {
               i == refusing ? Optional.of(Share.ALL) : Optional.empty(),
               Optional.empty(),
               Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
               Optional.empty()));
     }
     return of(services, steps);

@@ -60,64 +60,6 @@ public record CampaignReport(
     plan = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(plan));
   }
 
-  /** Creates a report without code coverage and diagnostics. */
-  public CampaignReport(
-      String scenario,
-      String version,
-      String strategy,
-      Seeds seeds,
-      CampaignResult result,
-      CampaignVerdict verdict,
-      boolean asExpected,
-      List<Finding> findings,
-      List<String> notes,
-      String rerun,
-      SequencedMap<String, String> plan) {
-    this(
-        scenario,
-        version,
-        strategy,
-        seeds,
-        result,
-        verdict,
-        asExpected,
-        findings,
-        notes,
-        rerun,
-        plan,
-        Optional.empty(),
-        Diagnostics.NONE,
-        List.of(),
-        Optional.empty(),
-        List.of());
-  }
-
-  /** Creates a report with an empty {@code plan}. */
-  public CampaignReport(
-      String scenario,
-      String version,
-      String strategy,
-      Seeds seeds,
-      CampaignResult result,
-      CampaignVerdict verdict,
-      boolean asExpected,
-      List<Finding> findings,
-      List<String> notes,
-      String rerun) {
-    this(
-        scenario,
-        version,
-        strategy,
-        seeds,
-        result,
-        verdict,
-        asExpected,
-        findings,
-        notes,
-        rerun,
-        new LinkedHashMap<>());
-  }
-
   /** Returns the gates that no run of the scenario as it is written has judged. */
   public List<String> uncheckedGates() {
     return gates.stream()

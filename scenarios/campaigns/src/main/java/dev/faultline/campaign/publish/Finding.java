@@ -87,22 +87,17 @@ public record Finding(
       Path folder,
       String replay) {
     this(
-        kind, check, name, message, details, seeds, count, steps, folder, replay, Optional.empty());
-  }
-
-  /** Creates a finding whose headline is its message. */
-  public Finding(
-      Kind kind,
-      String check,
-      String name,
-      String message,
-      String details,
-      List<Long> seeds,
-      long count,
-      OptionalInt steps,
-      Path folder,
-      String replay,
-      Optional<String> goOn) {
-    this(kind, check, name, message, details, seeds, count, steps, folder, replay, goOn, message);
+        kind,
+        check,
+        name,
+        message,
+        details,
+        seeds,
+        count,
+        steps,
+        folder,
+        replay,
+        Optional.empty(),
+        message);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * Formats campaigns and runs for GitHub Actions: workflow commands that annotate a run, and a job
  * summary in Markdown. Source: GitHub Docs, "Workflow commands for GitHub Actions".
  */
-public class GitHubActionsFormatter {
+public final class GitHubActionsFormatter {
   /** GitHub shows no more annotations than this per workflow step. */
   private static final int MAX_ANNOTATIONS = 10;
 

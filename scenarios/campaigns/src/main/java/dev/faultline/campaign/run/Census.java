@@ -13,10 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /** The fact counts of a run by kind, and which coverage goals the run reaches. */
-@API(status = API.Status.STABLE)
 public final class Census implements FactObserver {
   private final List<FactCounter> kinds = new ArrayList<>();
   private final PerClassCache<FactCounter> byClass = new PerClassCache<>(this::newKind);
@@ -118,7 +116,6 @@ public final class Census implements FactObserver {
   }
 
   /** Returns the code that the run has reached; empty unless its nodes are programs. */
-  @API(status = API.Status.INTERNAL)
   public CodeProfile code() {
     return code;
   }

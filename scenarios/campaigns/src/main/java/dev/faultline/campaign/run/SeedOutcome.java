@@ -1,9 +1,6 @@
 package dev.faultline.campaign.run;
 
-import org.apiguardian.api.API;
-
 /** How a seed ended, as a campaign counts it. */
-@API(status = API.Status.STABLE)
 public enum SeedOutcome {
   /** The system did some work, and every evaluated check passed. */
   PASSED,

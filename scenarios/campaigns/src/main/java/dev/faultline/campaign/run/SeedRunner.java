@@ -3,7 +3,6 @@ package dev.faultline.campaign.run;
 import dev.faultline.check.FactObserver;
 import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationStartListener;
-import dev.faultline.execution.Vigil;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.CodeProfiler;
@@ -28,14 +27,6 @@ public final class SeedRunner {
   /** Returns a copy that reports each run to this listener, such as a watchdog, and to no other. */
   public SeedRunner withListener(SimulationStartListener other) {
     return new SeedRunner(protocols, other);
-  }
-
-  /**
-   * @deprecated Use {@link #withListener}.
-   */
-  @Deprecated
-  public SeedRunner watchedBy(Vigil vigil) {
-    return withListener(vigil::sees);
   }
 
   /** Returns a copy that reports each run to this listener too. */

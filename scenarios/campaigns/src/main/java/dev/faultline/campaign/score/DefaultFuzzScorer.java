@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * reports which flaws would have changed the run. Each flaw is then run only under the seeds that
  * it changes; under the others its run would be identical and pass.
  */
-public class DefaultFuzzScorer {
+public final class DefaultFuzzScorer {
   /** The number of seeds that one task of the thread pool runs. */
   private static final int BATCH_SIZE = 50;
 

@@ -38,18 +38,6 @@ public record DefaultPlan(
     flaws = List.copyOf(flaws);
   }
 
-  /** Creates a plan whose seeds are judged only with all checks. */
-  public DefaultPlan(
-      Protocol<?> protocol,
-      List<Flaw> flaws,
-      Ordinary ordinary,
-      int campaigns,
-      int seeds,
-      long baseSeed,
-      int jobs) {
-    this(protocol, flaws, ordinary, campaigns, seeds, baseSeed, jobs, 0);
-  }
-
   Scenario with(Flaw flaw) {
     return ordinary
         .scenario()

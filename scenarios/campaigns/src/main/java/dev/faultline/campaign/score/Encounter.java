@@ -21,9 +21,4 @@ public record Encounter(
     int tried,
     int failed,
     OptionalLong cpuNanos,
-    Optional<Hunt> byHistory) {
-  /** Creates a result without a CPU time. */
-  public Encounter(Hunt hunt, int differing, int tried, int failed) {
-    this(hunt, differing, tried, failed, OptionalLong.empty(), Optional.empty());
-  }
-}
+    Optional<Hunt> byHistory) {}

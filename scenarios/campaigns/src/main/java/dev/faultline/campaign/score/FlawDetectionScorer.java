@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * false alarms. Campaigns are independent of each other, so only wall-clock times depend on how
  * many run at once.
  */
-public class FlawDetectionScorer {
+public final class FlawDetectionScorer {
   private final ScorePlan plan;
   private final BiFunction<Scenario, Long, Scenario> swarm;
   private final SingleThreadedCampaignRunner campaigns;

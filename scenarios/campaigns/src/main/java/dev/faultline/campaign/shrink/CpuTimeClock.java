@@ -6,7 +6,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.function.LongSupplier;
 
 /** Measures CPU time, so that a limit cuts a search at about the same point under any load. */
-public class CpuTimeClock {
+public final class CpuTimeClock {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   CpuTimeClock() {}

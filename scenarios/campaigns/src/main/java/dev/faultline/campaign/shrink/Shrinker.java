@@ -5,7 +5,6 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.SimulationStartListener;
-import dev.faultline.execution.Vigil;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Found;
@@ -72,14 +71,6 @@ public final class Shrinker {
   /** Returns a copy that reports each run to this listener, so that hangs can be detected. */
   public Shrinker withListener(SimulationStartListener other) {
     return new Shrinker(protocols, version, effort, other, interruption);
-  }
-
-  /**
-   * @deprecated Use {@link #withListener}.
-   */
-  @Deprecated
-  public Shrinker watchedBy(Vigil vigil) {
-    return withListener(vigil::sees);
   }
 
   public Shrinker with(Effort other) {
@@ -154,9 +145,7 @@ public final class Shrinker {
     if (scenario.found().isEmpty()) {
       return 0;
     }
-    // Without the semantics, which files of the first release do not state.
-    String text = new ScenarioWriter(protocols).printWithFormerKeys(scenario);
-    return Hash.of(text.replaceFirst("(?m)^semantics: .*\\n", ""));
+    return Hash.of(new ScenarioWriter(protocols).printWithSecrets(scenario));
   }
 
   /**

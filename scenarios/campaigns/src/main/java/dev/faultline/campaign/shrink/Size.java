@@ -23,10 +23,6 @@ public record Size(
     int servers,
     SequencedMap<String, Integer> otherTiers,
     Duration shows) {
-  /** Creates the size of a failing run whose system has only one tier of servers. */
-  public Size(int faults, int operations, int servers, Duration shows) {
-    this(faults, operations, servers, Collections.emptyNavigableMap(), shows);
-  }
 
   static Size of(ScenarioWithResult sample, Protocols protocols) {
     RunResult result = sample.result();

@@ -16,9 +16,4 @@ public record Step(long time, String who, String what, List<String> facts, boole
   public Step {
     facts = List.copyOf(facts);
   }
-
-  /** Creates a step that is not routine. */
-  public Step(long time, String who, String what, List<String> facts) {
-    this(time, who, what, facts, false);
-  }
 }

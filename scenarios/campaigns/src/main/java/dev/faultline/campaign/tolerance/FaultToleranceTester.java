@@ -6,7 +6,6 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.execution.SimulationStartListener;
-import dev.faultline.execution.Vigil;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
@@ -22,7 +21,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** Tests which conditions a protocol tolerates, each under several seeds. */
-public class FaultToleranceTester {
+public final class FaultToleranceTester {
   /** The minimum availability at which clients count as served. */
   private static final String MIN_AVAILABILITY = "50%";
 
@@ -94,14 +93,6 @@ public class FaultToleranceTester {
             .mapToObj(seed -> runner.run(scenario.withSeed(seed)))
             .toList();
     return Cell.of(condition, runs);
-  }
-
-  /**
-   * @deprecated Use {@link #run}.
-   */
-  @Deprecated
-  public Cell attempt(Condition condition, Vigil vigil) {
-    return run(condition, vigil::sees);
   }
 
   Scenario scenario(Condition condition) {

@@ -7,9 +7,13 @@ import dev.faultline.campaign.Coverage;
 import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.check.Verdict;
+import dev.faultline.diagnostic.Diagnostics;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
@@ -52,7 +56,12 @@ final class Reports {
             List.of(),
             1_000,
             2_000_000_000,
-            1_234_567_890);
+            1_234_567_890,
+            0,
+            0,
+            List.of(),
+            List.of(),
+            Collections.emptySortedMap());
     return new CampaignReport(
         "raft-example",
         "9.9",
@@ -63,6 +72,12 @@ final class Reports {
         asExpected,
         findings,
         List.of(),
-        "./faultline fuzz raft-example --seeds 1..100");
+        "./faultline fuzz raft-example --seeds 1..100",
+        new LinkedHashMap<>(),
+        Optional.empty(),
+        Diagnostics.NONE,
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 }

@@ -38,7 +38,7 @@ class DefaultFuzzScorerTest {
     List<Flaw> flaws = raft.flaws().stream().filter(flaw -> flaw.id().equals("R13")).toList();
     Scenario base = new ScenarioLoader(PROTOCOLS).parse(REORDERING, "base", List.of());
     DefaultPlan plan =
-        new DefaultPlan(raft, flaws, new Ordinary("base", base), 1, 6, FIRST_SEED, 1);
+        new DefaultPlan(raft, flaws, new Ordinary("base", base), 1, 6, FIRST_SEED, 1, 0);
     Set<Long> runWithFlaw = new ConcurrentSkipListSet<>();
     SeedRunner runner =
         new SeedRunner(PROTOCOLS)
@@ -75,7 +75,7 @@ class DefaultFuzzScorerTest {
   private static long eventLimitWithFlaw(String... settings) {
     Protocol<?> raft = PROTOCOLS.require("raft");
     Scenario base = new ScenarioLoader(PROTOCOLS).parse(REORDERING, "base", List.of(settings));
-    return new DefaultPlan(raft, raft.flaws(), new Ordinary("base", base), 1, 6, FIRST_SEED, 1)
+    return new DefaultPlan(raft, raft.flaws(), new Ordinary("base", base), 1, 6, FIRST_SEED, 1, 0)
         .with(raft.flaws().getFirst())
         .bounds()
         .events();

@@ -212,7 +212,8 @@ class ScoreTest {
             2,
             MOST,
             1,
-            1);
+            1,
+            0);
     DefaultTally found =
         new DefaultTally(
             R01,
@@ -223,7 +224,10 @@ class ScoreTest {
                     caught(7, "b"), 20, 10, 3, OptionalLong.of(42_000_000), Optional.empty())));
     DefaultTally never =
         new DefaultTally(
-            R04, List.of(new Encounter(missed(), 0, 0, 0), new Encounter(missed(), 1, 1, 0)));
+            R04,
+            List.of(
+                new Encounter(missed(), 0, 0, 0, OptionalLong.empty(), Optional.empty()),
+                new Encounter(missed(), 1, 1, 0, OptionalLong.empty(), Optional.empty())));
     return new DefaultScore(plan, List.of(found, never), new SeedCounts(199, 0, 0, 1), List.of());
   }
 

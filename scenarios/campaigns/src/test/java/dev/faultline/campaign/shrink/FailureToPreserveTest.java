@@ -88,7 +88,8 @@ class FailureToPreserveTest {
         Optional.empty(),
         true,
         List.of(),
-        Optional.of(new Standstill(lead, List.of(), List.of(messages))));
+        Optional.of(new Standstill(lead, List.of(), List.of(messages))),
+        Optional.empty());
   }
 
   private static FailureToPreserve failure(Violation violation) {

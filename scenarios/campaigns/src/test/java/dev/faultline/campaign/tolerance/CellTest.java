@@ -6,6 +6,7 @@ import dev.faultline.campaign.run.Census;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.history.Readings;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
@@ -50,7 +51,11 @@ class CellTest {
             0,
             0,
             List.of(),
-            List.of());
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Readings.NONE);
     return new SeedRun(scenario, result, new Census(List.of()));
   }
 

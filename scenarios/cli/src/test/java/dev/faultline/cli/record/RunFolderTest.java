@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.junit.jupiter.api.DisplayName;
@@ -70,7 +71,15 @@ class RunFolderTest {
 
   private static RunFolder.Contents withJson(Told run, String json) {
     return new RunFolder.Contents(
-        run.run(), json, "", Optional.empty(), Optional.empty(), Optional.empty());
+        run.run(),
+        json,
+        "",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
   }
 
   private String traceOf(Told run) throws IOException {

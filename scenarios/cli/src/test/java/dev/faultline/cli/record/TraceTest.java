@@ -27,7 +27,7 @@ class TraceTest {
 
   private static TraceEntry handled(long event, String content) {
     return new TraceEntry.Handled(
-        event, event * 1000, EventKind.MESSAGE, N1, Optional.of(N2), "Ping", content, event - 1);
+        event, event * 1000, EventKind.MESSAGE, N1, Optional.of(N2), "Ping", content, event - 1, 0);
   }
 
   private static TraceEntry fact(long event, long value) {
@@ -46,8 +46,8 @@ class TraceTest {
     Trace trace = new Trace();
     trace.accept(handled(1, "Ping[]"));
     trace.accept(fact(1, 7));
-    trace.accept(new TraceEntry.Sent(1, 1000, N1, N2, "Pong", "Pong[]"));
-    trace.accept(new TraceEntry.Lost(1, 1000, N1, N2, "Pong", "cut"));
+    trace.accept(new TraceEntry.Sent(1, 1000, N1, N2, "Pong", "Pong[]", 0));
+    trace.accept(new TraceEntry.Lost(1, 1000, N1, N2, "Pong", "cut", 0));
 
     assertThat(written(trace))
         .containsExactly(

@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** A prompt without line editing, for a pipe, a file or a dumb terminal. */
-public class PlainLinePrompt implements Prompt {
+public final class PlainLinePrompt implements Prompt {
   private final BufferedReader in;
   private final PrintWriter out;
   private final boolean echo;

@@ -4,10 +4,8 @@ import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.Forms;
 import dev.faultline.scenario.form.LazyCodec;
 import dev.faultline.scenario.form.OneOfCodec;
-import dev.faultline.scenario.form.OneOfForm;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -89,28 +87,12 @@ public enum FaultKind {
   }
 
   /**
-   * @deprecated Use {@link #descriptor}.
-   */
-  @Deprecated
-  public Traits<Effect> traits() {
-    return new ForwardingTraits(descriptor);
-  }
-
-  /**
    * Returns the codec for fault effects, with one key for each kind.
    *
    * @param messages the names of the protocol's messages; empty to accept any
    */
   public static OneOfCodec<Effect> codecs(List<String> messages, Codecs codecs) {
     return codecs(messages, List.of(), codecs);
-  }
-
-  /**
-   * @deprecated Use {@link #codecs(List, Codecs)}.
-   */
-  @Deprecated
-  public static OneOfForm<Effect> forms(List<String> messages, Forms forms) {
-    return new OneOfForm<>(codecs(messages, forms.codecs()));
   }
 
   /**

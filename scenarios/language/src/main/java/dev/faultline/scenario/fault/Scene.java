@@ -54,19 +54,6 @@ public record Scene(
       List<String> facts,
       List<String> messages,
       Duration duration,
-      FaultBudget budget) {
-    this(members, servers, clients, groups, losable, facts, messages, duration, budget, List.of());
-  }
-
-  public Scene(
-      List<NodeId> members,
-      List<NodeId> servers,
-      List<NodeId> clients,
-      List<String> groups,
-      List<NodeId> losable,
-      List<String> facts,
-      List<String> messages,
-      Duration duration,
       FaultBudget budget,
       List<Site> sites) {
     this(

@@ -29,14 +29,6 @@ public final class Keys {
     return of(mapping, known, codec, key -> Optional.empty());
   }
 
-  /**
-   * @deprecated Use {@link #of(Value, Collection, Codec)}.
-   */
-  @Deprecated
-  public static Keys of(Value mapping, Collection<String> known, Form<?> form) {
-    return of(mapping, known, (Codec<?>) form);
-  }
-
   /** Like {@link #of(Value, Collection, Codec)}, with special advice for some unknown keys. */
   static Keys of(
       Value mapping,
@@ -82,24 +74,8 @@ public final class Keys {
     return get(key).map(codec::read);
   }
 
-  /**
-   * @deprecated Use {@link #read(String, Codec)}.
-   */
-  @Deprecated
-  public <T> Optional<T> read(String key, Form<T> form) {
-    return read(key, (Codec<T>) form);
-  }
-
   public <T> T require(String key, Codec<T> codec) {
     return codec.read(get(key).orElseThrow(() -> missing(key, codec.what())));
-  }
-
-  /**
-   * @deprecated Use {@link #require(String, Codec)}.
-   */
-  @Deprecated
-  public <T> T require(String key, Form<T> form) {
-    return require(key, (Codec<T>) form);
   }
 
   /** Returns the error for a missing required key, positioned at the mapping. */

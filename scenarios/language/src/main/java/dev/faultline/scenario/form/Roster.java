@@ -47,15 +47,7 @@ public record Roster(
 
   public Roster(
       List<NodeId> servers, List<NodeId> clients, SequencedMap<String, List<NodeId>> groups) {
-    this(servers, clients, groups, List.of());
-  }
-
-  public Roster(
-      List<NodeId> servers,
-      List<NodeId> clients,
-      SequencedMap<String, List<NodeId>> groups,
-      List<Placement.Site> sites) {
-    this(servers, clients, groups, sites, ExtraNodeNames.NONE, Map.of(), false);
+    this(servers, clients, groups, List.of(), ExtraNodeNames.NONE, Map.of(), false);
   }
 
   public Roster(List<NodeId> servers, List<NodeId> clients) {

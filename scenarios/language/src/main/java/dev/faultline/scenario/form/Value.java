@@ -119,14 +119,6 @@ public record Value(Tree tree, String path, Optional<DataFileCache> files) {
         "expected " + codec.what() + ", got " + tree.description() + quotingHint(List.of(kinds)));
   }
 
-  /**
-   * @deprecated Use {@link #scalar(Codec, Kind...)}.
-   */
-  @Deprecated
-  public String scalar(Form<?> form, Kind... kinds) {
-    return scalar((Codec<?>) form, kinds);
-  }
-
   /** Returns a hint if quotes cause the type mismatch, such as {@code '5'} being text. */
   private String quotingHint(List<Kind> wanted) {
     if (!(tree instanceof Scalar scalar) || scalar.kind() == Kind.NOTHING) {
@@ -176,14 +168,6 @@ public record Value(Tree tree, String path, Optional<DataFileCache> files) {
       throw expected(codec.what());
     }
     return items();
-  }
-
-  /**
-   * @deprecated Use {@link #items(Codec)}.
-   */
-  @Deprecated
-  public List<Value> items(Form<?> form) {
-    return items((Codec<?>) form);
   }
 
   private List<Value> items() {

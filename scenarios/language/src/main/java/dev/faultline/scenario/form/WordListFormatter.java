@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Formats lists of words for messages. */
-public class WordListFormatter {
+public final class WordListFormatter {
   WordListFormatter() {}
 
   /** Joins alternatives: {@code "a"}, {@code "a or b"}, {@code "a, b or c"}. */

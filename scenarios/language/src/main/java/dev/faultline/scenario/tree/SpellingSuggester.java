@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Suggests the known word that a misspelled word is closest to. */
-public class SpellingSuggester {
+public final class SpellingSuggester {
   SpellingSuggester() {}
 
   /** Returns a message suffix like {@code "; did you mean 'loss'?"}; empty if no word is close. */

@@ -7,7 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /** Decodes a file as UTF-8, or as UTF-16 if it has that byte-order mark, and drops the mark. */
-public class TextFileDecoder {
+public final class TextFileDecoder {
   private static final char MARK = '\uFEFF';
 
   TextFileDecoder() {}

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Detects Unicode look-alikes of YAML's space and colon, which often come with copied text. */
-public class UnicodeConfusableDetector {
+public final class UnicodeConfusableDetector {
   private static final char FULL_WIDTH_COLON = '\uFF1A';
 
   /** Matches quoted text and comments, where any character is allowed. */

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses paths into a tree, such as {@code faults[0].at}. */
-public class YamlPath {
+public final class YamlPath {
   private static final Pattern STEP = Pattern.compile("([^.\\[\\]=]+)|\\[([0-9]{1,6})]");
 
   YamlPath() {}

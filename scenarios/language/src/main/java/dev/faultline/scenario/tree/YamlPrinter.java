@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Prints trees as YAML: in flow style if a line suffices, and lists of mappings one per line. */
-public class YamlPrinter {
+public final class YamlPrinter {
   private static final int WIDTH = 120;
 
   /** YAML allows 1024 characters for a key without a question mark before it. */

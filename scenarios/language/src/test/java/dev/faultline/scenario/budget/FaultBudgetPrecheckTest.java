@@ -18,11 +18,13 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
+import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -109,7 +111,6 @@ class FaultBudgetPrecheckTest {
             effect));
   }
 
-  @SuppressWarnings("deprecation") // No copying method keeps the rules of a recording.
   private List<String> warnings(FaultBudget budget) {
     LinkSettings link =
         new LinkSettings(
@@ -118,7 +119,8 @@ class FaultBudgetPrecheckTest {
             Share.NONE,
             Share.NONE,
             Optional.empty(),
-            false);
+            false,
+            Optional.empty());
     RunSettings settings =
         new RunSettings(
             1,
@@ -137,7 +139,10 @@ class FaultBudgetPrecheckTest {
             List.of(),
             replayed,
             Healing.ALL,
-            RunSettings.Bounds.DEFAULT);
+            RunSettings.Bounds.DEFAULT,
+            Duration.ZERO,
+            Retention.FULL,
+            Semantics.CURRENT);
     return FaultBudgetPrecheck.warnings(
         settings,
         "raft",

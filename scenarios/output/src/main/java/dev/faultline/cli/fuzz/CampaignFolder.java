@@ -163,14 +163,6 @@ public final class CampaignFolder implements AutoCloseable {
     return new RegressionCorpus(folder.resolve(GRAVEYARD));
   }
 
-  /**
-   * @deprecated Use {@link #regressionCorpus}.
-   */
-  @Deprecated
-  public Graveyard graveyard() {
-    return new Graveyard(folder.resolve(GRAVEYARD));
-  }
-
   /** Returns the place in the regression corpus of a failure's folder or file, if it is there. */
   public static Optional<Path> inRegressionCorpus(Path former) {
     return Stream.of(former, former.getParent())
@@ -182,14 +174,6 @@ public final class CampaignFolder implements AutoCloseable {
                 .stream())
         .filter(Files::exists)
         .findFirst();
-  }
-
-  /**
-   * @deprecated Use {@link #moveFindingsToCorpus}.
-   */
-  @Deprecated
-  public void buryEarlierFindings() throws IOException {
-    moveFindingsToCorpus();
   }
 
   /**

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Formats violations, hangs and seed lists as text. */
-public class FuzzFailureFormatter {
+public final class FuzzFailureFormatter {
   /** The name of the option that sets the hang timeout. */
   public static final String HANG_AFTER = Hang.TIMEOUT_OPTION;
 

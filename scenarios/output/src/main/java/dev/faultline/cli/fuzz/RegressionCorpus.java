@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * A regression corpus: the failures of earlier campaigns, as scenario files or failure folders.
  * Each is rerun before a campaign, and none is ever removed.
  */
-public class RegressionCorpus {
+public final class RegressionCorpus {
   /** The scenario files of a failure folder, in order of preference. */
   private static final List<String> SCENARIOS =
       List.of(CampaignFolder.MINIMAL, CampaignFolder.FOUND, CampaignFolder.SCENARIO);

@@ -14,7 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * Replaces files atomically. Pipes, devices and symbolic links are written in place instead.
  * Commands use it through {@link OutputFiles}, which protects the user's files.
  */
-public class AtomicFileWriter {
+public final class AtomicFileWriter {
   AtomicFileWriter() {}
 
   /** Writes a file; if that fails, the old file is kept. */

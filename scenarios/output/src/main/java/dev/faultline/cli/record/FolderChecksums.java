@@ -30,7 +30,7 @@ public final class FolderChecksums {
     this.folder = folder;
   }
 
-  /** Reads the list of a folder, which need not exist, or else infers it. */
+  /** Reads the list of a folder, which need not exist. */
   public static FolderChecksums of(Path folder) throws IOException {
     FolderChecksums checksums = new FolderChecksums(folder);
     if (!Files.isDirectory(folder)) {
@@ -43,9 +43,7 @@ public final class FolderChecksums {
           .filter(words -> words.length == 2)
           .forEach(words -> checksums.byName.put(words[1], words[0]));
     } catch (NoSuchFileException none) {
-      for (Path entry : EarlierReleaseFiles.uneditedIn(folder)) {
-        checksums.add(entry);
-      }
+      // Without a list, every file is the user's.
     }
     return checksums;
   }

@@ -21,7 +21,7 @@ import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
 
 /** JSON helpers. Output is ASCII, to be locale-independent, and numbers have no exponent. */
-public class JsonHelpers {
+public final class JsonHelpers {
   JsonHelpers() {}
 
   /** Returns a generator of compact documents, one per line. */

@@ -88,7 +88,7 @@ public final class OutputFiles {
    * NAME-3} and so on at which writing would not replace an input.
    */
   public Path avoidingInputs(Path place) {
-    return avoidingInputs(place, EarlierReleaseFiles::hasKnownName);
+    return avoidingInputs(place, ResultFileNames::includes);
   }
 
   /** Like {@link #avoidingInputs(Path)}, given which files inside a folder would be affected. */
@@ -120,7 +120,7 @@ public final class OutputFiles {
    */
   public void requireReplaceable(Path file, ChecksumComment kind) throws IOException {
     requireNoInput(file);
-    if (!isReplaceable(file, kind) && !kind.isOfEarlierRelease(file)) {
+    if (!isReplaceable(file, kind)) {
       throw new ScenarioException(
           file
               + " already exists, and is no unedited "
@@ -137,7 +137,7 @@ public final class OutputFiles {
   /** Writes a file that stands alone. A symbolic link to a replaceable file is preserved. */
   public void write(Path file, String text, ChecksumComment kind) throws IOException {
     requireNoInput(file);
-    if (!isReplaceable(file, kind) && !EarlierReleaseFiles.isEquivalent(file, text)) {
+    if (!isReplaceable(file, kind)) {
       keep(file, file);
     }
     AtomicFileWriter.write(file, kind.appendedTo(text));
@@ -161,9 +161,7 @@ public final class OutputFiles {
     FolderChecksums checksums = FolderChecksums.of(FilePaths.parent(file));
     if (!FilePaths.hasText(file, text)) {
       requireNoInput(file);
-      if (checksums.lists(file) || !EarlierReleaseFiles.isEquivalent(file, text)) {
-        makeRoom(file, checksums);
-      }
+      makeRoom(file, checksums);
       AtomicFileWriter.write(file, text);
     }
     checksums.add(file);
@@ -280,7 +278,7 @@ public final class OutputFiles {
     FolderChecksums checksums = FolderChecksums.of(former);
     // The user's own files return first, because checksums take time.
     for (Path entry : FilePaths.entries(former)) {
-      if (!checksums.lists(entry) && !EarlierReleaseFiles.hasKnownName(entry)) {
+      if (!checksums.lists(entry) && !ResultFileNames.includes(entry)) {
         putBack(entry, folder.resolve(entry.getFileName()), false);
       }
     }
@@ -288,7 +286,7 @@ public final class OutputFiles {
       Path place = folder.resolve(entry.getFileName());
       if (checksums.lists(entry) && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
         dissolve(entry, place);
-      } else if ((isUnedited(entry, place, checksums) && !isInput(place))
+      } else if ((checksums.isUnedited(entry) && !isInput(place))
           || FilePaths.isCopy(entry, place)) {
         Files.delete(entry);
       } else {
@@ -297,13 +295,6 @@ public final class OutputFiles {
     }
     Files.deleteIfExists(former.resolve(FolderChecksums.FILE));
     Files.delete(former);
-  }
-
-  private static boolean isUnedited(Path entry, Path replacement, FolderChecksums checksums)
-      throws IOException {
-    return checksums.lists(entry)
-        ? checksums.isUnedited(entry)
-        : EarlierReleaseFiles.isEquivalent(entry, replacement);
   }
 
   /** An edited result is renamed even if its name is free, since it belongs to an earlier run. */

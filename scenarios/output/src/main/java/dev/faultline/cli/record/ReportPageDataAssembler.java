@@ -18,7 +18,6 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.OnDemandNodes;
-import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
@@ -29,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Assembles the data that {@code report.html} shows for a run. */
-public class ReportPageDataAssembler {
+public final class ReportPageDataAssembler {
   ReportPageDataAssembler() {}
 
   /** Returns the page of a recorded run, with Faultline's version and the replay command. */
@@ -81,16 +80,6 @@ public class ReportPageDataAssembler {
         .ifPresent(
             services -> services.onDemandNodes().forEach(node -> tiers.put(node, "service")));
     return tiers;
-  }
-
-  /**
-   * @deprecated Use {@link RunRecording#account}.
-   */
-  @Deprecated
-  public static Account account(
-      Scenario scenario, Protocols protocols, RunResult result, Recording recording) {
-    CompletedRun run = new CompletedRun(scenario, result, List.of(), false, 0);
-    return new RunRecording(run, recording, scenario.prepare(protocols), protocols).account();
   }
 
   private static String expected(CompletedRun run) {

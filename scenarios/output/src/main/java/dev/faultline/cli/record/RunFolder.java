@@ -2,8 +2,6 @@ package dev.faultline.cli.record;
 
 import dev.faultline.campaign.shrink.MissedGate;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.execution.Execution;
-import dev.faultline.execution.Progress;
 import dev.faultline.execution.RecordingRerunResult;
 import dev.faultline.execution.ReplayDivergence;
 import dev.faultline.execution.RunRecording;
@@ -80,16 +78,6 @@ public final class RunFolder {
       Optional<PageRun> page,
       Optional<ReplayDivergence> divergence,
       List<NodeLog> logs) {
-    /** Creates the contents of a run whose rerun did not diverge. */
-    public Contents(
-        CompletedRun run,
-        String json,
-        String yaml,
-        Optional<Service> service,
-        Optional<Trace> trace,
-        Optional<PageRun> page) {
-      this(run, json, yaml, Optional.empty(), service, trace, page, Optional.empty(), logsOf(page));
-    }
 
     private static List<NodeLog> logsOf(Optional<PageRun> page) {
       return page.map(shown -> shown.account().recording().logs()).orElse(List.of());
@@ -135,22 +123,6 @@ public final class RunFolder {
               : recorded.flatMap(each -> wanted.map(kind -> kind.withStepsOf(each.recording())));
       return new Contents(
           run, json, yaml, origin, service, steps, shown, again.divergence(), logsOf(shown));
-    }
-
-    /**
-     * @deprecated Use {@link #unrecorded}, {@link RecordingRerunResult#of} and {@link #with}.
-     */
-    @Deprecated
-    public static Contents of(
-        CompletedRun run,
-        Execution execution,
-        boolean traced,
-        String version,
-        String replay,
-        Progress progress) {
-      Optional<Trace> trace = Trace.wantedFor(run.result(), traced);
-      return unrecorded(run, execution.protocols(), version, replay)
-          .with(RecordingRerunResult.of(run, execution, trace, progress), trace, version, replay);
     }
 
     /** Returns a copy without the page, which releases its recording. */
@@ -200,7 +172,7 @@ public final class RunFolder {
         files.avoidingInputs(
             folder,
             input ->
-                EarlierReleaseFiles.hasKnownName(input)
+                ResultFileNames.includes(input)
                     && !(input.endsWith(SCENARIO) && FilePaths.hasText(input, yaml))),
         files);
   }

@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Finds the nodes that trace entries involve. */
-public class TraceParticipantFinder {
+public final class TraceParticipantFinder {
   TraceParticipantFinder() {}
 
   public static List<NodeId> of(TraceEntry entry) {

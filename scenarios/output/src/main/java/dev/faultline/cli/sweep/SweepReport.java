@@ -18,7 +18,6 @@ import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Point;
 import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
-import dev.faultline.sweep.SweepDiagnostics;
 import dev.faultline.sweep.SweepResult;
 import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NumberFormats;
@@ -53,22 +52,6 @@ public record SweepReport(
     Diagnostics ofRuns) {
 
   private static final int MAX_IDLE_FAULTS = 10;
-
-  /**
-   * @deprecated Pass the protocols; this knows only the installed ones.
-   */
-  @Deprecated
-  public SweepReport(
-      SweepResult result, String version, String command, Function<Sweep.Run, String> replayer) {
-    this(
-        result,
-        version,
-        command,
-        replayer,
-        Protocols.installed(),
-        Diagnostics.NONE,
-        SweepDiagnostics.ofRuns(result));
-  }
 
   public Diagnostics diagnostics() {
     return new Diagnostics(beforeRuns.all(), ofRuns.policy()).and(ofRuns.all());

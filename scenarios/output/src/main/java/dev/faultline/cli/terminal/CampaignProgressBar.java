@@ -13,7 +13,7 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** A campaign's progress bar. It appears on a terminal after two seconds, until it is closed. */
-public class CampaignProgressBar implements AutoCloseable {
+public final class CampaignProgressBar implements AutoCloseable {
   private static final int UPDATE_MILLIS = 150;
   private static final int BAR = 20;
   private static final int ROOM_FOR_BAR = 72;

@@ -9,7 +9,7 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
 /** A progress bar that appears when something takes over two seconds, and is then cleared. */
-public class DelayedProgressBar implements ProgressMonitor.Task {
+public final class DelayedProgressBar implements ProgressMonitor.Task {
   static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final int STEPS = 1000;
   private static final int UPDATE_MILLIS = 150;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /** Prints violations with the facts that are their evidence. */
-public class ViolationPrinter {
+public final class ViolationPrinter {
   private static final int SHOWN = 3;
   private static final int SHOWN_FRAMES = 10;
   private static final int SHOWN_LINES = 5;

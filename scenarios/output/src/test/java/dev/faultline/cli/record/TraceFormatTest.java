@@ -34,7 +34,7 @@ class TraceFormatTest {
 
   private static final List<TraceEntry> STORY =
       List.of(
-          new Handled(1, 0, EventKind.TIMER, N1, Optional.empty(), "tick", "", 0),
+          new Handled(1, 0, EventKind.TIMER, N1, Optional.empty(), "tick", "", 0, 0),
           new Sent(1, 0, N1, N2, "Ask", "Ask[]", 1),
           new Handled(2, 1_000_000, EventKind.MESSAGE, N2, Optional.of(N1), "Ask", "Ask[]", 1, 1),
           new Sent(2, 1_000_000, N2, N1, "Tell", "Tell[]", 2),
@@ -114,8 +114,8 @@ class TraceFormatTest {
   void perfettoAtOneInstant() throws IOException {
     List<TraceEntry> steps =
         List.of(
-            new Handled(1, 0, EventKind.TIMER, N1, Optional.empty(), "tick", "", 0),
-            new Handled(2, 0, EventKind.TIMER, N1, Optional.empty(), "tock", "", 0),
+            new Handled(1, 0, EventKind.TIMER, N1, Optional.empty(), "tick", "", 0, 0),
+            new Handled(2, 0, EventKind.TIMER, N1, Optional.empty(), "tock", "", 0, 0),
             new Sent(2, 0, N1, N2, "Ask", "Ask[]", 1),
             new Handled(3, 0, EventKind.MESSAGE, N2, Optional.of(N1), "Ask", "Ask[]", 2, 1));
     StringBuilder text = new StringBuilder();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * caller takes a different slice. Source: Beyer and others, "Site Reliability Engineering", chapter
  * 20.
  */
-public class DeterministicSubsetting {
+public final class DeterministicSubsetting {
   DeterministicSubsetting() {}
 
   /** Returns a caller's sorted subset of each priority level. Callers are named like c1 or b2. */

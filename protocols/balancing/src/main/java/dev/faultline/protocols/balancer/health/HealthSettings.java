@@ -29,7 +29,12 @@ public record HealthSettings(
   @Defaults
   public static final HealthSettings DEFAULT =
       new HealthSettings(
-          Optional.empty(), Optional.empty(), new Share(0.5), Optional.empty(), Optional.empty());
+          Optional.empty(),
+          Optional.empty(),
+          new Share(0.5),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   /** Campaigns draw outlier ejection from this many servers on; with fewer it causes overload. */
   private static final int MIN_SERVERS_TO_EJECT = 5;
@@ -49,15 +54,6 @@ public record HealthSettings(
     }
   }
 
-  public HealthSettings(
-      Optional<CheckSettings> check,
-      Optional<OutlierSettings> outliers,
-      Share panicThreshold,
-      Optional<SlowStartSettings> slowStart,
-      Optional<DrainSettings> drain) {
-    this(check, outliers, panicThreshold, slowStart, drain, Optional.empty());
-  }
-
   /** Returns whether any mechanism can take a host out of rotation. */
   public boolean detectsFailures() {
     return check.isPresent() || outliers.isPresent() || passive.isPresent();
@@ -74,7 +70,8 @@ public record HealthSettings(
    * errors.
    */
   public HealthSettings ofBalancers() {
-    return new HealthSettings(check, Optional.empty(), panicThreshold, Optional.empty(), drain);
+    return new HealthSettings(
+        check, Optional.empty(), panicThreshold, Optional.empty(), drain, Optional.empty());
   }
 
   /** Returns the maximum time until a recovered host gets its full share of requests again. */
@@ -112,9 +109,16 @@ public record HealthSettings(
     Share panic = DEFAULT.panicThreshold;
     return List.of(
         new HealthSettings(
-            Optional.of(CheckSettings.DEFAULT), Optional.empty(), panic, Optional.empty(), drain),
-        new HealthSettings(fastChecks, Optional.empty(), panic, shortSlowStart, drain),
-        new HealthSettings(fastChecks, shortEjections, panic, shortSlowStart, drain),
+            Optional.of(CheckSettings.DEFAULT),
+            Optional.empty(),
+            panic,
+            Optional.empty(),
+            drain,
+            Optional.empty()),
+        new HealthSettings(
+            fastChecks, Optional.empty(), panic, shortSlowStart, drain, Optional.empty()),
+        new HealthSettings(
+            fastChecks, shortEjections, panic, shortSlowStart, drain, Optional.empty()),
         new HealthSettings(
             drain.isPresent() ? fastChecks : Optional.empty(),
             Optional.empty(),

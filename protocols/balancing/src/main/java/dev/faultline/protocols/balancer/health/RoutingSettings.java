@@ -34,7 +34,7 @@ public record RoutingSettings(
   @Defaults
   public static final RoutingSettings DEFAULT =
       new RoutingSettings(
-          new TreeMap<>(), 1.4, false, false, Capacity.UNLIMITED, Capacity.UNLIMITED);
+          new TreeMap<>(), 1.4, false, false, Capacity.UNLIMITED, Capacity.UNLIMITED, 1);
 
   public RoutingSettings {
     priorities = Collections.unmodifiableSortedMap(new TreeMap<>(priorities));
@@ -44,17 +44,6 @@ public record RoutingSettings(
     Require.atLeast(1, "spillAt", spillAt.most());
     Require.atLeast(1, "subset", subset.most());
     Require.atLeast(1, "zoneMinHosts", zoneMinHosts);
-  }
-
-  /** Creates settings in which zone-aware routing has no minimum number of hosts. */
-  public RoutingSettings(
-      SortedMap<NodeId, Integer> priorities,
-      double overprovisioning,
-      boolean nearestRegion,
-      boolean zoneAware,
-      Capacity spillAt,
-      Capacity subset) {
-    this(priorities, overprovisioning, nearestRegion, zoneAware, spillAt, subset, 1);
   }
 
   int priority(NodeId host) {
@@ -69,7 +58,8 @@ public record RoutingSettings(
         nearestRegion,
         zoneAware,
         Capacity.UNLIMITED,
-        Capacity.UNLIMITED);
+        Capacity.UNLIMITED,
+        1);
   }
 
   /** Returns whether a few preferred hosts may get all of a node's requests while healthy. */

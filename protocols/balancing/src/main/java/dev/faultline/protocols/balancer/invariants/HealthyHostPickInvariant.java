@@ -55,11 +55,9 @@ final class HealthyHostPickInvariant extends NamedInvariant {
     } else if (fact instanceof PickedWhileOut(NodeId host, int level) && !levels.get(level)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s picked %s, which is out, and is not in panic",
+          ViolationMessage.of(
               "%s picked the unhealthy or ejected host %s, although it is not in panic mode",
-              node,
-              host));
+              node, host));
     }
   }
 }

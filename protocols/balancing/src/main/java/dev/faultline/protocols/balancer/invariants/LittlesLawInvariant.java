@@ -41,12 +41,9 @@ final class LittlesLawInvariant extends NamedInvariant {
         && timed.inFlightNanos() != timed.latencyNanos() + timed.ageNanos()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s %s, but they were in flight for %s",
+          ViolationMessage.of(
               "%s %s, but their time in flight adds up to %s; by Little's law the two must be equal",
-              node,
-              timed.inWords(),
-              Durations.format(timed.inFlightNanos())));
+              node, timed.inWords(), Durations.format(timed.inFlightNanos())));
     }
   }
 }

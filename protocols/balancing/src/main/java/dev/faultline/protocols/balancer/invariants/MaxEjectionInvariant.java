@@ -54,13 +54,9 @@ final class MaxEjectionInvariant extends NamedInvariant {
       if (!settings.allows(incarnation.ejected().size(), incarnation.hosts())) {
         verdicts.violated(
             List.copyOf(incarnation.ejected().values()),
-            ViolationMessage.withSignature(
-                "%s has ejected %d of %d servers, more than %s",
+            ViolationMessage.of(
                 "%s has ejected %d of %d servers, more than the 'maxShare' of %s",
-                node,
-                incarnation.ejected().size(),
-                incarnation.hosts(),
-                settings.maxShare()));
+                node, incarnation.ejected().size(), incarnation.hosts(), settings.maxShare()));
       }
     }
   }

@@ -57,8 +57,7 @@ final class RequestConservationInvariant extends NamedInvariant {
     if (counted.sent() != counted.succeeded() + counted.failed() + counted.inFlight()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s %s, which does not add up",
+          ViolationMessage.of(
               "%s %s; these request counts are inconsistent", node, counted.inWords()));
     }
   }
@@ -69,12 +68,9 @@ final class RequestConservationInvariant extends NamedInvariant {
     if (counted.succeeded() > executed) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s %s, but at most %d had been executed",
+          ViolationMessage.of(
               "%s %s, but servers had executed at most %d, fewer than it counted as succeeded",
-              node,
-              counted.inWords(),
-              executed));
+              node, counted.inWords(), executed));
     }
   }
 

@@ -67,13 +67,9 @@ final class RoundRobinWeightInvariant extends NamedInvariant {
     if (quota == null || ++cycle.turns[quota.index()] > quota.turns()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s gave %s more than its %d of the %d requests of a cycle",
+          ViolationMessage.of(
               "%s sent %s more than its share of %d of the %d requests in a round-robin cycle",
-              node,
-              picked.server(),
-              quota == null ? 0 : quota.turns(),
-              length));
+              node, picked.server(), quota == null ? 0 : quota.turns(), length));
     }
   }
 }

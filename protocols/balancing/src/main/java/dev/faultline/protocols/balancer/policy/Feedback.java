@@ -1,9 +1,6 @@
 package dev.faultline.protocols.balancer.policy;
 
-import org.apiguardian.api.API;
-
 /** The feedback that servers send a policy besides responses. It may be lost or delayed. */
-@API(status = API.Status.STABLE)
 public enum Feedback {
   NONE,
   /** Each server reports its load to every balancer once per period. */

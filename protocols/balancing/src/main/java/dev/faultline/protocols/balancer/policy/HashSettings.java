@@ -5,10 +5,8 @@ import dev.faultline.protocols.hashing.Ring;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Require;
-import org.apiguardian.api.API;
 
 /** The settings of the hash-based and sticky policies. */
-@API(status = API.Status.STABLE)
 public record HashSettings(
     @About(
             "The ring points (virtual nodes) per unit of a server's weight, for ring and bounded-loads; 1 to 10000.")

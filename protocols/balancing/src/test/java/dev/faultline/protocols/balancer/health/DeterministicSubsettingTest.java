@@ -18,7 +18,7 @@ class DeterministicSubsettingTest {
   private static List<List<NodeId>> subsets(int clients, Map<NodeId, Integer> priorities) {
     RoutingSettings routing =
         new RoutingSettings(
-            new TreeMap<>(priorities), 1.4, false, false, Capacity.UNLIMITED, new Capacity(10));
+            new TreeMap<>(priorities), 1.4, false, false, Capacity.UNLIMITED, new Capacity(10), 1);
     return IntStream.rangeClosed(1, clients)
         .mapToObj(i -> DeterministicSubsetting.of(NodeId.of("c" + i), SERVERS, routing))
         .toList();

@@ -29,6 +29,7 @@ class HealthCheckerTest {
             Optional.empty(),
             new Share(panicThreshold),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty()),
         routing,
         false);
@@ -85,7 +86,8 @@ class HealthCheckerTest {
             false,
             false,
             Capacity.UNLIMITED,
-            Capacity.UNLIMITED);
+            Capacity.UNLIMITED,
+            1);
     Fleet fleet = fleet(0.5, twoLevels).probed("---+", "---+");
 
     assertThat(fleet.offered()).isEqualTo("---+");

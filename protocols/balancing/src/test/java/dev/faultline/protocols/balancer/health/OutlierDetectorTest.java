@@ -41,7 +41,12 @@ class OutlierDetectorTest {
             Duration.ofSeconds(70),
             new Share(maxShare));
     return new HealthSettings(
-        Optional.empty(), Optional.of(outliers), Share.NONE, slowStart, Optional.empty());
+        Optional.empty(),
+        Optional.of(outliers),
+        Share.NONE,
+        slowStart,
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static Fleet fleet(int size, double maxShare) {

@@ -79,7 +79,8 @@ class BalancerInvariantsTest {
             List.of(S1, S2),
             StandardPolicy.ROUND_ROBIN,
             BalancerConfig.DEFAULT,
-            new BalancerRules());
+            new BalancerRules(),
+            List.of());
     InvariantHarness court =
         new InvariantHarness(new RoundRobinWeightInvariant(route))
             .sees("b1", new Picked(S2, 0), new Picked(S1, 0), new Picked(S1, 0), new Picked(S1, 1))

@@ -31,7 +31,8 @@ class BuiltInPolicyTest {
 
   private static List<InactiveSetting> inactive(String word, PolicyProvider... custom) {
     PolicyProvider policy = new PolicyRegistry(List.of(custom)).named(new PolicyName(word));
-    Route route = new Route(SERVERS, policy, BalancerConfig.DEFAULT, new BalancerRules());
+    Route route =
+        new Route(SERVERS, policy, BalancerConfig.DEFAULT, new BalancerRules(), List.of());
     return new UnusedPolicySettingsFinder(route).all().toList();
   }
 

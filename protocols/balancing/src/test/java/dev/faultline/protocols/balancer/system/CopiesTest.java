@@ -32,7 +32,7 @@ class CopiesTest {
       return new BalancerDeployment(
           servers(),
           List.of(),
-          new Route(servers(), StandardPolicy.RANDOM, BalancerConfig.DEFAULT, rules));
+          new Route(servers(), StandardPolicy.RANDOM, BalancerConfig.DEFAULT, rules, List.of()));
     }
 
     Copied told() {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class RecoveryDeadlineTest {
   private static Recovery recovery(PolicyProvider policy) {
     List<NodeId> servers = List.of(NodeId.of("s1"), NodeId.of("s2"));
-    Route route = new Route(servers, policy, BalancerConfig.DEFAULT, new BalancerRules());
+    Route route =
+        new Route(servers, policy, BalancerConfig.DEFAULT, new BalancerRules(), List.of());
     return new BalancerDeployment(servers, List.of(), route).recovery();
   }
 

@@ -20,13 +20,11 @@ public final class StaleReadCheck {
   public static @Nullable ViolationMessage leaseViolation(
       Duration lease, long ageNanos, boolean handedOver) {
     if (handedOver) {
-      return ViolationMessage.withSignature(
-          "by its lease after it told another to take over",
+      return ViolationMessage.of(
           "from its lease, although it has begun to transfer its leadership");
     }
     return ageNanos >= lease.toNanos()
-        ? ViolationMessage.withSignature(
-            "by a lease that lasts %s and is older",
+        ? ViolationMessage.of(
             "from a lease that has expired: it lasts only %s", Durations.format(lease))
         : null;
   }

@@ -22,7 +22,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that each vote of a group is backed by earlier votes from a quorum of its members. */
-public class GroupVoteQuorumInvariant extends ConsensusInvariant {
+public final class GroupVoteQuorumInvariant extends ConsensusInvariant {
   private final Groups groups;
   private final Set<Promise> promises = new HashSet<>();
   private final Set<Acceptance> acceptances = new HashSet<>();
@@ -86,12 +86,9 @@ public class GroupVoteQuorumInvariant extends ConsensusInvariant {
     if (!quorums.isQuorum(phase, quorums.members().bits(backers))) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s spoke for group %d with the votes of %s alone",
+          ViolationMessage.of(
               "%s answered for group %d without a quorum of it, with votes only from %s",
-              leader,
-              number,
-              backers));
+              leader, number, backers));
     }
   }
 }

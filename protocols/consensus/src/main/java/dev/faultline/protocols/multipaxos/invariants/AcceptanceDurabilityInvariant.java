@@ -19,7 +19,7 @@ import java.util.Map;
  * disk (Paxos Made Simple, section 2.5). Without this check, such a bug would show only much later,
  * as a lost chosen value.
  */
-public class AcceptanceDurabilityInvariant extends ConsensusInvariant.RootCause {
+public final class AcceptanceDurabilityInvariant extends ConsensusInvariant.RootCause {
   /** For each member, the {@link Accepted} fact with the highest slot. */
   private final Map<Member, Sighting> last = new HashMap<>();
 
@@ -57,12 +57,9 @@ public class AcceptanceDurabilityInvariant extends ConsensusInvariant.RootCause 
     if (before != null && slot(before) > recovered.lastSlot()) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s had accepted a value for slot %d and came back with slots up to %d",
+          ViolationMessage.of(
               "%s had accepted a value for slot %d, but recovered only the slots up to %d after a restart",
-              acceptor,
-              slot(before),
-              recovered.lastSlot()));
+              acceptor, slot(before), recovered.lastSlot()));
     }
   }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that each write acknowledged to a client was chosen in the acknowledged slot. */
-public class AckedWriteChosenInvariant extends ConsensusInvariant {
+public final class AckedWriteChosenInvariant extends ConsensusInvariant {
   private final Map<Long, Sighting> chosen = new HashMap<>();
 
   public AckedWriteChosenInvariant() {

@@ -48,8 +48,7 @@ public final class Agreement extends ConsensusInvariant {
     } else if (!before.value().equals(value)) {
       verdicts.violated(
           List.of(before.seen(), verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s and %s know different values as chosen in slot %d",
+          ViolationMessage.of(
               "%s and %s learned different values for slot %d", before.seen().node(), node, slot));
     }
   }

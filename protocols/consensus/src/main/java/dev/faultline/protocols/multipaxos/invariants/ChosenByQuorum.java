@@ -67,13 +67,9 @@ public final class ChosenByQuorum extends ConsensusInvariant {
     if (!tally.isQuorum()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s takes slot %d for chosen under ballot %s, which only %s accepted",
+          ViolationMessage.of(
               "%s considers slot %d chosen in ballot %s, although only %s accepted it",
-              node,
-              chosen.slot(),
-              chosen.ballot(),
-              members));
+              node, chosen.slot(), chosen.ballot(), members));
     }
   }
 }

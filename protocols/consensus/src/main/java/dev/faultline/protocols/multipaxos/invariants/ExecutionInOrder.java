@@ -45,12 +45,9 @@ public final class ExecutionInOrder extends ConsensusInvariant {
     if (slot != last + 1) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s executed slot %d after slot %d",
+          ViolationMessage.of(
               "%s executed slot %d after slot %d, but slots must be executed in order and without gaps",
-              node,
-              slot,
-              last));
+              node, slot, last));
     }
   }
 }

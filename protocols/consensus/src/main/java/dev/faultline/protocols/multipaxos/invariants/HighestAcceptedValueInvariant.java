@@ -36,7 +36,7 @@ import java.util.TreeMap;
  * a leader need not wait for all. And it allows any value that was proposed earlier, because syncs
  * can finish out of order, so a promise may report an acceptance before its fact appears.
  */
-public class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause {
+public final class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause {
   private final Configurations configurations;
   private final Map<Ballot, Set<Member>> promised = new HashMap<>();
 
@@ -97,12 +97,9 @@ public class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause 
     } else if (!isQuorum(compatibleAcceptors(proposed, slot, acceptors), electorate)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s proposed for slot %d under ballot %s, not what is highest of what a quorum accepted",
+          ViolationMessage.of(
               "%s proposed a value for slot %d in ballot %s that is not the highest-ballot value accepted in its quorum",
-              node,
-              proposed.slot(),
-              proposed.ballot()));
+              node, proposed.slot(), proposed.ballot()));
     }
   }
 
@@ -133,12 +130,9 @@ public class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause 
     if (!isQuorum(acceptors, quorum.electorate())) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s proposed under ballot %s, which only %s promised",
+          ViolationMessage.of(
               "%s proposed under ballot %s, which only %s promised, and that is not a quorum",
-              node,
-              quorum.ballot(),
-              acceptors));
+              node, quorum.ballot(), acceptors));
     }
   }
 

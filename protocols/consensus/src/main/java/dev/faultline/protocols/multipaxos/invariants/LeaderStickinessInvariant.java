@@ -14,7 +14,7 @@ import java.util.List;
  * except in a leadership transfer (as in Raft: Ongaro's dissertation, sections 4.2.3 and 9.6).
  * Without this check, such a bug would show only in the runs where it costs availability.
  */
-public class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
+public final class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
   public LeaderStickinessInvariant() {
     super(
         "multi-paxos/leaders-heeded",
@@ -30,12 +30,9 @@ public class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
     if (fact instanceof HeededRival rival) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s helps %s to replace the leader with ballot %s, which it hears",
+          ViolationMessage.of(
               "%s supports the candidate %s, although it still hears from the leader of ballot %s",
-              node,
-              rival.candidate(),
-              rival.ballot()));
+              node, rival.candidate(), rival.ballot()));
     }
   }
 }

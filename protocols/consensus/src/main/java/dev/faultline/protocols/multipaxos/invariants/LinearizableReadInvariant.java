@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * with a quorum's confirmation or a valid lease (as in Raft: Ongaro's dissertation, sections 6.4
  * and 6.4.1). Without this check, such a bug would show only in the rare runs with a stale read.
  */
-public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
+public final class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
   private final Duration lease;
   private final Configurations configurations;
   private final Map<NodeId, Long> disks = new HashMap<>();
@@ -114,20 +114,14 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
     if (last != null && reads.ballot().equals(newest) && slot(last) > reads.executed()) {
       verdicts.violated(
           List.of(last, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s, leader with ballot %s, answers reads as of slot %d, and slot %d was acknowledged",
+          ViolationMessage.of(
               "%s, leader with ballot %s, answers reads as of slot %d, although slot %d was already acknowledged",
-              node,
-              reads.ballot(),
-              reads.executed(),
-              slot(last)));
+              node, reads.ballot(), reads.executed(), slot(last)));
     } else if (reads.alone() && !isQuorumAlone(node, reads.executed() + 1)) {
       reportViolation(
           reads.ballot(),
           node,
-          ViolationMessage.withSignature(
-              "and nobody confirmed that it still leads",
-              "without confirming its leadership with a quorum"),
+          ViolationMessage.of("without confirming its leadership with a quorum"),
           verdicts);
     }
   }
@@ -160,8 +154,7 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
       reportViolation(
           ballot,
           node,
-          ViolationMessage.withSignature(
-              "by its lease while a newer leader decides",
+          ViolationMessage.of(
               "from its lease, although a higher ballot has chosen a slot that it has not executed"),
           verdicts);
     }

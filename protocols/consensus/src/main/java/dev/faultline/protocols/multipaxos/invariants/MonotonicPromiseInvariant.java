@@ -19,7 +19,7 @@ import java.util.Map;
  * Checks that an acceptor's promised ballot never decreases, even across restarts, as long as it
  * keeps its disk (Paxos Made Simple, section 2.2, P1a, and section 2.5).
  */
-public class MonotonicPromiseInvariant extends ConsensusInvariant {
+public final class MonotonicPromiseInvariant extends ConsensusInvariant {
   private final Map<Member, Kept> acceptors = new HashMap<>();
 
   private record Kept(Ballot ballot, Sighting seen) {}

@@ -19,7 +19,7 @@ import java.util.Map;
  * Checks that a leader proposes for every slot from the first one that it does not know to be
  * chosen, since no slot after a gap can be executed (Paxos Made Simple, section 3).
  */
-public class NoLogGapsInvariant extends ConsensusInvariant {
+public final class NoLogGapsInvariant extends ConsensusInvariant {
   /**
    * For each current or former leader, the last slot that it proposed or executed without a gap.
    */
@@ -58,12 +58,9 @@ public class NoLogGapsInvariant extends ConsensusInvariant {
     if (last != null && slot > last + 1) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s proposed for slot %d and left slot %d empty",
+          ViolationMessage.of(
               "%s proposed for slot %d and left slot %d empty, although a leader must fill every gap in its log",
-              node,
-              slot,
-              last + 1));
+              node, slot, last + 1));
     }
   }
 }

@@ -42,11 +42,9 @@ public final class OneValuePerBallot extends ConsensusInvariant {
     if (!proposed.ballot().server().equals(node)) {
       verdicts.violated(
           List.of(now),
-          ViolationMessage.withSignature(
-              "%s proposed under ballot %s, not its own",
+          ViolationMessage.of(
               "%s proposed under ballot %s, which belongs to another server",
-              node,
-              proposed.ballot()));
+              node, proposed.ballot()));
     }
     Sighting before =
         proposals.putIfAbsent(new SlotBallot(proposed.slot(), proposed.ballot()), now);

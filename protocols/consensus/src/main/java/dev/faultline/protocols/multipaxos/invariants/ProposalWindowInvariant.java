@@ -19,7 +19,7 @@ import java.util.Map;
  * it knows the slot's voters (Paxos Made Simple, section 3). Without this check, such a bug would
  * show only during a reconfiguration, when removed servers choose a value.
  */
-public class ProposalWindowInvariant extends ConsensusInvariant.RootCause {
+public final class ProposalWindowInvariant extends ConsensusInvariant.RootCause {
   private final int window;
 
   private final Map<NodeId, Long> lastExecuted = new HashMap<>();
@@ -53,12 +53,9 @@ public class ProposalWindowInvariant extends ConsensusInvariant.RootCause {
     if (proposed.slot() > known + window) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s proposed for slot %d, and knows who decides up to slot %d",
+          ViolationMessage.of(
               "%s proposed for slot %d, although it knows the membership only up to slot %d",
-              node,
-              proposed.slot(),
-              known + window));
+              node, proposed.slot(), known + window));
     }
   }
 }

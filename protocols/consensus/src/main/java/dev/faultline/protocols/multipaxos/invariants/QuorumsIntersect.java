@@ -70,8 +70,7 @@ public final class QuorumsIntersect extends ConsensusInvariant {
     if (disjoint != null) {
       verdicts.violated(
           List.of(disjoint, now),
-          ViolationMessage.withSignature(
-              "%s and %s went by quorums for slot %d that have no member in common",
+          ViolationMessage.of(
               "%s and %s used disjoint quorums for slot %d", disjoint.node(), now.node(), slot));
     }
   }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Re-proposals are exempt: a new leader must re-propose its predecessor's change (Paxos Made
  * Simple, section 2.2, P2c), even if the membership has changed since.
  */
-public class SingleMembershipChangeInvariant extends ConsensusInvariant.RootCause {
+public final class SingleMembershipChangeInvariant extends ConsensusInvariant.RootCause {
   private final int window;
 
   /** The last membership change that each server executed. */
@@ -72,12 +72,9 @@ public class SingleMembershipChangeInvariant extends ConsensusInvariant.RootCaus
     if (before != null && slot < slot(before) + window) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s changes the members in slot %d, before those of slot %d govern",
+          ViolationMessage.of(
               "%s changes the membership in slot %d, before the change in slot %d has taken effect",
-              node,
-              slot,
-              slot(before)));
+              node, slot, slot(before)));
     }
   }
 

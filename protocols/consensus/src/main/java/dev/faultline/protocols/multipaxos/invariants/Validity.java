@@ -40,12 +40,9 @@ public final class Validity extends ConsensusInvariant {
     if (!proposals.contains(new Proposed(accepted.slot(), accepted.ballot(), accepted.value()))) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s accepted for slot %d under ballot %s what nobody proposed",
+          ViolationMessage.of(
               "%s accepted a value for slot %d in ballot %s that was never proposed",
-              node,
-              accepted.slot(),
-              accepted.ballot()));
+              node, accepted.slot(), accepted.ballot()));
     }
   }
 }

@@ -24,10 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The entry point of the protocol {@code multi-paxos}. */
-@API(status = API.Status.STABLE)
 @BuiltInProtocol("multi-paxos")
 public final class MultiPaxosProtocol extends DeclaredProtocol<MultiPaxosConfig>
     implements Protocol<MultiPaxosConfig> {

@@ -35,8 +35,7 @@ final class AgreementInvariant extends ConsensusInvariant {
         && !other.proposal().value().equals(learned.proposal().value())) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s learned that %s is %s, and %s that it is %s",
+          ViolationMessage.of(
               "%s learned that the value chosen for %s is %s, but %s learned that it is %s",
               before.node(),
               learned.key(),

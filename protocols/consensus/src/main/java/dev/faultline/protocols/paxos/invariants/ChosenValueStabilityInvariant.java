@@ -78,12 +78,9 @@ final class ChosenValueStabilityInvariant extends ConsensusInvariant {
         && !other.value().equals(chosen.proposal().value())) {
       verdicts.violated(
           evidence,
-          ViolationMessage.withSignature(
-              "%s = %s was chosen, and yet %s was issued",
+          ViolationMessage.of(
               "%s = %s was chosen, but %s was proposed in a later ballot",
-              issued.key(),
-              chosen.proposal(),
-              other));
+              issued.key(), chosen.proposal(), other));
     }
   }
 }

@@ -65,12 +65,9 @@ final class HighestAcceptedValueInvariant extends ConsensusInvariant.RootCause {
     if (!isQuorumOfNone(promises) && !isHighestOfQuorum(proposal.value(), promises)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s issued %s = %s, which is not the highest that a quorum told of",
+          ViolationMessage.of(
               "%s proposed %s = %s, which is not the highest-ballot value in the promises of its quorum",
-              node,
-              issued.key(),
-              proposal));
+              node, issued.key(), proposal));
     }
   }
 

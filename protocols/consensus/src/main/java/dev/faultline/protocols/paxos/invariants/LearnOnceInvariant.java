@@ -43,9 +43,7 @@ final class LearnOnceInvariant extends ConsensusInvariant {
     if (before != null) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s learned %s twice",
-              "%s learned the chosen value of %s a second time", node, now.key()));
+          ViolationMessage.of("%s learned the chosen value of %s a second time", node, now.key()));
     }
   }
 }

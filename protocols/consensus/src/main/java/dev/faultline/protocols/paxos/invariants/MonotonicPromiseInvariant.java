@@ -70,8 +70,7 @@ final class MonotonicPromiseInvariant extends ConsensusInvariant {
         && ballot.compareTo(history.answered) < 0) {
       verdicts.violated(
           List.of(history.answeredSeen, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s answered ballot %s after ballot %s",
+          ViolationMessage.of(
               "%s answered ballot %s after the higher ballot %s", node, ballot, history.answered));
     }
     history.answered = ballot;
@@ -92,12 +91,9 @@ final class MonotonicPromiseInvariant extends ConsensusInvariant {
     if (!told) {
       verdicts.violated(
           List.of(history.acceptedSeen, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s promised ballot %s and did not tell that it had accepted %s",
+          ViolationMessage.of(
               "%s promised ballot %s without reporting that it had accepted %s",
-              node,
-              promised.ballot(),
-              history.accepted));
+              node, promised.ballot(), history.accepted));
     }
   }
 }

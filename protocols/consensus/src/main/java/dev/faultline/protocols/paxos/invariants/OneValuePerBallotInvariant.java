@@ -40,13 +40,9 @@ final class OneValuePerBallotInvariant extends ConsensusInvariant {
     if (before != null) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s and %s both issued a value for %s in ballot %s",
+          ViolationMessage.of(
               "%s and %s both proposed a value for %s in ballot %s",
-              before.node(),
-              node,
-              issued.key(),
-              issued.proposal().ballot()));
+              before.node(), node, issued.key(), issued.proposal().ballot()));
     }
   }
 }

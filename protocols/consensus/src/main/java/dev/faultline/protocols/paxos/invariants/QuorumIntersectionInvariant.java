@@ -64,8 +64,7 @@ final class QuorumIntersectionInvariant extends ConsensusInvariant {
     if (disjoint != null) {
       verdicts.violated(
           List.of(disjoint, now),
-          ViolationMessage.withSignature(
-              "%s and %s went by quorums for %s that have no acceptor in common",
+          ViolationMessage.of(
               "%s and %s used disjoint quorums for %s", disjoint.node(), node, vote.key()));
     }
   }

@@ -40,8 +40,7 @@ final class ValidityInvariant extends ConsensusInvariant {
     if (!proposed.contains(new Proposed(key, value))) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s took %s for %s, which nobody had proposed",
+          ViolationMessage.of(
               "%s used the value %s for %s, which no client had proposed", node, value, key));
     }
   }

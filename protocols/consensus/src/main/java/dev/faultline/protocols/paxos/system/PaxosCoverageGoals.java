@@ -10,7 +10,7 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 
 /** The coverage goals of Paxos: situations from the paper that fuzzing should reach. */
-public class PaxosCoverageGoals {
+public final class PaxosCoverageGoals {
   PaxosCoverageGoals() {}
 
   /**

@@ -22,7 +22,7 @@ import java.time.Duration;
  *
  * <p><b>Clients.</b> A client may have to try every proposer, and one of them twice.
  */
-public class PaxosRecoveryTimeBound {
+public final class PaxosRecoveryTimeBound {
   private static final Duration LATENCY = Duration.ofNanos(100_000);
   private static final Duration SYNC = Duration.ofNanos(500_000);
   private static final double FAILURE_PROBABILITY = 1e-9;

@@ -48,8 +48,7 @@ public final class AcknowledgedIsCommitted extends ConsensusInvariant {
     if (index > highestCommitted || index > applied.size()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s acknowledged %s's command %d at %d, and commits reach only to %d",
+          ViolationMessage.of(
               "%s acknowledged %s's command %d at index %d, but the commit index is only %d",
               node,
               acknowledged.session().client(),
@@ -62,13 +61,9 @@ public final class AcknowledgedIsCommitted extends ConsensusInvariant {
     if (!isCommandOf(entry, acknowledged)) {
       verdicts.violated(
           List.of(entry, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s acknowledged %s's command %d at %d, where another was applied",
+          ViolationMessage.of(
               "%s acknowledged %s's command %d at index %d, where another command was applied",
-              node,
-              acknowledged.session().client(),
-              acknowledged.sequence(),
-              index));
+              node, acknowledged.session().client(), acknowledged.sequence(), index));
     }
   }
 

@@ -30,13 +30,9 @@ public final class CommitOwnTerm extends ConsensusInvariant {
         && committed.entryTerm() != committed.term()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s, leader of term %d, committed entry %d of term %d by counting",
+          ViolationMessage.of(
               "%s, leader of term %d, committed entry %d of term %d by counting replicas",
-              node,
-              committed.term(),
-              committed.index(),
-              committed.entryTerm()));
+              node, committed.term(), committed.index(), committed.entryTerm()));
     }
   }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * durable. So the check needs at least three servers. It uses the newest configuration in the
  * leader's log (dissertation, section 4.1).
  */
-public class CommitWithoutDelayInvariant extends ConsensusInvariant {
+public final class CommitWithoutDelayInvariant extends ConsensusInvariant {
   private final Configuration initial;
   private final NodeIdMap<Configuration> configurations = new NodeIdMap<>();
   private final NodeIdMap<Leader> leaders = new NodeIdMap<>();
@@ -130,12 +130,9 @@ public class CommitWithoutDelayInvariant extends ConsensusInvariant {
               .filter(match -> index(match) >= nextToCommit)
               .sorted(Comparator.comparingLong(Sighting::event))
               .toList(),
-          ViolationMessage.withSignature(
-              "%s, leader of term %d, knows entry %d on a majority and does not commit it",
+          ViolationMessage.of(
               "%s, leader of term %d, does not commit entry %d, although a majority has acknowledged it",
-              node,
-              leader.term,
-              nextToCommit));
+              node, leader.term, nextToCommit));
     }
   }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * a snapshot if it needs compacted entries (section 7), and can append after that snapshot (figure
  * 13, step 7). Without this check, such a bug would show only when other servers fail too.
  */
-public class FollowerCatchUpInvariant extends ConsensusInvariant.RootCause {
+public final class FollowerCatchUpInvariant extends ConsensusInvariant.RootCause {
   public FollowerCatchUpInvariant() {
     super(
         "raft/nobody-left",
@@ -48,33 +48,21 @@ public class FollowerCatchUpInvariant extends ConsensusInvariant.RootCause {
     if (fact instanceof LeftBehind left) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s, leader of term %d, sends %s no snapshot, which needs entry %d",
+          ViolationMessage.of(
               "%s, leader of term %d, sends no snapshot to %s, which needs the compacted entry %d",
-              node,
-              left.term(),
-              left.follower(),
-              left.nextIndex()));
+              node, left.term(), left.follower(), left.nextIndex()));
     } else if (fact instanceof LeftUnanswered left) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s does not tell %s, which is in term %d, of term %d",
+          ViolationMessage.of(
               "%s does not inform %s, which is still in term %d, of the current term %d",
-              node,
-              left.asking(),
-              left.requestTerm(),
-              left.term()));
+              node, left.asking(), left.requestTerm(), left.term()));
     } else if (fact instanceof KeptOwnEntry kept) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s keeps its entry %d of term %d though the leader's snapshot ends with one of term %d: the entries that follow do not fit",
+          ViolationMessage.of(
               "%s keeps its entry %d of term %d, although the leader's snapshot has term %d at that index, so later entries cannot be appended",
-              node,
-              kept.index(),
-              kept.term(),
-              kept.snapshotTerm()));
+              node, kept.index(), kept.term(), kept.snapshotTerm()));
     }
   }
 }

@@ -19,7 +19,7 @@ import java.util.Map;
  * it installs a snapshot, it must not keep a configuration from a later, discarded entry, as
  * openraft did (issue 1808).
  */
-public class LatestConfigurationInvariant extends ConsensusInvariant {
+public final class LatestConfigurationInvariant extends ConsensusInvariant {
   private final Map<NodeId, Sighting> configured = new HashMap<>();
 
   public LatestConfigurationInvariant() {
@@ -48,12 +48,9 @@ public class LatestConfigurationInvariant extends ConsensusInvariant {
         && members.index() > installed.index()) {
       verdicts.violated(
           List.of(last, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s goes by the members of entry %d, which the snapshot of entry %d replaced",
+          ViolationMessage.of(
               "%s still uses the membership of entry %d, which the snapshot at index %d replaced",
-              node,
-              members.index(),
-              installed.index()));
+              node, members.index(), installed.index()));
     }
   }
 }

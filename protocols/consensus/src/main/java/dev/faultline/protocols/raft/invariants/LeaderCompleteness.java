@@ -102,12 +102,9 @@ public final class LeaderCompleteness extends ConsensusInvariant {
         && position.isOnPathFrom(end)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s gave up its entries from %d to %d for a snapshot that its log agrees with",
+          ViolationMessage.of(
               "%s discarded its entries %d to %d when it installed a snapshot that matches its log",
-              node,
-              position.index() + 1,
-              end.index()));
+              node, position.index() + 1, end.index()));
     }
     moveEnd(node, position);
   }

@@ -14,7 +14,7 @@ import java.util.List;
  * except in a leadership transfer (dissertation, sections 4.2.3 and 9.6). Without this check, such
  * a bug would show only in the runs where it costs availability.
  */
-public class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
+public final class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
   public LeaderStickinessInvariant() {
     super(
         "raft/leaders-heeded",
@@ -30,12 +30,9 @@ public class LeaderStickinessInvariant extends ConsensusInvariant.RootCause {
     if (fact instanceof HeededRival rival && !rival.transfer()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s helps %s to replace the leader of term %d, which it hears",
+          ViolationMessage.of(
               "%s supports the candidate %s, although it still hears from the leader of term %d",
-              node,
-              rival.candidate(),
-              rival.term()));
+              node, rival.candidate(), rival.term()));
     }
   }
 }

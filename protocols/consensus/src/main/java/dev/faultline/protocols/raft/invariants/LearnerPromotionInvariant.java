@@ -19,7 +19,7 @@ import java.util.List;
  * it (dissertation, section 4.2.1). Without this check, such a bug would show only when another
  * server fails and the majority is lost.
  */
-public class LearnerPromotionInvariant extends ConsensusInvariant.RootCause {
+public final class LearnerPromotionInvariant extends ConsensusInvariant.RootCause {
   private final NodeIdMap<Leader> leaders = new NodeIdMap<>();
 
   /** A server's configuration and, while it is leader, its learners' match indexes. */
@@ -67,13 +67,9 @@ public class LearnerPromotionInvariant extends ConsensusInvariant.RootCause {
     if (match < leader.configured.index()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s gives %s a vote, which has entries up to %d of %d",
+          ViolationMessage.of(
               "%s promotes the learner %s to voter, although its match index is only %d of %d",
-              node,
-              voter.learner(),
-              match,
-              leader.configured.index()));
+              node, voter.learner(), match, leader.configured.index()));
     }
   }
 }

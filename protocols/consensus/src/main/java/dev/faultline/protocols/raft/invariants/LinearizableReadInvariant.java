@@ -23,7 +23,7 @@ import java.util.List;
  * majority's confirmation (dissertation, section 6.4) or a valid lease (section 6.4.1). Without
  * this check, such a bug would show only in the rare runs with a stale read.
  */
-public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
+public final class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
   private final Duration lease;
   private final Configuration initial;
   private final NodeIdMap<Configuration> configurations = new NodeIdMap<>();
@@ -63,8 +63,7 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
           reportViolation(
               node,
               read.term(),
-              ViolationMessage.withSignature(
-                  "by its lease while there is a newer leader",
+              ViolationMessage.of(
                   "from its lease, although a leader of a later term has been elected"),
               verdicts);
       case ReadByLateLease read -> check(read, node, verdicts);
@@ -83,9 +82,7 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
       reportViolation(
           node,
           reads.term(),
-          ViolationMessage.withSignature(
-              "and nobody confirmed that it still leads",
-              "without confirming its leadership with a quorum"),
+          ViolationMessage.of("without confirming its leadership with a quorum"),
           verdicts);
     }
   }
@@ -104,9 +101,7 @@ public class LinearizableReadInvariant extends ConsensusInvariant.RootCause {
       reportViolation(
           node,
           read.term(),
-          ViolationMessage.withSignature(
-              "by its lease while there is a newer leader",
-              "from its lease, although a leader of a later term has been elected"),
+          ViolationMessage.of("from its lease, although a leader of a later term has been elected"),
           verdicts);
     }
   }

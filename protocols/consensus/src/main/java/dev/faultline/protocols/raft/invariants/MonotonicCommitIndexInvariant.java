@@ -16,7 +16,7 @@ import java.util.List;
  * Checks that a server's commit index only grows within an incarnation (paper, figure 2, "increases
  * monotonically"). It is volatile and restarts at 0.
  */
-public class MonotonicCommitIndexInvariant extends ConsensusInvariant {
+public final class MonotonicCommitIndexInvariant extends ConsensusInvariant {
   private final NodeIdMap<Sighting> latest = new NodeIdMap<>();
 
   public MonotonicCommitIndexInvariant() {
@@ -44,12 +44,9 @@ public class MonotonicCommitIndexInvariant extends ConsensusInvariant {
         && committed.index() <= earlier.index()) {
       verdicts.violated(
           List.of(before, now),
-          ViolationMessage.withSignature(
-              "the commit index of %s went from %d to %d",
+          ViolationMessage.of(
               "the commit index of %s went from %d to %d, but each commit must raise it",
-              node,
-              earlier.index(),
-              committed.index()));
+              node, earlier.index(), committed.index()));
     }
   }
 }

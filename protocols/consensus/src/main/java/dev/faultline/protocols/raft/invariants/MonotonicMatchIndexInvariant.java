@@ -18,7 +18,7 @@ import java.util.Map;
  * 2, "increases monotonically"). In raftos, reordered responses lowered it (issue 25). The index
  * starts anew if the follower leaves and rejoins.
  */
-public class MonotonicMatchIndexInvariant extends ConsensusInvariant {
+public final class MonotonicMatchIndexInvariant extends ConsensusInvariant {
   private static final String LOWERED =
       "in term %d, leader %s lowered the match index of %s from %d to %d";
   private static final String REPEATED =

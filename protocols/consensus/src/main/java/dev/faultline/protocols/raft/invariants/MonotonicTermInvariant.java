@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * may undo a term that was not yet durable, but not one in which the server voted or led. A server
  * with a new disk counts as a new member.
  */
-public class MonotonicTermInvariant extends ConsensusInvariant {
+public final class MonotonicTermInvariant extends ConsensusInvariant {
   private final Map<NodeId, Terms> servers = new HashMap<>();
 
   private static final class Terms {

@@ -22,7 +22,7 @@ import java.util.Set;
  * names its new disk ID (Kafka, KIP-853). Without this check, such a bug would show only much
  * later, as a lost committed entry.
  */
-public class NoVoteAfterDiskLossInvariant extends ConsensusInvariant.RootCause {
+public final class NoVoteAfterDiskLossInvariant extends ConsensusInvariant.RootCause {
   /** The current identity of each server that started with a blank disk. */
   private final NodeIdMap<Newcomer> newcomers = new NodeIdMap<>();
 
@@ -52,8 +52,7 @@ public class NoVoteAfterDiskLossInvariant extends ConsensusInvariant.RootCause {
     if (newcomer != null && !named.contains(newcomer.member())) {
       verdicts.violated(
           List.of(newcomer.blank(), verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s takes part with a blank disk that no configuration names",
+          ViolationMessage.of(
               "%s votes or accepts entries after losing its disk, although no configuration contains its new disk ID",
               node));
     }

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  * being a voter in an earlier one suffices, back to the last committed one (dissertation, section
  * 4.2.2).
  */
-public class OnlyVotersCampaignInvariant extends ConsensusInvariant {
+public final class OnlyVotersCampaignInvariant extends ConsensusInvariant {
   private final List<NodeId> initialMembers;
   private final NodeIdMap<MembershipView> views = new NodeIdMap<>();
 
@@ -106,9 +106,7 @@ public class OnlyVotersCampaignInvariant extends ConsensusInvariant {
     if (!viewOf(node).mayCampaign()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s stands for election in term %d and has no vote",
-              "%s campaigns in term %d, although it is not a voter", node, term));
+          ViolationMessage.of("%s campaigns in term %d, although it is not a voter", node, term));
     }
   }
 }

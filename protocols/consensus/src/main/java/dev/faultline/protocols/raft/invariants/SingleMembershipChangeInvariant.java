@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * configuration at once, and steps down when its removal is committed (dissertation, section
  * 4.2.2). Without this check, such a bug would show only much later, as disjoint majorities.
  */
-public class SingleMembershipChangeInvariant extends ConsensusInvariant {
+public final class SingleMembershipChangeInvariant extends ConsensusInvariant {
   private final Configuration initial;
   private final NodeIdMap<Configured> configured = new NodeIdMap<>();
   private final NodeIdMap<Leader> leaders = new NodeIdMap<>();
@@ -88,9 +88,7 @@ public class SingleMembershipChangeInvariant extends ConsensusInvariant {
         reportViolation(
             leader,
             node,
-            ViolationMessage.withSignature(
-                "commits by other members than those in its log",
-                "commits with a membership other than the latest one in its log"),
+            ViolationMessage.of("commits with a membership other than the latest one in its log"),
             verdicts);
       }
     }
@@ -104,8 +102,7 @@ public class SingleMembershipChangeInvariant extends ConsensusInvariant {
       reportViolation(
           leader,
           node,
-          ViolationMessage.withSignature(
-              "goes on although it has no vote any more",
+          ViolationMessage.of(
               "still appends entries after its removal from the voters was committed"),
           verdicts);
     }
@@ -131,13 +128,11 @@ public class SingleMembershipChangeInvariant extends ConsensusInvariant {
       return ViolationMessage.of("before it has committed an entry of its term");
     }
     if (last != null && last.index() > leader.commitIndex) {
-      return ViolationMessage.withSignature(
-          "before the last change is committed", "before the previous change is committed");
+      return ViolationMessage.of("before the previous change is committed");
     }
     return overlaps(last == null ? initial : last.configuration(), next)
         ? null
-        : ViolationMessage.withSignature(
-            "so that two majorities need not overlap",
+        : ViolationMessage.of(
             "so that a majority of the old voters need not overlap with one of the new voters");
   }
 

@@ -34,12 +34,9 @@ public final class SnapshotsAgree extends ConsensusInvariant {
       if (first != null && first.fact() instanceof OfSnapshot other && !agree(snapshot, other)) {
         verdicts.violated(
             List.of(first, verdicts.sighting()),
-            ViolationMessage.withSignature(
-                "the snapshots of entries 1 to %d that %s and %s have differ",
+            ViolationMessage.of(
                 "the snapshots at index %d differ between %s and %s",
-                snapshot.index(),
-                first.node(),
-                node));
+                snapshot.index(), first.node(), node));
       }
     }
   }

@@ -79,12 +79,9 @@ public final class StateMachineSafety extends ConsensusInvariant {
     if (applied.index() != last + 1) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s applied entry %d after entry %d",
+          ViolationMessage.of(
               "%s applied entry %d after entry %d, but entries must be applied in order and without gaps",
-              node,
-              applied.index(),
-              last));
+              node, applied.index(), last));
     } else if (applied.index() == first.size() + 1) {
       remember(applied, verdicts.sighting());
     } else if (applied.index() <= first.size()) {
@@ -107,12 +104,9 @@ public final class StateMachineSafety extends ConsensusInvariant {
       Sighting before = first.get(position);
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s and %s applied different entries at %d",
+          ViolationMessage.of(
               "%s and %s applied different entries at index %d",
-              before.node(),
-              node,
-              applied.index()));
+              before.node(), node, applied.index()));
     }
   }
 }

@@ -156,8 +156,7 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
     if (follower.term < matched.term() || follower.lastIndex < matched.index()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s, leader of term %d, counts %s for entry %d, which is in term %d with entries up to %d",
+          ViolationMessage.of(
               "%s, leader of term %d, counts %s as a replica of entry %d, but that follower is in term %d with last index %d",
               node,
               matched.term(),
@@ -198,12 +197,9 @@ public final class StoredByMajority extends ConsensusInvariant.RootCause {
     if (recovered.lastIndex() < server.counted && server.evidence != null) {
       verdicts.violated(
           List.of(server.evidence, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s was counted for entry %d and came back with entries up to %d",
+          ViolationMessage.of(
               "%s was counted as a replica of entry %d, but its last index after a restart is %d",
-              node,
-              server.counted,
-              recovered.lastIndex()));
+              node, server.counted, recovered.lastIndex()));
     }
     server.endAt(recovered.lastIndex());
     if (recovered.term() > 0) {

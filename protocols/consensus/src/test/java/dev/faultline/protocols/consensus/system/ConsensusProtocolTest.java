@@ -71,7 +71,8 @@ class ConsensusProtocolTest {
                 USUAL.groupPatience(),
                 USUAL.patience(),
                 DurationRange.parse("5ms..6ms"),
-                USUAL.clientRetry()))
+                USUAL.clientRetry(),
+                Optional.empty()))
         .hasMessageStartingWith("backOff must span at least 5ms");
     assertThatThrownBy(() ->
             new ConsensusConfig(
@@ -79,7 +80,8 @@ class ConsensusProtocolTest {
                 USUAL.groupPatience(),
                 USUAL.patience(),
                 USUAL.backOff(),
-                Duration.ZERO))
+                Duration.ZERO,
+                Optional.empty()))
         .hasMessage("clientRetry must be above 0, got 0s");
   }
 
@@ -105,7 +107,12 @@ class ConsensusProtocolTest {
   private Deployment<?> deploy(Quorum quorum, int servers) {
     ConsensusConfig config =
         new ConsensusConfig(
-            quorum, USUAL.groupPatience(), USUAL.patience(), USUAL.backOff(), USUAL.clientRetry());
+            quorum,
+            USUAL.groupPatience(),
+            USUAL.patience(),
+            USUAL.backOff(),
+            USUAL.clientRetry(),
+            Optional.empty());
     List<NodeId> nodes =
         IntStream.rangeClosed(1, servers).mapToObj(i -> NodeId.of("n" + i)).toList();
     return protocol.deploy(config, nodes, Optional.empty());
@@ -113,7 +120,12 @@ class ConsensusProtocolTest {
 
   private static ConsensusConfig waiting(Duration groupPatience, Duration timeout) {
     return new ConsensusConfig(
-        USUAL.quorum(), groupPatience, timeout, USUAL.backOff(), USUAL.clientRetry());
+        USUAL.quorum(),
+        groupPatience,
+        timeout,
+        USUAL.backOff(),
+        USUAL.clientRetry(),
+        Optional.empty());
   }
 
   /** Groups as in {@code "n1 n2, n3"}. */

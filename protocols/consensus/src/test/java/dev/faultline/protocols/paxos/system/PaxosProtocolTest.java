@@ -116,7 +116,8 @@ class PaxosProtocolTest {
         false,
         usual.patience(),
         usual.backOff(),
-        usual.clientRetry());
+        usual.clientRetry(),
+        Optional.empty());
   }
 
   private static List<NodeId> servers(int count) {

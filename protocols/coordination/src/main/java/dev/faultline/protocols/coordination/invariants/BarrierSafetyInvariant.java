@@ -48,12 +48,9 @@ final class BarrierSafetyInvariant extends DataTreeInvariant {
         if (arrived < parties) {
           verdicts.violated(
               List.of(verdicts.sighting()),
-              ViolationMessage.withSignature(
-                  "%s passed %s, where no more than %d had waited at once",
+              ViolationMessage.of(
                   "%s passed the barrier %s, although the number of clients waiting at once was at most %d",
-                  node,
-                  barrier,
-                  arrived));
+                  node, barrier, arrived));
         }
       }
       default -> {}

@@ -52,11 +52,9 @@ final class EphemeralCleanupInvariant extends DataTreeInvariant {
         if (left != null) {
           verdicts.violated(
               List.of(left.getValue(), verdicts.sighting()),
-              ViolationMessage.withSignature(
-                  "%s outlasted session %d",
+              ViolationMessage.of(
                   "the ephemeral entry %s still exists after its session %d has ended",
-                  left.getKey(),
-                  ended.session()));
+                  left.getKey(), ended.session()));
         }
       }
       default -> {}

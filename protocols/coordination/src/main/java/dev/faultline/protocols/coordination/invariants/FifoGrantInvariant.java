@@ -70,16 +70,12 @@ final class FifoGrantInvariant extends DataTreeInvariant {
           verdicts.violated(
               List.of(why, verdicts.sighting()),
               why.fact() instanceof EntryDeleted
-                  ? ViolationMessage.withSignature(
-                      "%s took its turn at %s, though its entry was gone before it came first",
+                  ? ViolationMessage.of(
                       "%s acquired %s, although its queue entry was deleted before it reached the head",
-                      node,
-                      first.line())
-                  : ViolationMessage.withSignature(
-                      "%s took its turn at %s, though its entry was not first",
+                      node, first.line())
+                  : ViolationMessage.of(
                       "%s acquired %s, although its entry was not at the head of the queue",
-                      node,
-                      first.line()));
+                      node, first.line()));
         }
       }
       default -> {}

@@ -60,9 +60,7 @@ final class SessionExpiryInvariant extends DataTreeInvariant {
       if (other != null) {
         verdicts.violated(
             List.of(other, each),
-            ViolationMessage.withSignature(
-                "%s still has two sessions at rest",
-                "%s still has two sessions at quiescence", client));
+            ViolationMessage.of("%s still has two sessions at quiescence", client));
         return;
       }
     }

@@ -25,12 +25,8 @@ final class WatchDeliveryInvariant extends WatchInvariant {
         .ifPresent(due ->
             verdicts.violated(
                 List.of(due.change(), verdicts.sighting()),
-                ViolationMessage.withSignature(
-                    "%s saw revision %d and had not heard of the change of %s at %d",
+                ViolationMessage.of(
                     "%s saw revision %d before its watch on %s was notified of revision %d",
-                    client,
-                    saw.revision(),
-                    due.watch(),
-                    due.revision())));
+                    client, saw.revision(), due.watch(), due.revision())));
   }
 }

@@ -20,16 +20,13 @@ final class WatchOrderInvariant extends WatchInvariant {
     if (first.isEmpty()) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s heard of a change of %s that fired none of its watches",
+          ViolationMessage.of(
               "%s was notified of a change of %s, although none of its watches had fired",
-              client,
-              heard.watch()));
+              client, heard.watch()));
     } else if (!first.get().matches(heard)) {
       verdicts.violated(
           List.of(first.get().change(), verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s heard of the change of %s at revision %d before that of %s at %d",
+          ViolationMessage.of(
               "%s was notified of %s (revision %d) before %s (revision %d)",
               client,
               heard.watch(),

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * Group membership, after ZooKeeper's recipe of that name. Members are ephemeral entries, so a dead
  * client leaves automatically. A live client whose session expires joins again.
  */
-public class GroupMembershipRecipe {
+public final class GroupMembershipRecipe {
   private final Connection connection;
   private final EntryPath group;
   private EphemeralZnode ephemeral;

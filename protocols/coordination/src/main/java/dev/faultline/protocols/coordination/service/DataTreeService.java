@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The service {@code tree}. Generated operations use one entry per key, with two children. */
-public class DataTreeService implements Service, FactAwareService {
+public final class DataTreeService implements Service, FactAwareService {
   public static final String NAME = "tree";
 
   private static final EntryPath QUEUE = new EntryPath("/queue/item");

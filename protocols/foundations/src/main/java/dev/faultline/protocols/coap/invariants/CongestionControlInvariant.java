@@ -71,15 +71,13 @@ final class CongestionControlInvariant extends NamedInvariant {
 
   private @Nullable ViolationMessage checkStart(Transmitted sent, int outstanding) {
     if (outstanding >= config.nstart()) {
-      return ViolationMessage.withSignature(
-          " while NSTART requests were outstanding",
+      return ViolationMessage.of(
           ", although it already had NSTART requests outstanding, which is the limit");
     }
     long least = config.ackTimeout().toNanos();
     return sent.timeoutNanos() < least
             || sent.timeoutNanos() > Math.round((double) least * config.ackRandomFactor())
-        ? ViolationMessage.withSignature(
-            " with a timeout outside the range of ACK_TIMEOUT and ACK_RANDOM_FACTOR",
+        ? ViolationMessage.of(
             " with an initial timeout that is not between ACK_TIMEOUT and ACK_TIMEOUT times ACK_RANDOM_FACTOR")
         : null;
   }
@@ -87,13 +85,11 @@ final class CongestionControlInvariant extends NamedInvariant {
   private @Nullable ViolationMessage checkRetransmission(Exchange exchange, Transmitted sent) {
     Transmitted last = exchange.last();
     if (sent.messageId() != last.messageId()) {
-      return ViolationMessage.withSignature(
-          ", which first had another ID",
+      return ViolationMessage.of(
           ", although the first transmission of that request had a different message ID");
     }
     if (isEarly(exchange, sent.nanoTime())) {
-      return ViolationMessage.withSignature(
-          " before its timeout", " before the timeout of its previous transmission had expired");
+      return ViolationMessage.of(" before the timeout of its previous transmission had expired");
     }
     if (isExhausted(exchange, sent.nanoTime())) {
       return ViolationMessage.of(" beyond MAX_RETRANSMIT or MAX_TRANSMIT_SPAN");

@@ -61,8 +61,7 @@ final class DuplicateDetectionInvariant extends NamedInvariant {
     } else if (!mayBeCached(server, copy)) {
       CoapInvariants.report(
           verdicts,
-          ViolationMessage.withSignature(
-              ", but should have had no cache entry for it",
+          ViolationMessage.of(
               ", although no unexpired entry of its deduplication cache should match it"),
           verdicts.sighting());
     }
@@ -87,8 +86,7 @@ final class DuplicateDetectionInvariant extends NamedInvariant {
     if (earlier != null) {
       CoapInvariants.report(
           verdicts,
-          ViolationMessage.withSignature(
-              ", its second copy within EXCHANGE_LIFETIME",
+          ViolationMessage.of(
               ", although it had already stored a copy of that request within EXCHANGE_LIFETIME"),
           earlier,
           verdicts.sighting());

@@ -38,8 +38,7 @@ final class RequestOutcomeInvariant extends NamedInvariant {
     } else if (fact instanceof GaveUp gaveUp && !gaveUp.unknown()) {
       CoapInvariants.report(
           verdicts,
-          ViolationMessage.withSignature(
-              " and reported an outcome that it cannot know",
+          ViolationMessage.of(
               " and reported a definite outcome, although it cannot know whether the server stored the reading"),
           verdicts.sighting());
     }

@@ -179,8 +179,7 @@ public final class AgreementChecker extends PropertyChecker {
       violated(
           termination,
           List.of(seen),
-          ViolationMessage.withSignature(
-              "without having it open",
+          ViolationMessage.of(
               "although it had not joined that agreement or had already decided it"));
     }
     if (failsUnless(messageCount, isExpectedCount(decided.messages(), general))) {

@@ -71,11 +71,9 @@ public final class TransmissionTimingInvariant extends RootCauseInvariant {
       if (oldest != null && waitNanos > nanosUntilTimeout(oldest, now)) {
         verdicts.violated(
             List.of(verdicts.sighting()),
-            ViolationMessage.withSignature(
-                "%s stays idle beyond the timeout of message %d",
+            ViolationMessage.of(
                 "%s plans to wait beyond the retransmission timeout of message %d",
-                node,
-                oldest.position()));
+                node, oldest.position()));
       }
     } else if (fact instanceof MessageConfirmed confirmed) {
       state.outstanding.remove(confirmed.position());

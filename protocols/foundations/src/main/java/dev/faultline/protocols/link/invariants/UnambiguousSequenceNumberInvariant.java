@@ -86,8 +86,7 @@ public final class UnambiguousSequenceNumberInvariant extends RootCauseInvariant
     } else if (outstanding + state.recent.size() > usableNumbers) {
       verdicts.violated(
           List.of(sent),
-          ViolationMessage.withSignature(
-              "%s moved the receiver's window onto a number that an old frame in transit may still carry",
+          ViolationMessage.of(
               "%s sent a frame that advances the receiver's window to a sequence number that a delayed old frame may still carry",
               sent.node()));
     }

@@ -148,11 +148,9 @@ public final class DeliveryInvariants extends PropertyChecker {
       if (!mayRepeat.get(delivery.position) && !history.precedesSessionLoss(delivery)) {
         noDuplicates.violated(
             delivery.published,
-            ViolationMessage.withSignature(
-                "%s delivered %s twice, although nobody resent it at QoS 1",
+            ViolationMessage.of(
                 "%s delivered %s twice, although no retransmission at QoS 1 explains the duplicate",
-                node,
-                payload));
+                node, payload));
       }
       return;
     }

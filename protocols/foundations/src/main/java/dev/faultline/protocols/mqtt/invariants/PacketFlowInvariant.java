@@ -107,8 +107,7 @@ public final class PacketFlowInvariant extends NamedInvariant {
         if (setup.config().qos() > 0
             && !message.equals(ends.of(node, setup.broker()).lastAcknowledged)) {
           problem =
-              ViolationMessage.withSignature(
-                  "completed a publication before its last acknowledgement",
+              ViolationMessage.of(
                   "reported a QoS 1 or 2 publication as complete before it had received PUBACK or PUBCOMP");
         }
       }
@@ -144,8 +143,7 @@ public final class PacketFlowInvariant extends NamedInvariant {
     }
     if (sessionPresent) {
       return setup.config().cleanSession()
-          ? ViolationMessage.withSignature(
-              "resumed a clean session",
+          ? ViolationMessage.of(
               "resumed an earlier session, although 'cleanSession' requires a new one")
           : null;
     }
@@ -165,8 +163,7 @@ public final class PacketFlowInvariant extends NamedInvariant {
       case DeliveryPacket acknowledgement ->
           acknowledgement.equals(end.due.poll())
               ? null
-              : ViolationMessage.withSignature(
-                  "sent an acknowledgement that was not the next one due",
+              : ViolationMessage.of(
                   "sent an acknowledgement for a packet that is not the oldest one awaiting acknowledgement");
       default -> null;
     };
@@ -190,8 +187,7 @@ public final class PacketFlowInvariant extends NamedInvariant {
     if (earlier == null || earlier.isAcknowledged) {
       return ++end.inFlight
               > (node.equals(setup.broker()) ? brokerMaxInflight : setup.config().maxInflight())
-          ? ViolationMessage.withSignature(
-              "exceeded maxInflight",
+          ? ViolationMessage.of(
               "has more unacknowledged messages in flight than 'maxInflight' allows")
           : null;
     } else if (!earlier.message.equals(publish.message())) {

@@ -127,13 +127,9 @@ public final class TimeoutsInvariant extends NamedInvariant {
       Sighting seen = verdicts.sighting();
       verdicts.violated(
           List.of(seen),
-          ViolationMessage.withSignature(
-              "the %s at %s ended after %s instead of %s",
+          ViolationMessage.of(
               "the %s timer of %s expired after only %s, but it must last at least %s",
-              timeout,
-              seen.node(),
-              Durations.format(waited),
-              Durations.format(least)));
+              timeout, seen.node(), Durations.format(waited), Durations.format(least)));
     }
   }
 

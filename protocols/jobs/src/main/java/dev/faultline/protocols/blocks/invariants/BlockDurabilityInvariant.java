@@ -83,12 +83,9 @@ final class BlockDurabilityInvariant {
     property.evaluated();
     if (replicas < minimum) {
       property.violated(
-          ViolationMessage.withSignature(
-              "block %d was committed with %d of at least %d replicas",
+          ViolationMessage.of(
               "block %d was committed with only %d replicas, but dfs.namenode.replication.min is %d",
-              block.id(),
-              replicas,
-              minimum));
+              block.id(), replicas, minimum));
     }
     property.require(
         !block.exists() || version.stamp() > block.current().stamp(),
@@ -113,13 +110,9 @@ final class BlockDurabilityInvariant {
     if (DataNodeSets.contains(holders, cluster.indexOf(node))
         && left + countedButDestroyed(block, node) < replication) {
       property.violated(
-          ViolationMessage.withSignature(
-              "%s discarded a valid replica of block %d, which leaves %d of %d",
+          ViolationMessage.of(
               "%s discarded a valid replica of block %d, which leaves only %d, but dfs.replication is %d",
-              node,
-              block.id(),
-              left,
-              replication));
+              node, block.id(), left, replication));
     }
   }
 

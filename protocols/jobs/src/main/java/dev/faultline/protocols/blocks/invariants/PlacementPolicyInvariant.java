@@ -137,14 +137,10 @@ final class PlacementPolicyInvariant extends NamedInvariant {
     int[] before = indices(excess.holders());
     int[] after = DataNodeSets.without(before, cluster.indexOf(excess.node()));
     if (after.length < replication) {
-      return Optional.of(
-          ViolationMessage.withSignature(
-              "which leaves too few", "which leaves fewer replicas than dfs.replication"));
+      return Optional.of(ViolationMessage.of("which leaves fewer replicas than dfs.replication"));
     }
     if (lacksSecondRack(cluster, racks(), after) && !lacksSecondRack(cluster, racks(), before)) {
-      return Optional.of(
-          ViolationMessage.withSignature(
-              "which leaves only one rack", "which leaves all its replicas in one rack"));
+      return Optional.of(ViolationMessage.of("which leaves all its replicas in one rack"));
     }
     return !isInCopyset(after)
             && Arrays.stream(before)

@@ -48,8 +48,7 @@ final class ReReplicationLimitsInvariant extends NamedInvariant {
       case ReplicationTimedOut(int block, long age) when age < hdfs.pendingTimeout().toNanos() ->
           violated(
               verdicts,
-              ViolationMessage.withSignature(
-                  "%s gave up a copy of block %d before its timeout",
+              ViolationMessage.of(
                   "%s abandoned the re-replication of block %d before its timeout", node, block));
       case CopyStarted copy -> {
         List<Sighting> copies = running.computeIfAbsent(node, first -> new ArrayList<>());
@@ -57,12 +56,9 @@ final class ReReplicationLimitsInvariant extends NamedInvariant {
         if (copies.size() > hdfs.maxStreams()) {
           violated(
               verdicts,
-              ViolationMessage.withSignature(
-                  "%s sends %d copies at once, but max-streams is %d",
+              ViolationMessage.of(
                   "%s re-replicates %d blocks at once, but dfs.namenode.replication.max-streams is %d",
-                  node,
-                  copies.size(),
-                  hdfs.maxStreams()));
+                  node, copies.size(), hdfs.maxStreams()));
         }
       }
       case CopyEnded copy -> checkEnd(copy, node, verdicts);
@@ -79,24 +75,17 @@ final class ReReplicationLimitsInvariant extends NamedInvariant {
     if (copy.queuedAtSource() > limit) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s queued %d copies for %s, but the limit is %d",
+          ViolationMessage.of(
               "%s queued %d re-replications for the source %s, but the limit is %d",
-              node,
-              copy.queuedAtSource(),
-              copy.source(),
-              limit));
+              node, copy.queuedAtSource(), copy.source(), limit));
     }
     int maxCopies = config.maxCopies().orElse(Integer.MAX_VALUE);
     if (copy.pendingCopies() > maxCopies) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s has %d copies pending, but maxCopies is %d",
+          ViolationMessage.of(
               "%s has %d re-replications pending, but 'maxCopies' is %d",
-              node,
-              copy.pendingCopies(),
-              maxCopies));
+              node, copy.pendingCopies(), maxCopies));
     }
   }
 

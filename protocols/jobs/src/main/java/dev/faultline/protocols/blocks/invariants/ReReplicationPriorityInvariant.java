@@ -60,11 +60,9 @@ final class ReReplicationPriorityInvariant extends NamedInvariant {
         if (queue.remaining > 0 && config.maxCopies().isEmpty()) {
           violated(
               verdicts,
-              ViolationMessage.withSignature(
-                  "%s ended its previous round %d blocks short of its quota",
+              ViolationMessage.of(
                   "%s ended its previous re-replication round with %d blocks fewer than its quota",
-                  node,
-                  queue.remaining));
+                  node, queue.remaining));
         }
         queue.waiting = queue.blocksByLive.clone();
         queue.remaining =
@@ -99,8 +97,7 @@ final class ReReplicationPriorityInvariant extends NamedInvariant {
     if (--queue.remaining < 0) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "block %d exceeds the quota of its round of re-replication",
+          ViolationMessage.of(
               "block %d was considered for re-replication after the quota of blocks for that round was used up",
               block));
     }
@@ -108,12 +105,9 @@ final class ReReplicationPriorityInvariant extends NamedInvariant {
       if (queue.waiting[fewer] > 0) {
         violated(
             verdicts,
-            ViolationMessage.withSignature(
-                "block %d with %d live replicas was considered for repair before a block with %d",
+            ViolationMessage.of(
                 "block %d with %d live replicas was considered for re-replication before a block with only %d",
-                block,
-                live,
-                fewer));
+                block, live, fewer));
       }
     }
   }

@@ -56,17 +56,13 @@ final class SafeModeInvariant extends NamedInvariant {
     if (left.reported() < (long) (left.total() * hdfs.safeModeThreshold().value())) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s left safe mode with only %d of %d blocks reported",
+          ViolationMessage.of(
               "%s left safe mode with only %d of %d blocks reported, which is below the safe mode threshold",
-              node,
-              left.reported(),
-              left.total()));
+              node, left.reported(), left.total()));
     } else if (left.extensionNanos() < hdfs.safeModeExtension().toNanos()) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s left safe mode before the end of the extension",
+          ViolationMessage.of(
               "%s left safe mode before dfs.namenode.safemode.extension had passed", node));
     }
   }

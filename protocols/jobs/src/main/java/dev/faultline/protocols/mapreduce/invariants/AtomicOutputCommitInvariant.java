@@ -64,8 +64,7 @@ final class AtomicOutputCommitInvariant extends NamedInvariant {
         if (!permittedDirectories.remove(change.source())) {
           violated(
               verdicts,
-              ViolationMessage.withSignature(
-                  "%s was committed without the permission of a master",
+              ViolationMessage.of(
                   "the task output %s was committed without the permission of a job master",
                   change.source()));
         }
@@ -74,22 +73,17 @@ final class AtomicOutputCommitInvariant extends NamedInvariant {
         if (partitions.size() != plan.output().tasks()) {
           violated(
               verdicts,
-              ViolationMessage.withSignature(
-                  "job %s was committed with %s of %s partitions",
+              ViolationMessage.of(
                   "job %s was committed with %s output partitions instead of %s",
-                  change.job(),
-                  partitions.size(),
-                  plan.output().tasks()));
+                  change.job(), partitions.size(), plan.output().tasks()));
         }
       }
       case PARTIAL_COMMIT ->
           violated(
               verdicts,
-              ViolationMessage.withSignature(
-                  "%s became visible on its own, not by the commit of job %s",
+              ViolationMessage.of(
                   "the output %s became visible separately, not atomically with the commit of job %s",
-                  change.target(),
-                  change.job()));
+                  change.target(), change.job()));
       case DELETION -> {}
     }
   }

@@ -33,8 +33,7 @@ final class DataLocalityInvariant implements JobMasterDecisionCheck {
       AttemptScheduled scheduled, TaskView task, JobMasterStateModel master) {
     TaskLocality actual = locality(task, scheduled.worker(), master);
     if (actual != scheduled.locality()) {
-      return ViolationMessage.withSignature(
-          "its input is not at the distance that the master reports",
+      return ViolationMessage.of(
           "the locality that the job master reports for it (node-local, rack-local or off-rack) is wrong");
     }
     if (steps(actual) == 0 || scheduled.backup() || task.failures > 0) {
@@ -42,11 +41,9 @@ final class DataLocalityInvariant implements JobMasterDecisionCheck {
     }
     long wait = steps(actual) * cluster.config().localityWait().toNanos();
     if (scheduled.waitedNanos() < wait) {
-      return ViolationMessage.withSignature(
-          "it has waited only %s of %s for a nearer worker",
+      return ViolationMessage.of(
           "the task has waited only %s for a worker closer to the input, and must wait %s",
-          Durations.format(scheduled.waitedNanos()),
-          Durations.format(wait));
+          Durations.format(scheduled.waitedNanos()), Durations.format(wait));
     }
     // All maps become runnable together, so a nearer one has waited at least as long.
     Stage stage = task.stage.plan;
@@ -58,9 +55,7 @@ final class DataLocalityInvariant implements JobMasterDecisionCheck {
                     steps(locality(master.task(stage, other), scheduled.worker(), master))
                         < steps(actual));
     return nearerWaits
-        ? ViolationMessage.withSignature(
-            "a task with nearer input is waiting",
-            "a waiting task has its input closer to that worker")
+        ? ViolationMessage.of("a waiting task has its input closer to that worker")
         : null;
   }
 

@@ -30,8 +30,7 @@ final class FailureHandlingInvariant implements JobMasterDecisionCheck {
       return ViolationMessage.of("that worker is not registered");
     }
     if (!master.obsoleteAttempts.isEmpty()) {
-      return ViolationMessage.withSignature(
-          "%s, which is superseded or lost, has not been ended",
+      return ViolationMessage.of(
           "%s, which is superseded or lost, has not been killed",
           master.obsoleteAttempts.iterator().next());
     }
@@ -41,8 +40,7 @@ final class FailureHandlingInvariant implements JobMasterDecisionCheck {
           master.obsoleteOutputs.nextSetBit(0));
     }
     return isExhausted(task)
-        ? ViolationMessage.withSignature(
-            "its task has failed %s times",
+        ? ViolationMessage.of(
             "its task has failed %s times, and so has no attempts left", task.failures)
         : null;
   }
@@ -53,17 +51,14 @@ final class FailureHandlingInvariant implements JobMasterDecisionCheck {
       return missedTimeout(silent, master);
     }
     if (decision instanceof AttemptEnded ended && !isJustified(ended, master)) {
-      return ViolationMessage.withSignature(
-          "%s was ended as %s without that cause",
+      return ViolationMessage.of(
           "%s was ended with the outcome %s, although the condition for that outcome did not hold",
-          ended.attempt(),
-          ended.outcome());
+          ended.attempt(), ended.outcome());
     }
     if (decision instanceof WorkerLost lost
         && !lost.restarted()
         && lost.silentNanos() < hadoop.workerExpiry().toNanos()) {
-      return ViolationMessage.withSignature(
-          "%s expired after only %s",
+      return ViolationMessage.of(
           "the worker %s was declared lost after only %s without a heartbeat, but the expiry interval is %s",
           lost.suspect(),
           Durations.format(lost.silentNanos()),
@@ -72,21 +67,15 @@ final class FailureHandlingInvariant implements JobMasterDecisionCheck {
     if (decision instanceof OutputLost lost && !master.obsoleteOutputs.get(lost.task())) {
       int failures = Math.min(lost.fetchFailures(), master.tasks.get(lost.task()).fetchFailures);
       if (failures < hadoop.fetchFailures()) {
-        return ViolationMessage.withSignature(
-            "the output of task %s was given up after only %s failed fetches",
+        return ViolationMessage.of(
             "the output of task %s was declared lost after only %s failed fetches, but that requires %s",
-            lost.task(),
-            failures,
-            hadoop.fetchFailures());
+            lost.task(), failures, hadoop.fetchFailures());
       }
     }
     if (decision instanceof JobFailed failed && !isExhausted(master.tasks.get(failed.task()))) {
-      return ViolationMessage.withSignature(
-          "job %s failed after only %s failures of task %s",
+      return ViolationMessage.of(
           "job %s failed after only %s failures of task %s, which still had attempts left",
-          master.id.job(),
-          master.tasks.get(failed.task()).failures,
-          failed.task());
+          master.id.job(), master.tasks.get(failed.task()).failures, failed.task());
     }
     return null;
   }
@@ -94,8 +83,7 @@ final class FailureHandlingInvariant implements JobMasterDecisionCheck {
   private @Nullable ViolationMessage missedTimeout(
       WorkerSilent silent, JobMasterStateModel master) {
     if (silent.silentNanos() >= hadoop.workerExpiry().toNanos()) {
-      return ViolationMessage.withSignature(
-          "%s has not expired after %s",
+      return ViolationMessage.of(
           "the worker %s was not declared lost after %s without a heartbeat, although the expiry interval is %s",
           silent.worker(),
           Durations.format(silent.silentNanos()),
@@ -103,8 +91,7 @@ final class FailureHandlingInvariant implements JobMasterDecisionCheck {
     }
     return reachesTaskTimeout(silent.silentNanos())
             && master.attemptsByWorker.getOrDefault(silent.worker(), 0) > 0
-        ? ViolationMessage.withSignature(
-            "an attempt on %s has not timed out after %s",
+        ? ViolationMessage.of(
             "an attempt on %s has not timed out after %s without a heartbeat, although the task timeout is %s",
             silent.worker(),
             Durations.format(silent.silentNanos()),

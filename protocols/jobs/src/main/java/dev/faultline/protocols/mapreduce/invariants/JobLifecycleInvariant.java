@@ -66,8 +66,7 @@ final class JobLifecycleInvariant extends NamedInvariant {
       if (!loss.exited() && loss.silentNanos() < hadoop.masterExpiry().toNanos()) {
         violated(
             verdicts,
-            ViolationMessage.withSignature(
-                "%s expired after only %s",
+            ViolationMessage.of(
                 "%s was declared lost after only %s without a heartbeat, but the expiry interval is %s",
                 loss.master(),
                 Durations.format(loss.silentNanos()),
@@ -77,8 +76,7 @@ final class JobLifecycleInvariant extends NamedInvariant {
         && silent.silentNanos() >= hadoop.masterExpiry().toNanos()) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s has not expired after %s",
+          ViolationMessage.of(
               "%s was not declared lost after %s without a heartbeat, although the expiry interval is %s",
               silent.master(),
               Durations.format(silent.silentNanos()),
@@ -96,11 +94,9 @@ final class JobLifecycleInvariant extends NamedInvariant {
     } else if (master.attempt() > hadoop.masterAttempts()) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s started although the limit of masters is %s",
+          ViolationMessage.of(
               "%s started although mapreduce.am.max-attempts is %s",
-              master,
-              hadoop.masterAttempts()));
+              master, hadoop.masterAttempts()));
     } else if (master.attempt() > 1
         && !lost.contains(new MasterId(master.job(), master.attempt() - 1))) {
       violated(verdicts, "%s started although its predecessor was not declared lost", master);
@@ -122,8 +118,7 @@ final class JobLifecycleInvariant extends NamedInvariant {
     } else if (!justified) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "the resource manager wrongly %s",
+          ViolationMessage.of(
               "the resource manager %s, although the condition for that outcome did not hold",
               job.inWords()));
     }

@@ -35,32 +35,26 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
       AttemptScheduled backup, TaskView task, JobMasterStateModel master) {
     StageDependency dependency = task.stage.plan.dependency();
     if (!speculates(task.stage)) {
-      return ViolationMessage.withSignature(
-          "speculation is off for its stage",
+      return ViolationMessage.of(
           "it is a speculative attempt, and speculation is off for its stage");
     }
     if (task.running.size() != 1) {
-      return ViolationMessage.withSignature(
-          "its task has %s running attempts",
+      return ViolationMessage.of(
           "it is a speculative attempt, and its task has %s running attempts instead of one",
           task.running.size());
     }
     AttemptScheduled original = task.running.getFirst();
     if (original.worker().equals(backup.worker())) {
-      return ViolationMessage.withSignature(
-          "the original attempt runs there",
+      return ViolationMessage.of(
           "it is a speculative attempt, and the original attempt runs on the same worker");
     }
     if (!master.hasInput(task)
         || (dependency != StageDependency.NARROW && !task.stage.unscheduled.isEmpty())) {
-      return ViolationMessage.withSignature(
-          "it is a backup in a stage that waits for input or slots",
+      return ViolationMessage.of(
           "it is a speculative attempt in a stage that still waits for input or slots");
     }
     return switch (settings.policy()) {
-      case NONE ->
-          ViolationMessage.withSignature(
-              "speculation is off", "it is a speculative attempt, and speculation is off");
+      case NONE -> ViolationMessage.of("it is a speculative attempt, and speculation is off");
       case HADOOP -> objectionOfHadoop(backup.clockNanos(), task.stage);
       case PROGRESS_GAP -> objectionToAge(backup, original);
       case LATE -> {
@@ -83,8 +77,7 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
     }
     return decision instanceof SlotLeftFree slot
             && master.stages.stream().anyMatch(stage -> omitsBackup(slot, stage, master))
-        ? ViolationMessage.withSignature(
-            "a slot of %s was left free although a backup or a search for stragglers was due",
+        ? ViolationMessage.of(
             "a slot of %s was left free although the job master should have started a speculative attempt or scanned for slow tasks",
             slot.worker())
         : null;
@@ -124,14 +117,12 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
 
   private @Nullable ViolationMessage objectionOfHadoop(long clockNanos, StageView stage) {
     if (stage.lastSuccess == 0) {
-      return ViolationMessage.withSignature(
-          "no attempt of its stage has finished, so the time of a backup is unknown",
+      return ViolationMessage.of(
           "no attempt of its stage has finished, so the run time of a speculative attempt cannot be estimated");
     }
     if (stage.lastBackup != null
         && clockNanos - stage.lastBackup.clockNanos() < settings.pauseMillis() * 1_000_000L) {
-      return ViolationMessage.withSignature(
-          "the previous backup started less than %sms ago",
+      return ViolationMessage.of(
           "the previous speculative attempt started within the required pause of %sms",
           settings.pauseMillis());
     }
@@ -147,16 +138,14 @@ final class SpeculativeExecutionInvariant implements JobMasterDecisionCheck {
       AttemptScheduled backup, AttemptScheduled original) {
     long age = backup.clockNanos() - original.clockNanos();
     return age < settings.minRuntime().toNanos()
-        ? ViolationMessage.withSignature(
-            "the original attempt has run for only %s",
+        ? ViolationMessage.of(
             "it is a speculative attempt, and the original has run for only %s, less than 'minRuntime'",
             Durations.format(age))
         : null;
   }
 
   private static ViolationMessage limitReached(int backups) {
-    return ViolationMessage.withSignature(
-        "the %s running backups have reached the limit",
+    return ViolationMessage.of(
         "the %s running speculative attempts have reached the limit", backups);
   }
 }

@@ -43,9 +43,7 @@ record StragglerSelectionOracle(
     if (stage().runtimes.isEmpty() || 20 * stage().completeTasks < stage().plan.tasks()) {
       return search.stragglers().isEmpty()
           ? null
-          : ViolationMessage.withSignature(
-              "found one before 5%% of the tasks were complete",
-              "selected a task before 5%% of the tasks were complete");
+          : ViolationMessage.of("selected a task before 5%% of the tasks were complete");
     }
     double mean = stage().runtimeSum / stage().runtimes.size();
     double toBeat =
@@ -79,8 +77,7 @@ record StragglerSelectionOracle(
     for (int task : search.stragglers()) {
       double left = timesLeft.getOrDefault(task, previous);
       if (left > previous * (1 + TOLERANCE)) {
-        return ViolationMessage.withSignature(
-            "ranked task %s after one with less time left",
+        return ViolationMessage.of(
             "ranked task %s after one with less time left, but the longest time left must come first",
             task);
       }
@@ -108,11 +105,9 @@ record StragglerSelectionOracle(
       boolean isFound = found.contains(attempt.task());
       if (excess.applyAsDouble(attempt) * (isFound ? -1 : 1) > TOLERANCE) {
         return isFound
-            ? ViolationMessage.withSignature(
-                "wrongly chose task %d",
+            ? ViolationMessage.of(
                 "selected task %d, which is no straggler by the speculation policy", attempt.task())
-            : ViolationMessage.withSignature(
-                "missed task %d",
+            : ViolationMessage.of(
                 "missed task %d, which is a straggler by the speculation policy", attempt.task());
       }
     }

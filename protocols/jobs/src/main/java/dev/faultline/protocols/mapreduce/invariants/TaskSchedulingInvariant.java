@@ -34,12 +34,8 @@ final class TaskSchedulingInvariant implements JobMasterDecisionCheck {
     }
     if (scheduled.backup() == task.running.isEmpty()) {
       return scheduled.backup()
-          ? ViolationMessage.withSignature(
-              "it is a backup of no running attempt",
-              "it is a speculative attempt for a task that is not running")
-          : ViolationMessage.withSignature(
-              "its task is running and it is no backup",
-              "its task is already running and it is not a speculative attempt");
+          ? ViolationMessage.of("it is a speculative attempt for a task that is not running")
+          : ViolationMessage.of("its task is already running and it is not a speculative attempt");
     }
     if (!isNeeded(task, master)) {
       return ViolationMessage.of("no incomplete task reads its output");
@@ -47,8 +43,7 @@ final class TaskSchedulingInvariant implements JobMasterDecisionCheck {
     if (task.stage.plan.dependency() == StageDependency.NARROW) {
       return master.hasInput(task)
           ? null
-          : ViolationMessage.withSignature(
-              "a task that it reads is incomplete", "a task whose output it reads is incomplete");
+          : ViolationMessage.of("a task whose output it reads is incomplete");
     }
     if (task.failures == 0 && !task.stage.failed.isEmpty()) {
       return ViolationMessage.of("a failed task of its stage is waiting");
@@ -75,19 +70,15 @@ final class TaskSchedulingInvariant implements JobMasterDecisionCheck {
       StageView stage, JobMasterStateModel master) {
     double completed = (double) stage.completeInputs / stage.inputs;
     if (completed + EPSILON < cluster.hadoop().slowStart().value()) {
-      return ViolationMessage.withSignature(
-          "only %s of its %s inputs are complete, and slow start is %s",
+      return ViolationMessage.of(
           "only %s of its %s inputs are complete, and reduce slow start requires %s",
-          stage.completeInputs,
-          stage.inputs,
-          cluster.hadoop().slowStart());
+          stage.completeInputs, stage.inputs, cluster.hadoop().slowStart());
     }
     boolean mapsWait = !master.stages.getFirst().unscheduled.isEmpty();
     int limit = earlySlots(mapsWait ? completed : 1, master);
     return earlyAttempts(master) < limit
         ? null
-        : ViolationMessage.withSignature(
-            "ramp-up allows only %s attempts with incomplete input",
+        : ViolationMessage.of(
             "the reduce ramp-up limit allows only %s attempts with incomplete input", limit);
   }
 
@@ -103,8 +94,7 @@ final class TaskSchedulingInvariant implements JobMasterDecisionCheck {
         && ended.outcome() == AttemptOutcome.PREEMPTED
         && (!master.task(ended.attempt()).stage.awaitsShuffle()
             || earlyAttempts(master) <= earlySlots(1, master))) {
-      return ViolationMessage.withSignature(
-          "%s was preempted although it did not exceed the ramp-up limit",
+      return ViolationMessage.of(
           "%s was preempted although it was not a reduce attempt that waited for input beyond the ramp-up limit",
           ended.attempt());
     }

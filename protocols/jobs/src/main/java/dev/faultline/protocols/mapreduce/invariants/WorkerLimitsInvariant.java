@@ -64,11 +64,9 @@ final class WorkerLimitsInvariant extends NamedInvariant {
       if (++slotOf(fetch.attempt(), slots, verdicts).fetches > cluster.hadoop().parallelCopies()) {
         violated(
             verdicts,
-            ViolationMessage.withSignature(
-                "%s exceeds its limit of %s parallel copies",
+            ViolationMessage.of(
                 "%s exceeds its limit of %s parallel shuffle fetches",
-                fetch.attempt(),
-                cluster.hadoop().parallelCopies()));
+                fetch.attempt(), cluster.hadoop().parallelCopies()));
       }
     } else if (fact instanceof FetchRepeated fetch) {
       checkTimeout(fetch, verdicts);
@@ -81,12 +79,9 @@ final class WorkerLimitsInvariant extends NamedInvariant {
       if (slots.size() > cluster.config().slots()) {
         violated(
             verdicts,
-            ViolationMessage.withSignature(
-                "%s runs %s attempts in %s slots",
+            ViolationMessage.of(
                 "%s runs %s attempts at once, but has only %s slots",
-                node,
-                slots.size(),
-                cluster.config().slots()));
+                node, slots.size(), cluster.config().slots()));
       }
     } else if (fact instanceof AttemptComputed computed) {
       checkBytes(slotOf(computed.attempt(), slots, verdicts), verdicts);
@@ -105,8 +100,7 @@ final class WorkerLimitsInvariant extends NamedInvariant {
     }
     violated(
         verdicts,
-        ViolationMessage.withSignature(
-            "%s continues without a slot",
+        ViolationMessage.of(
             "%s is still active, although it holds no slot on its worker", attempt));
     return new Slot(attempt);
   }
@@ -115,8 +109,7 @@ final class WorkerLimitsInvariant extends NamedInvariant {
     if (fetch.waitedNanos() >= cluster.hadoop().fetchTimeout().toNanos()) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "a fetch of %s has not timed out after %s",
+          ViolationMessage.of(
               "a fetch of %s has not timed out after %s, although the fetch timeout is %s",
               fetch.attempt(),
               Durations.format(fetch.waitedNanos()),
@@ -131,12 +124,9 @@ final class WorkerLimitsInvariant extends NamedInvariant {
         && Math.abs(slot.fetchedBytes - stage.inputBytes()) > stage.firstTask()) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s fetched %s bytes of an input of %s",
+          ViolationMessage.of(
               "%s computed its output after fetching %s bytes, but its input has %s bytes",
-              slot.attempt,
-              slot.fetchedBytes,
-              stage.inputBytes()));
+              slot.attempt, slot.fetchedBytes, stage.inputBytes()));
     }
   }
 }

@@ -94,8 +94,7 @@ final class BackPressureInvariant extends RootCauseInvariant {
         .allMatch(subtask -> channel(source, subtask).inBuffers < capacity)) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "source %d stopped although each of its channels has a free buffer",
+          ViolationMessage.of(
               "source %d reports back pressure, although each of its channels has a free buffer",
               source));
     }

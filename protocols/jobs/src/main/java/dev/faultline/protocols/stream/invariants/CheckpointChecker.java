@@ -57,8 +57,7 @@ final class CheckpointChecker {
     Cut cut = cuts.computeIfAbsent(checkpoint, id -> new Cut(attempt));
     if (!cut.attempt.equals(attempt)) {
       invariants.consistentCheckpoints.violated(
-          ViolationMessage.withSignature(
-              "two attempts took part in checkpoint %s",
+          ViolationMessage.of(
               "tasks of two different execution attempts of the job took part in checkpoint %s",
               checkpoint));
     }

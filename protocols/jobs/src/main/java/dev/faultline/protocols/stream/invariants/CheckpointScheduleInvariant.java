@@ -78,8 +78,7 @@ final class CheckpointScheduleInvariant extends JobManagerInvariant {
                 || expiredInARow > config.tolerableFailedCheckpoints(),
             verdicts,
             () ->
-                ViolationMessage.withSignature(
-                    "the job failed after a tolerable number of expired checkpoints (%d)",
+                ViolationMessage.of(
                     "the job failed because of %d expired checkpoints in a row, although tolerable-failed-checkpoints allows that many",
                     expiredInARow));
         reset();
@@ -100,15 +99,13 @@ final class CheckpointScheduleInvariant extends JobManagerInvariant {
         now - pauseEnd >= 0,
         verdicts,
         () ->
-            ViolationMessage.withSignature(
-                "a checkpoint began before min-pause had passed",
+            ViolationMessage.of(
                 "a checkpoint began before execution.checkpointing.min-pause had passed since the previous one"));
     require(
         now - earliestRequest >= 0,
         verdicts,
         () ->
-            ViolationMessage.withSignature(
-                "a checkpoint began before the interval had passed",
+            ViolationMessage.of(
                 "a checkpoint began before execution.checkpointing.interval had passed since the previous one"));
     earliestRequest +=
         Math.max(0, lastBegun - earliestRequest) + config.checkpointPeriod().toNanos();
@@ -121,8 +118,7 @@ final class CheckpointScheduleInvariant extends JobManagerInvariant {
         since != null && now - since >= config.checkpointTimeout().toNanos(),
         verdicts,
         () ->
-            ViolationMessage.withSignature(
-                "checkpoint %d expired without having been pending for its timeout",
+            ViolationMessage.of(
                 "checkpoint %d was aborted as expired, although it had not been pending for execution.checkpointing.timeout",
                 checkpoint));
     inProgress--;
@@ -141,8 +137,7 @@ final class CheckpointScheduleInvariant extends JobManagerInvariant {
         expiredInARow <= config.tolerableFailedCheckpoints(),
         verdicts,
         () ->
-            ViolationMessage.withSignature(
-                "the job still runs after an intolerable number of expired checkpoints (%d)",
+            ViolationMessage.of(
                 "the job still runs after %d expired checkpoints in a row, more than tolerable-failed-checkpoints allows",
                 expiredInARow));
     boolean mayBegin =
@@ -151,8 +146,7 @@ final class CheckpointScheduleInvariant extends JobManagerInvariant {
         !mayBegin || time - lastBegun <= config.checkpointPeriod().toNanos(),
         verdicts,
         () ->
-            ViolationMessage.withSignature(
-                "no checkpoint began although the interval had passed",
+            ViolationMessage.of(
                 "no checkpoint began although execution.checkpointing.interval had passed"));
   }
 }

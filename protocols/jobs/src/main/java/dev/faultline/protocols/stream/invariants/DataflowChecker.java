@@ -53,11 +53,9 @@ final class DataflowChecker {
   private void checkIsNextInLog(Event event, long next) {
     if (event.offset() != next) {
       invariants.recordsInOrder.violated(
-          ViolationMessage.withSignature(
-              "a source emitted %s instead of that at offset %s",
+          ViolationMessage.of(
               "a source emitted %s instead of the record at offset %s",
-              StreamFactSummarizer.describe(event),
-              next));
+              StreamFactSummarizer.describe(event), next));
     } else if (next >= topics.endOffset(event.partition())
         || !event.equals(topics.event(event.partition(), next))) {
       invariants.recordsInOrder.violated(
@@ -94,8 +92,7 @@ final class DataflowChecker {
   void dropped(LateRecord fact) {
     if (!wasLate(fact.event(), fact.windowEnd())) {
       invariants.windowResults.violated(
-          ViolationMessage.withSignature(
-              "%s was dropped before the watermark had passed its window",
+          ViolationMessage.of(
               "%s was dropped as late before the watermark had passed its window",
               StreamFactSummarizer.describe(fact.event())));
     }
@@ -119,12 +116,9 @@ final class DataflowChecker {
       invariants.windowResults.violated(window + " fired, but no such window was open");
     } else if (!expected.equals(result.events())) {
       invariants.windowResults.violated(
-          ViolationMessage.withSignature(
-              "%s has the wrong records: it got %d and fired with %d",
+          ViolationMessage.of(
               "%s fired with the wrong records: it received %d, and its result has %d",
-              window,
-              expected.size(),
-              result.events().size()));
+              window, expected.size(), result.events().size()));
     }
   }
 

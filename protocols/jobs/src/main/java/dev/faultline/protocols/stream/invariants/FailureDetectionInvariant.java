@@ -96,8 +96,7 @@ final class FailureDetectionInvariant extends JobManagerInvariant {
             time - heard.last() <= config.heartbeatTimeout().toNanos() && !isUnreachable(heard),
             verdicts,
             () ->
-                ViolationMessage.withSignature(
-                    "%s was kept longer than the heartbeat settings allow",
+                ViolationMessage.of(
                     "the task manager %s was not declared lost, although its heartbeats had timed out or were refused too often",
                     node)));
     require(

@@ -56,8 +56,7 @@ final class RestartInvariant extends JobManagerInvariant {
             mayStart,
             verdicts,
             () ->
-                ViolationMessage.withSignature(
-                    "attempt %d started without a restart delay",
+                ViolationMessage.of(
                     "execution attempt %d of the job started before a restart delay had elapsed",
                     started.attempt()));
         mayStart = false;
@@ -111,8 +110,7 @@ final class RestartInvariant extends JobManagerInvariant {
         delay == null || time - delay.since() <= delay.most() + ROUNDING_NANOS,
         verdicts,
         () ->
-            ViolationMessage.withSignature(
-                "the job waits longer than its restart strategy says",
+            ViolationMessage.of(
                 "the job has not restarted, although the longest delay of its restart strategy has passed"));
   }
 }

@@ -197,11 +197,9 @@ final class SinkChecker {
             .collect(Collectors.toSet())
             .containsAll(sink.unfinished)) {
       invariants.transactionRecoveryViolated(
-          ViolationMessage.withSignature(
-              "checkpoint %s lacks an uncommitted transaction of sink %s",
+          ViolationMessage.of(
               "checkpoint %s does not include all transactions that sink %s has yet to commit",
-              fact.checkpoint(),
-              fact.subtask()));
+              fact.checkpoint(), fact.subtask()));
     }
   }
 

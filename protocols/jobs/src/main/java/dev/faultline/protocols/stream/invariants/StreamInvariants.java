@@ -162,8 +162,7 @@ public final class StreamInvariants extends PropertyChecker {
       Optional<String> backlog = job.backlog();
       backlog.ifPresent(what ->
           catchesUp.violated(
-              ViolationMessage.withSignature(
-                  "%s", "the job did not catch up after the load ended: %s", what)));
+              ViolationMessage.of("the job did not catch up after the load ended: %s", what)));
       if (backlog.isEmpty() && promises.noLoss()) {
         job.missingOutput().ifPresent(noLoss::violated);
       }

@@ -49,16 +49,12 @@ final class WatermarkChecker {
     long expected = watermarkAfter(Math.min(own.slowestActive(), own.fastest()));
     if (fact.watermark() != expected) {
       violated(
-          ViolationMessage.withSignature(
-              "source %s emitted the watermark %s, which does not follow from its partitions",
+          ViolationMessage.of(
               "source %s emitted the watermark %s, but the timestamps of its partitions imply %s",
-              fact.source(),
-              fact.watermark(),
-              expected));
+              fact.source(), fact.watermark(), expected));
     } else if (attempt.channel(fact.source(), 0).latest().idle()) {
       violated(
-          ViolationMessage.withSignature(
-              "source %s emitted a watermark without becoming active",
+          ViolationMessage.of(
               "source %s emitted a watermark while it was marked idle", fact.source()));
     }
     broadcast(attempt, fact.source(), fact.watermark(), false);
@@ -117,11 +113,9 @@ final class WatermarkChecker {
               "the watermark of subtask %s went back to %s", fact.subtask(), fact.watermark()));
     } else if (!allowed || !emitted) {
       violated(
-          ViolationMessage.withSignature(
-              "the watermark %s of subtask %s is ahead of an input channel",
+          ViolationMessage.of(
               "the watermark %s of subtask %s is ahead of the watermark of one of its input channels",
-              fact.watermark(),
-              fact.subtask()));
+              fact.watermark(), fact.subtask()));
     }
   }
 

@@ -91,11 +91,9 @@ final class PartitionChecker {
         && !(isCommitted(ack.end())
             && replication.tree.entryBefore(ack.end()).batch().equals(ack.batch()))) {
       invariants.acknowledgedIsCommitted.violated(
-          ViolationMessage.withSignature(
-              "the batch that was acknowledged is not committed before offset %d of %s",
+          ViolationMessage.of(
               "the acknowledged batch that ends before offset %d of %s is not committed",
-              ack.end().offset(),
-              partition));
+              ack.end().offset(), partition));
     }
   }
 
@@ -172,8 +170,7 @@ final class PartitionChecker {
       invariants.noDuplicates.violated(batch + " repeats an earlier record");
     } else if (!excused && !producer.isNone()) {
       invariants.partitionOrder.violated(
-          ViolationMessage.withSignature(
-              "%s follows a later record of its producer",
+          ViolationMessage.of(
               "%s was written out of order, after a later record of its producer", batch));
     }
   }

@@ -135,11 +135,9 @@ final class ReplicationChecker {
       extend(leader, entry.end());
     } else {
       invariants.logMatching.violated(
-          ViolationMessage.withSignature(
-              "%s has two different logs in epoch %s",
+          ViolationMessage.of(
               "the log of %s has diverged within leader epoch %s: an appended batch does not continue that epoch's earlier records",
-              partition,
-              entry.leaderEpoch()));
+              partition, entry.leaderEpoch()));
     }
   }
 
@@ -167,11 +165,9 @@ final class ReplicationChecker {
     if (hadToFlush && isCommittedProtected() && !tree.contains(replica.end, committed)) {
       invariants.committedIsReplicated.violated(
           lastCommit,
-          ViolationMessage.withSignature(
-              "%s lost committed records of %s that it had to flush",
+          ViolationMessage.of(
               "%s lost committed records of %s in a restart, although flush.messages=1 requires them to be on disk",
-              replica.broker,
-              partition));
+              replica.broker, partition));
     }
   }
 
@@ -216,10 +212,7 @@ final class ReplicationChecker {
     Sighting other = leaders.put(epoch, sighting);
     if (other != null) {
       invariants.oneLeaderPerEpoch.violated(
-          other,
-          ViolationMessage.withSignature(
-              "%s got a leader twice in epoch %s",
-              "%s had two leader elections in epoch %s", partition, epoch));
+          other, ViolationMessage.of("%s had two leader elections in epoch %s", partition, epoch));
     }
     if (!isCommittedProtected() && epoch >= uncleanEpoch && !tree.contains(leader.end, committed)) {
       hasLostCommitted = true;
@@ -246,9 +239,7 @@ final class ReplicationChecker {
     if (!continues) {
       invariants.candidateCompleteness.violated(
           lastCommit,
-          ViolationMessage.withSignature(
-              "two different logs of %s were committed",
-              "two diverging logs of %s were both committed", partition));
+          ViolationMessage.of("two diverging logs of %s were both committed", partition));
       return;
     }
     tree.forEach(committed.offset(), commit.end(), onCommitted);
@@ -324,11 +315,9 @@ final class ReplicationChecker {
               || !state.isr().contains(replica.broker)
               || !(topic.isInternal() || replica.end.equals(goal)))) {
         invariants.catchesUp.violated(
-            ViolationMessage.withSignature(
-                "the replica of %s on %s is not in sync, or has uncommitted records",
+            ViolationMessage.of(
                 "after the faults ended, the replica of %s on %s is still not in sync, or still has uncommitted records",
-                partition,
-                replica.broker));
+                partition, replica.broker));
         return;
       }
     }

@@ -50,17 +50,14 @@ final class TransactionChecker {
     Boolean earlier = committed.put(transaction, commit);
     if (promised && commit && !commitRequested.contains(transaction)) {
       invariants.atomicTransactions.violated(
-          ViolationMessage.withSignature(
-              "%s committed a transaction that its producer did not ask to commit",
+          ViolationMessage.of(
               "a transaction was committed at %s, although its producer did not ask to commit it",
               where));
     } else if (promised && earlier != null && earlier != commit) {
       invariants.atomicTransactions.violated(
-          ViolationMessage.withSignature(
-              "a transaction %s at %s, and not elsewhere",
+          ViolationMessage.of(
               "a transaction was %s at %s, but had the opposite outcome elsewhere",
-              commit ? "committed" : "aborted",
-              where));
+              commit ? "committed" : "aborted", where));
     }
   }
 }

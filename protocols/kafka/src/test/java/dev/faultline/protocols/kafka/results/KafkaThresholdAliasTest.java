@@ -159,7 +159,14 @@ class KafkaThresholdAliasTest {
             figures.map(each ->
                 new MetricCollectorGroup(List.of(new Finished(each))).measure(seconds * SECOND)));
     return new Ending(
-        List.of(), Math.min(60, seconds) * SECOND, seconds * SECOND, 0, 0, List.of(), readings);
+        List.of(),
+        Math.min(60, seconds) * SECOND,
+        seconds * SECOND,
+        0,
+        0,
+        List.of(),
+        readings,
+        List.of());
   }
 
   @ParameterizedTest(name = "{0} {1} {2}")

@@ -102,8 +102,7 @@ final class CacheExpiryInvariant extends NamedInvariant {
         && miss.uptime() - stored.uptime() < shortestTtl) {
       verdicts.violated(
           evidence(entry, verdicts),
-          ViolationMessage.withSignature(
-              "%s missed %s before it expired",
+          ViolationMessage.of(
               "%s had a cache miss for %s before that entry expired", node, miss.key()));
     }
   }

@@ -60,12 +60,9 @@ final class CacheLeaseInvariant extends NamedInvariant {
         && miss.uptime() - lease.uptime() < interval.toNanos()) {
       verdicts.violated(
           evidence(before, verdicts),
-          ViolationMessage.withSignature(
-              "%s granted a second lease on %s within %s",
+          ViolationMessage.of(
               "%s granted a second lease on %s less than the lease interval of %s after the first",
-              node,
-              miss.key(),
-              Durations.format(interval)));
+              node, miss.key(), Durations.format(interval)));
     }
   }
 

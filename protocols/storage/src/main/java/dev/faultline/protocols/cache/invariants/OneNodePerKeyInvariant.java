@@ -32,12 +32,9 @@ final class OneNodePerKeyInvariant extends NamedInvariant {
     if (!owner.node().equals(node)) {
       verdicts.violated(
           evidence(owner, verdicts),
-          ViolationMessage.withSignature(
-              "%s was routed to both %s and %s",
+          ViolationMessage.of(
               "the key %s was routed to both %s and %s, but must belong to one cache node",
-              key,
-              owner.node(),
-              node));
+              key, owner.node(), node));
     }
   }
 }

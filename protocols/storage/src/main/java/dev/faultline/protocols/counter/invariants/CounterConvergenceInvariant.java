@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that, at quiescence, all servers have the same value for each counter. */
-public class CounterConvergenceInvariant extends QuiescentValueInvariant {
+public final class CounterConvergenceInvariant extends QuiescentValueInvariant {
   public CounterConvergenceInvariant(List<NodeId> servers) {
     super(
         "convergence",
@@ -23,14 +23,9 @@ public class CounterConvergenceInvariant extends QuiescentValueInvariant {
     other.ifPresent(second ->
         verdicts.violated(
             mergeEvidence(first.evidence(), second.evidence()),
-            ViolationMessage.withSignature(
-                "at rest %s is %d at %s and %d at %s",
+            ViolationMessage.of(
                 "at quiescence the counter %s is %d on %s, but %d on %s",
-                counter,
-                first.value(),
-                first.server(),
-                second.value(),
-                second.server())));
+                counter, first.value(), first.server(), second.value(), second.server())));
     return other.isPresent();
   }
 }

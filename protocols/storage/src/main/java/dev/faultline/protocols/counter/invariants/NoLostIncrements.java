@@ -62,8 +62,7 @@ public final class NoLostIncrements extends QuiescentValueInvariant {
     wrong.ifPresent(copy ->
         verdicts.violated(
             mergeEvidence(range.lastConfirmed, copy.evidence()),
-            ViolationMessage.withSignature(
-                "at rest %s is %d at %s, and what clients did makes it %s %d",
+            ViolationMessage.of(
                 "at quiescence the counter %s is %d on %s, but the clients' operations imply %s %d",
                 counter,
                 copy.value(),

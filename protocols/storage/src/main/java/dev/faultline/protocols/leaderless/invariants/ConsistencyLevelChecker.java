@@ -106,12 +106,9 @@ final class ConsistencyLevelChecker {
                     >= level.total()),
         null,
         () ->
-            ViolationMessage.withSignature(
-                "%s acknowledged a write of %s that only %s had stored",
+            ViolationMessage.of(
                 "%s acknowledged a write of %s that only %s had stored, too few replicas for its consistency level",
-                sighting.node(),
-                start.query(),
-                open.stored()));
+                sighting.node(), start.query(), open.stored()));
     KeyHistory key = cluster.key(ack.key());
     if (cluster.findings.checksSteps()) {
       key.acknowledged =
@@ -207,12 +204,9 @@ final class ConsistencyLevelChecker {
         strict || sloppy,
         null,
         () ->
-            ViolationMessage.withSignature(
-                "%s answered a read of %s that reflects only %s",
+            ViolationMessage.of(
                 "%s answered a read of %s with the data of only %s, too few replicas for its consistency level",
-                read.coordinator(),
-                start.query(),
-                reflected));
+                read.coordinator(), start.query(), reflected));
     return sloppy ? RequiredReplicaCounts.NONE : level;
   }
 

@@ -29,8 +29,7 @@ final class GossipGenerationChecker {
           generation > last.generation(),
           last.sighting(),
           () ->
-              ViolationMessage.withSignature(
-                  "%s restarted without increasing its generation",
+              ViolationMessage.of(
                   "%s restarted without increasing its gossip generation number", sighting.node()));
     }
   }

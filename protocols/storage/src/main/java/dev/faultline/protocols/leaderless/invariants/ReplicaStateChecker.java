@@ -175,12 +175,9 @@ record ReplicaStateChecker(ClusterHistory cluster) {
           !ring.finalReplicas(merge.key()).contains(merge.from()),
           null,
           () ->
-              ViolationMessage.withSignature(
-                  "%s got %s from %s, which is not the replica that it replaces",
+              ViolationMessage.of(
                   "%s streamed %s from %s, but a new replica must stream from the replica that it replaces",
-                  node,
-                  merge.key(),
-                  merge.from()));
+                  node, merge.key(), merge.from()));
     }
   }
 
@@ -202,8 +199,7 @@ record ReplicaStateChecker(ClusterHistory cluster) {
               met,
               write.sighting(),
               () ->
-                  ViolationMessage.withSignature(
-                      "too few of the new replicas of %s have an acknowledged write",
+                  ViolationMessage.of(
                       "reads switched to the new replicas of %s, although too few of them have an acknowledged write for its consistency level",
                       key.key));
         }

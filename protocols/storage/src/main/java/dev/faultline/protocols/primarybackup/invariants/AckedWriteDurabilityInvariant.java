@@ -56,13 +56,9 @@ final class AckedWriteDurabilityInvariant extends NamedInvariant {
         Sighting promotion = Objects.requireNonNull(promotions.get(loss.by()));
         verdicts.violated(
             inOrder(loss.evidence(), promotion),
-            ViolationMessage.withSignature(
-                "%s acknowledged %s, which %s does not have as primary of epoch %d",
+            ViolationMessage.of(
                 "%s acknowledged %s, but it is missing on %s, the primary of epoch %d",
-                loss.evidence().node(),
-                loss.write().write(),
-                promotion.node(),
-                loss.by().epoch()));
+                loss.evidence().node(), loss.write().write(), promotion.node(), loss.by().epoch()));
         return;
       }
     }

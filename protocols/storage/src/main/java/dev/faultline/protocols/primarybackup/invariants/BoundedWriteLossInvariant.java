@@ -59,13 +59,9 @@ final class BoundedWriteLossInvariant extends NamedInvariant {
       if (count == allowed.lag() + 1) {
         verdicts.violated(
             inOrder(loss.evidence(), allowed.promotion()),
-            ViolationMessage.withSignature(
-                "%s took over at a lag of %d, and lacks %d of the writes that %s acknowledged",
+            ViolationMessage.of(
                 "%s was promoted with a replication lag of %d, but lacks %d of the writes that %s acknowledged",
-                allowed.promotion().node(),
-                allowed.lag(),
-                count,
-                loss.evidence().node()));
+                allowed.promotion().node(), allowed.lag(), count, loss.evidence().node()));
       }
     }
   }

@@ -59,11 +59,9 @@ final class HintedHandoffInvariant extends NamedInvariant {
     if (left != null) {
       verdicts.violated(
           List.of(left.getValue()),
-          ViolationMessage.withSignature(
-              "%s stood in for %s, which never reached its group",
+          ViolationMessage.of(
               "%s stored a hint for %s, which its replica group never acknowledged",
-              left.getValue().node(),
-              left.getKey()));
+              left.getValue().node(), left.getKey()));
     }
   }
 }

@@ -69,23 +69,17 @@ final class MonotonicEpochAndAckInvariant extends RootCauseInvariant {
     if (epoch < before.epoch()) {
       verdicts.violated(
           List.of(before.sighting(), verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s answered in epoch %d after it had answered in epoch %d",
+          ViolationMessage.of(
               "%s answered in epoch %d after it had answered in the later epoch %d",
-              responder.node(),
-              epoch,
-              before.epoch()));
+              responder.node(), epoch, before.epoch()));
     } else if (epoch == before.epoch()
         && end.isPresent()
         && before.end().filter(was -> was.compareTo(end.get()) > 0).isPresent()) {
       verdicts.violated(
           List.of(before.sighting(), verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "the log of %s ends at %s after it had confirmed %s",
+          ViolationMessage.of(
               "the log of %s ends at %s, although it had acknowledged %s",
-              responder.node(),
-              end.get(),
-              before.end().orElseThrow()));
+              responder.node(), end.get(), before.end().orElseThrow()));
     }
   }
 }

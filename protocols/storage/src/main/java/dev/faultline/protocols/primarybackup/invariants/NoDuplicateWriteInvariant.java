@@ -46,8 +46,7 @@ final class NoDuplicateWriteInvariant extends NamedInvariant {
           && history(write.group()).includes(position, ((Executed) before.fact()).position())) {
         verdicts.violated(
             List.of(before, verdicts.sighting()),
-            ViolationMessage.withSignature(
-                "%s executed %s, which its log had already",
+            ViolationMessage.of(
                 "%s executed %s again, although it was already in its log", node, write));
       }
     }

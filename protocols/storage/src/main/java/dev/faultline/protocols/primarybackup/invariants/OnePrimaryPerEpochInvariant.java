@@ -33,12 +33,9 @@ final class OnePrimaryPerEpochInvariant extends NamedInvariant {
     if (first != null) {
       verdicts.violated(
           List.of(first, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s began epoch %d, as %s had",
+          ViolationMessage.of(
               "%s became primary of epoch %d, which already had the primary %s",
-              node,
-              promoted.epoch(),
-              first.node()));
+              node, promoted.epoch(), first.node()));
     }
   }
 }

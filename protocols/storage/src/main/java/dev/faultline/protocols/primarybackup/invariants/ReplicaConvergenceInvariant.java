@@ -70,8 +70,7 @@ final class ReplicaConvergenceInvariant extends NamedInvariant
       if (first != null && ((Holds) first.fact()).digest() != holds.digest()) {
         verdicts.violated(
             inOrder(first, seen),
-            ViolationMessage.withSignature(
-                "%s and %s hold different data at rest",
+            ViolationMessage.of(
                 "%s and %s hold different data at quiescence", first.node(), seen.node()));
         return;
       }

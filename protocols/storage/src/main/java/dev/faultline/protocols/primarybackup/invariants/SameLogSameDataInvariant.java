@@ -46,12 +46,9 @@ final class SameLogSameDataInvariant extends RootCauseInvariant {
     if (before != null && ((Holds) before.fact()).digest() != holds.digest()) {
       verdicts.violated(
           List.of(before, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s has other data than %s had with the same log, up to %s",
+          ViolationMessage.of(
               "%s and %s have different data after applying the same log up to %s",
-              node,
-              before.node(),
-              holds.end()));
+              node, before.node(), holds.end()));
     }
   }
 }

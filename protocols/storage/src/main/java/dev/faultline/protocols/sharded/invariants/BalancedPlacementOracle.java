@@ -99,8 +99,7 @@ final class BalancedPlacementOracle {
         Optional.of(members.get(ring.first(Hash.mix(shard.id()), any -> true)))
             .filter(owner -> !owner.equals(shard.replicas().getFirst()))
             .map(owner ->
-                ViolationMessage.withSignature(
-                    "%s follows it on the ring",
+                ViolationMessage.of(
                     "%s is next on the hash ring, and so must be its leader", owner));
   }
 

@@ -50,13 +50,9 @@ final class KeyRangeCoverageInvariant extends NamedInvariant {
       } else if (!first.equals(shards)) {
         verdicts.violated(
             List.of(verdicts.sighting()),
-            ViolationMessage.withSignature(
-                "%s routes to %s after change %d, which made %s",
+            ViolationMessage.of(
                 "%s routes to the shards %s after change %d, although that change created %s",
-                node,
-                shards,
-                change,
-                first));
+                node, shards, change, first));
       }
     }
   }
@@ -68,9 +64,7 @@ final class KeyRangeCoverageInvariant extends NamedInvariant {
         .anyMatch(shard -> old.stream().anyMatch(before -> before.version() >= shard.version()))) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s replaced %s without a higher version",
-              "the shards %s replaced %s without a higher version", shards, old));
+          ViolationMessage.of("the shards %s replaced %s without a higher version", shards, old));
     }
     shards.forEach(routes::put);
   }
@@ -85,11 +79,9 @@ final class KeyRangeCoverageInvariant extends NamedInvariant {
       if (!shard.interval().from().equals(next) || !next.isBefore(shard.interval().to())) {
         verdicts.violated(
             List.of(verdicts.sighting()),
-            ViolationMessage.withSignature(
-                "%s should hold the keys from %s on",
+            ViolationMessage.of(
                 "the key ranges have a gap or overlap: %s should start at the key %s",
-                shard,
-                next));
+                shard, next));
         return;
       }
       next = shard.interval().to();
@@ -97,8 +89,7 @@ final class KeyRangeCoverageInvariant extends NamedInvariant {
     if (!next.equals(whole.to())) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "the shards of %s end at %s",
+          ViolationMessage.of(
               "the shards of %s do not cover it: they end at the key %s", whole, next));
     }
   }

@@ -66,12 +66,9 @@ final class MoveThrottleInvariant extends NamedInvariant {
             < limits.throttle().nanos(chunk.bytes())) {
       verdicts.violated(
           List.of(last, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s sends the chunks of move %d faster than %s",
+          ViolationMessage.of(
               "%s sends the chunks of move %d faster than the 'moves.throttle' of %s",
-              node,
-              chunk.move(),
-              limits.throttle()));
+              node, chunk.move(), limits.throttle()));
     }
   }
 }

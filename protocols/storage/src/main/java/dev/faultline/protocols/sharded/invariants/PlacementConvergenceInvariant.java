@@ -116,8 +116,7 @@ final class PlacementConvergenceInvariant extends PropertyChecker {
     } else {
       property.violated(
           unfinished.firstEntry().getValue(),
-          ViolationMessage.withSignature(
-              "change %s has not finished",
+          ViolationMessage.of(
               "the shard move, split or merge with the number %s has not finished, although the faults have ended",
               unfinished.firstKey()));
     }
@@ -137,11 +136,9 @@ final class PlacementConvergenceInvariant extends PropertyChecker {
         .filter(shard -> shard.replicas().stream().distinct().count() != config.replicas())
         .findFirst()
         .map(shard ->
-            ViolationMessage.withSignature(
-                "%s should be on %s servers",
+            ViolationMessage.of(
                 "%s is not on exactly %s different servers, as 'replicas' requires",
-                shard,
-                config.replicas()));
+                shard, config.replicas()));
   }
 
   private Optional<ViolationMessage> imbalance() {

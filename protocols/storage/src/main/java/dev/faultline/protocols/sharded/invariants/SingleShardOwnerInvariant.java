@@ -93,9 +93,7 @@ final class SingleShardOwnerInvariant extends NamedInvariant {
     } else if (!tenure.end.fact().equals(verdicts.sighting().fact())) {
       verdicts.violated(
           List.of(tenure.end, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "shard %d was given up twice",
-              "the ownership of shard %d was released twice", shard.id()));
+          ViolationMessage.of("the ownership of shard %d was released twice", shard.id()));
     }
     endedOnNode.computeIfAbsent(node, any -> new HashSet<>()).add(tenure);
   }
@@ -122,11 +120,9 @@ final class SingleShardOwnerInvariant extends NamedInvariant {
     } else if (tenure.end != null) {
       verdicts.violated(
           List.of(tenure.end, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s applied a write to shard %d after giving it up",
+          ViolationMessage.of(
               "%s applied a write to shard %d after releasing its ownership",
-              node,
-              write.shard().id()));
+              node, write.shard().id()));
     } else {
       tenure.writes = write.count();
     }
@@ -139,11 +135,9 @@ final class SingleShardOwnerInvariant extends NamedInvariant {
     } else if (tenure.end != null && endedOnNode.getOrDefault(node, Set.of()).contains(tenure)) {
       verdicts.violated(
           List.of(tenure.end, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s served a read from shard %d after giving it up",
+          ViolationMessage.of(
               "%s served a read from shard %d after releasing its ownership",
-              node,
-              read.shard().id()));
+              node, read.shard().id()));
     }
   }
 

@@ -100,8 +100,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
         Sighting last = balance.wrong().getLast();
         verdicts.violated(
             balance.wrong(),
-            ViolationMessage.withSignature(
-                "%s has %d left for %s, where all orders together leave %d",
+            ViolationMessage.of(
                 "%s has a balance of %d for %s, but the orders imply a balance of %d",
                 last.node(),
                 SagaFactSummarizer.shift(last.fact()).orElseThrow().left(),

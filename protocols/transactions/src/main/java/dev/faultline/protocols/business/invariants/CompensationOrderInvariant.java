@@ -51,8 +51,7 @@ final class CompensationOrderInvariant extends NamedInvariant {
           .ifPresent(later ->
               verdicts.violated(
                   List.of(later, verdicts.sighting()),
-                  ViolationMessage.withSignature(
-                      "%s undid %s for %s before %s undid %s",
+                  ViolationMessage.of(
                       "%s compensated %s for %s out of order, before %s compensated %s",
                       node,
                       report.step(),

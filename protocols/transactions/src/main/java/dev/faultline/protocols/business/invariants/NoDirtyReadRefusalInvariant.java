@@ -135,8 +135,7 @@ final class NoDirtyReadRefusalInvariant extends NamedInvariant {
               refusal.evidence().stream()
                   .sorted(Comparator.comparingLong(Sighting::event))
                   .toList(),
-              ViolationMessage.withSignature(
-                  "%s refused to %s for %s for want of %s, which others had taken and gave back",
+              ViolationMessage.of(
                   "%s refused the step %s for %s because it lacked %s, which other orders had taken and later returned (dirty read)",
                   verdicts.sighting().node(),
                   refusal.fact().step(),

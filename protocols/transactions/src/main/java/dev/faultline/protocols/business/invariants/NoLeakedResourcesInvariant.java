@@ -81,12 +81,9 @@ final class NoLeakedResourcesInvariant extends NamedInvariant {
       if (count > needed) {
         verdicts.violated(
             List.of(last),
-            ViolationMessage.withSignature(
-                "%s still holds %d, which is %d more than orders need that are set aside",
+            ViolationMessage.of(
                 "%s still holds %d resources, %d more than the orders with a failed compensation account for",
-                node,
-                count,
-                count - needed));
+                node, count, count - needed));
       }
     });
   }

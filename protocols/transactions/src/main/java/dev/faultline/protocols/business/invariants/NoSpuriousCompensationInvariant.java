@@ -45,12 +45,9 @@ final class NoSpuriousCompensationInvariant extends NamedInvariant {
           when !asked.getOrDefault(id, Set.of()).contains(step) ->
           verdicts.violated(
               List.of(verdicts.sighting()),
-              ViolationMessage.withSignature(
-                  "%s asked to undo %s for %s, which nobody had asked for",
+              ViolationMessage.of(
                   "%s requested the compensation of %s for %s, although that step was never requested",
-                  node,
-                  step,
-                  id));
+                  node, step, id));
       default -> {}
     }
   }

@@ -84,14 +84,11 @@ final class OrderAtomicityInvariant extends NamedInvariant {
                 .sorted(Comparator.comparingLong(Sighting::event))
                 .toList(),
             completed
-                ? ViolationMessage.withSignature(
-                    "%s is completed, but %s is not done",
+                ? ViolationMessage.of(
                     "the order %s completed, but its step %s is not in effect", id, step.name())
-                : ViolationMessage.withSignature(
-                    "%s is undone, but %s is done",
+                : ViolationMessage.of(
                     "the order %s was rolled back, but its step %s is still in effect",
-                    id,
-                    step.name()));
+                    id, step.name()));
       }
     }
   }

@@ -69,8 +69,7 @@ final class OrderTerminationInvariant extends NamedInvariant {
         .ifPresent(seen ->
             verdicts.violated(
                 List.of(seen),
-                ViolationMessage.withSignature(
-                    "%s %s, which never ended",
+                ViolationMessage.of(
                     "%s %s, but that order never finished", seen.node(), seen.fact().inWords())));
   }
 }

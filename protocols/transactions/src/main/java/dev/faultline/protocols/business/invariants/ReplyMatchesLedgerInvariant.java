@@ -89,13 +89,9 @@ public final class ReplyMatchesLedgerInvariant<R> extends RootCauseInvariant {
         .ifPresent(line ->
             verdicts.violated(
                 List.of(verdicts.sighting()),
-                ViolationMessage.withSignature(
-                    "%s replied that %s is %s for %s, which its disk does not say",
+                ViolationMessage.of(
                     "%s replied that %s is %s for %s, but its durable state does not record that",
-                    node,
-                    line.step(),
-                    line.state().words,
-                    line.id())));
+                    node, line.step(), line.state().words, line.id())));
   }
 
   private Optional<Line> claimedLine(Fact fact) {

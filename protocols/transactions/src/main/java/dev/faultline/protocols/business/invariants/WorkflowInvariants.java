@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The invariants that sagas and try-confirm-cancel share. */
-public class WorkflowInvariants {
+public final class WorkflowInvariants {
   WorkflowInvariants() {}
 
   public static List<Invariant> of(String protocol, Plan plan, long opening) {
@@ -49,12 +49,9 @@ public class WorkflowInvariants {
           if (!recorded.contains(done.id())) {
             verdicts.violated(
                 List.of(verdicts.sighting()),
-                ViolationMessage.withSignature(
-                    "%s did %s for %s, of which nobody had a record yet",
+                ViolationMessage.of(
                     "%s executed the step %s for %s before that order was durably recorded",
-                    node,
-                    done.step(),
-                    done.id()));
+                    node, done.step(), done.id()));
           }
         });
   }

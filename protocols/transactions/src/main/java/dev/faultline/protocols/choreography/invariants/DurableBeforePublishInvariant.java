@@ -24,7 +24,7 @@ import java.util.Set;
  * An event is published only after the update that it describes is durable at its service
  * (Richardson 2018, section 3.3.7).
  */
-public class DurableBeforePublishInvariant extends NamedInvariant implements Invariant {
+public final class DurableBeforePublishInvariant extends NamedInvariant implements Invariant {
 
   /** The events whose updates are durable; never iterated. */
   private final Set<Event> durable = new HashSet<>();
@@ -62,11 +62,9 @@ public class DurableBeforePublishInvariant extends NamedInvariant implements Inv
       case Heard(Event.OfService event) when !durable.contains(event) ->
           verdicts.violated(
               List.of(verdicts.sighting()),
-              ViolationMessage.withSignature(
-                  "%s %s before that service had it on its disk",
+              ViolationMessage.of(
                   "%s %s before the publishing service had made that event durable",
-                  node,
-                  fact.inWords()));
+                  node, fact.inWords()));
       default -> {}
     }
   }

@@ -65,12 +65,9 @@ public final class TccInvariants {
           if (!recorded.contains(done.id())) {
             verdicts.violated(
                 List.of(verdicts.sighting()),
-                ViolationMessage.withSignature(
-                    "%s confirmed %s for %s before the decision was safe",
+                ViolationMessage.of(
                     "%s confirmed %s for %s before the decision was durable",
-                    node,
-                    done.step(),
-                    done.id()));
+                    node, done.step(), done.id()));
           }
         });
   }

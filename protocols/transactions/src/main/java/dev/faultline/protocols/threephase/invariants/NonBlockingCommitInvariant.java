@@ -63,12 +63,9 @@ final class NonBlockingCommitInvariant extends NamedInvariant {
               .ifPresent(participant ->
                   verdicts.violated(
                       List.of(verdicts.sighting()),
-                      ViolationMessage.withSignature(
-                          "%s decided to commit %s while %s was uncertain",
+                      ViolationMessage.of(
                           "%s decided to commit %s while %s had not yet pre-committed",
-                          node,
-                          id,
-                          participant)));
+                          node, id, participant)));
       default -> {}
     }
   }

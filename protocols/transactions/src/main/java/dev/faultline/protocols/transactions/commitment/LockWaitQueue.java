@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  *
  * @param <P> the requests
  */
-public class LockWaitQueue<P> {
+public final class LockWaitQueue<P> {
   private final ParticipantLockTable locks;
   private final Consumer<P> turn;
   private final Consumer<P> conflict;

@@ -5,7 +5,7 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.DoubtLevel
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.LockLevel;
 
 /** Reports a participant's gauges for in-doubt transactions and locked keys. */
-public class ParticipantGauges {
+public final class ParticipantGauges {
   private final Context<?> context;
 
   /** The last reported value; -1 at first, so that each incarnation reports its initial value. */

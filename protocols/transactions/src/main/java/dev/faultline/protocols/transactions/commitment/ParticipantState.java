@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * A participant's state, as its log records it: committed values, prepared branches and the
  * outcomes of finished transactions.
  */
-public class ParticipantState {
+public final class ParticipantState {
   /** The committed value of each key; never iterated. */
   private final Map<String, String> values = new HashMap<>();
 

@@ -12,7 +12,7 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 /** Timeouts of equal length for many transactions, on a single timer. */
-public class TransactionTimeoutQueue {
+public final class TransactionTimeoutQueue {
   private final Context<?> context;
   private final long after;
   private final Consumer<Txid> action;

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Converts atomic commit facts to {@link Claim}s, the subject-value pairs with which reports show a
  * contradiction.
  */
-public class AtomicCommitFactSummarizer {
+public final class AtomicCommitFactSummarizer {
   AtomicCommitFactSummarizer() {}
 
   static Optional<Claim> end(Fact fact) {

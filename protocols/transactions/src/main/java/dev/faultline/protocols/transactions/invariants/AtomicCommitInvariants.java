@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The invariants that atomic commit protocols share. */
-public class AtomicCommitInvariants {
+public final class AtomicCommitInvariants {
   AtomicCommitInvariants() {}
 
   /**
@@ -30,11 +30,9 @@ public class AtomicCommitInvariants {
           if (decision.commit() && !recorded.remove(decision.id())) {
             verdicts.violated(
                 List.of(verdicts.sighting()),
-                ViolationMessage.withSignature(
-                    "%s told that %s is committed before its record was safe",
+                ViolationMessage.of(
                     "%s announced the commit of %s before its decision record was durable",
-                    node,
-                    decision.id()));
+                    node, decision.id()));
           }
         });
   }

@@ -36,11 +36,9 @@ final class CommitIfAllVoteYesInvariant extends NamedInvariant {
         && decision.votes().containsAll(decision.participants())) {
       verdicts.violated(
           List.of(verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s aborted %s, although it knew that all had voted for it",
+          ViolationMessage.of(
               "%s aborted %s, although it knew that all participants had voted to commit",
-              node,
-              decision.id()));
+              node, decision.id()));
     }
   }
 }

@@ -50,14 +50,9 @@ final class DecisionAgreementInvariant extends NamedInvariant {
         && split.add(outcome.id())) {
       verdicts.violated(
           List.of(first, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s was %s at %s and %s at %s",
+          ViolationMessage.of(
               "the transaction %s was %s on %s, but %s on %s",
-              outcome.id(),
-              words(!outcome.commit()),
-              first.node(),
-              words(outcome.commit()),
-              node));
+              outcome.id(), words(!outcome.commit()), first.node(), words(outcome.commit()), node));
     }
   }
 

@@ -82,11 +82,9 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
       Vote first = open.firstKey();
       verdicts.violated(
           List.of(open.get(first)),
-          ViolationMessage.withSignature(
-              "%s voted for %s, was never told how it ended, and holds its keys",
+          ViolationMessage.of(
               "%s prepared %s, never learned its outcome, and still holds its locks",
-              first.node(),
-              first.id()));
+              first.node(), first.id()));
     }
   }
 }

@@ -59,9 +59,7 @@ final class MoneyConservationInvariant extends NamedInvariant {
       if (change != 0) {
         verdicts.violated(
             each.values().stream().map(Part::sighting).toList(),
-            ViolationMessage.withSignature(
-                "%s changed what all accounts hold together by %d",
-                "%s changed the total balance of all accounts by %d", id, change));
+            ViolationMessage.of("%s changed the total balance of all accounts by %d", id, change));
       }
     });
   }

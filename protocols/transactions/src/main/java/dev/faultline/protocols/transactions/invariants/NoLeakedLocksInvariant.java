@@ -51,10 +51,8 @@ final class NoLeakedLocksInvariant extends NamedInvariant {
         .ifPresent(left ->
             verdicts.violated(
                 List.of(left.getValue()),
-                ViolationMessage.withSignature(
-                    "%s still %s, and nobody wants them",
+                ViolationMessage.of(
                     "%s still %s at quiescence, when no transaction should be open",
-                    left.getKey(),
-                    left.getValue().fact().inWords())));
+                    left.getKey(), left.getValue().fact().inWords())));
   }
 }

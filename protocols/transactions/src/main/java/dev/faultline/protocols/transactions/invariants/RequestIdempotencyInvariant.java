@@ -119,8 +119,7 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
     } else if (!request.id.equals(now.id())) {
       verdicts.violated(
           List.of(request.begun, verdicts.sighting()),
-          ViolationMessage.withSignature(
-              "%s was carried out twice, as %s and as %s",
+          ViolationMessage.of(
               "%s was executed twice, as %s and as %s", request.key, request.id, now.id()));
       return;
     }
@@ -139,14 +138,11 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
       verdicts.violated(
           inOrder(request.answer, request.ended),
           request.done
-              ? ViolationMessage.withSignature(
-                  "%s was answered as failed, but took effect as %s",
+              ? ViolationMessage.of(
                   "%s was reported as failed, but took effect as %s", request.key, request.id)
-              : ViolationMessage.withSignature(
-                  "%s was answered as done, but %s was undone",
+              : ViolationMessage.of(
                   "%s was reported as successful, but %s was rolled back",
-                  request.key,
-                  request.id));
+                  request.key, request.id));
     }
   }
 }

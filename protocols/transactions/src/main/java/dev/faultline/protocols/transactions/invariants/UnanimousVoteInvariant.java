@@ -50,12 +50,9 @@ final class UnanimousVoteInvariant extends NamedInvariant {
               .ifPresent(participant ->
                   verdicts.violated(
                       List.of(verdicts.sighting()),
-                      ViolationMessage.withSignature(
-                          "%s decided to commit %s, for which %s did not vote",
+                      ViolationMessage.of(
                           "%s decided to commit %s, although the participant %s had not voted to commit",
-                          node,
-                          id,
-                          participant)));
+                          node, id, participant)));
       default -> {}
     }
   }

@@ -109,9 +109,6 @@ public final class TraceCommand implements Callable<Integer> {
       description = "only the steps that led to the violation, as in 'explain'")
   private boolean explain;
 
-  @Option(names = "--story", hidden = true, description = "the former name of --explain")
-  private boolean story;
-
   @Spec private CommandSpec spec;
 
   public TraceCommand(CliEnvironment environment) {
@@ -123,7 +120,7 @@ public final class TraceCommand implements Callable<Integer> {
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     environment.report(selected.diagnosticsForInspection());
     TraceFilter filter = new TraceFilter(from, to, nodes, types, hidden);
-    boolean explainOnly = explain || story;
+
     List<TraceEntry> entries = new ArrayList<>();
     try (DelayedProgressBar bar = environment.startTask("running")) {
       WatchdogTaskRunner.call(
@@ -138,7 +135,7 @@ public final class TraceCommand implements Callable<Integer> {
                     entries.add(entry);
                   }
                 };
-            if (explainOnly) {
+            if (explain) {
               ExplanationStepSelector.of(execution, bar).forEach(sink);
             } else {
               execution.runUntil(() -> entries.size() > MAX_ENTRIES || filter.isDone(), sink, bar);
@@ -155,7 +152,7 @@ public final class TraceCommand implements Callable<Integer> {
       environment.complain("faultline: " + filter.unseen().get());
       return ExitCode.NOTHING_MATCHED;
     }
-    if (explainOnly && entries.isEmpty()) {
+    if (explain && entries.isEmpty()) {
       environment.complain(
           "faultline: no single step explains this run; 'explain' describes it in words");
     }

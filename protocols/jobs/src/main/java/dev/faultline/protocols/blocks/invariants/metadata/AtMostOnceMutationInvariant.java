@@ -53,8 +53,7 @@ final class AtMostOnceMutationInvariant extends NamedInvariant {
       if (edit == null || edit.status() != answer.result().status()) {
         violated(
             verdicts,
-            ViolationMessage.withSignature(
-                "%s answered a request with an outcome that no edit had",
+            ViolationMessage.of(
                 "%s answered a request with a result that matches no entry of the edit log", node));
       }
     }

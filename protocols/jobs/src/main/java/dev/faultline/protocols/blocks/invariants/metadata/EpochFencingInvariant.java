@@ -71,12 +71,9 @@ final class EpochFencingInvariant extends NamedInvariant {
     if (previous != null && epoch < previous) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s obeyed the name node of epoch %d after that of epoch %d",
+          ViolationMessage.of(
               "%s accepted a command from the name node of epoch %d after one of the newer epoch %d",
-              node,
-              epoch,
-              previous));
+              node, epoch, previous));
     }
   }
 
@@ -84,11 +81,9 @@ final class EpochFencingInvariant extends NamedInvariant {
     if (excess.holders().stream().anyMatch(holder -> reachedBy(holder) < reachedBy(node))) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s chose an excess replica of block %d while a holder still obeyed an earlier name node",
+          ViolationMessage.of(
               "%s chose an excess replica of block %d for deletion while a data node with a replica still followed an earlier name node",
-              node,
-              excess.block()));
+              node, excess.block()));
     }
   }
 

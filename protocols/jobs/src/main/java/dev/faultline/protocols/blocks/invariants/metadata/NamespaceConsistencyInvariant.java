@@ -53,19 +53,15 @@ final class NamespaceConsistencyInvariant extends NamedInvariant {
       case CallAnswered answer when answer.txid() == txid && !matches(answer) ->
           violated(
               verdicts,
-              ViolationMessage.withSignature(
-                  "%s answered a query with other files or blocks than those after edit %d",
+              ViolationMessage.of(
                   "%s answered a query with files or blocks that differ from the namespace after edit %d",
-                  node,
-                  txid));
+                  node, txid));
       case WriteAcknowledged write when !write.equals(reference.addedUnder(write.lease())) ->
           violated(
               verdicts,
-              ViolationMessage.withSignature(
-                  "%s acknowledged a write that differs from what its file gained under lease %d",
+              ViolationMessage.of(
                   "%s acknowledged a write that differs from the data added to its file under lease %d",
-                  node,
-                  write.lease()));
+                  node, write.lease()));
       default -> {}
     }
   }
@@ -84,30 +80,23 @@ final class NamespaceConsistencyInvariant extends NamedInvariant {
     } else if (!removed.equals(reference.removedBlocks())) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s removed other blocks in edit %d than those that it deletes or abandons",
+          ViolationMessage.of(
               "%s removed blocks in edit %d that differ from those that the edit deletes or abandons",
-              node,
-              txid));
+              node, txid));
     } else if (mutation instanceof NameNodeCall.Commit commit
         && commit.block().length() > blockBytes) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s committed block %d with more than dfs.blocksize",
+          ViolationMessage.of(
               "%s committed block %d with more bytes than dfs.blocksize",
-              node,
-              commit.block().id()));
+              node, commit.block().id()));
     } else if (result instanceof Allocated allocated) {
       if (allocated.stamp() <= newestStamp) {
         violated(
             verdicts,
-            ViolationMessage.withSignature(
-                "%s issued the generation stamp %d after %d",
+            ViolationMessage.of(
                 "%s issued the generation stamp %d after %d, but generation stamps must increase",
-                node,
-                allocated.stamp(),
-                newestStamp));
+                node, allocated.stamp(), newestStamp));
       }
       newestStamp = allocated.stamp();
     }

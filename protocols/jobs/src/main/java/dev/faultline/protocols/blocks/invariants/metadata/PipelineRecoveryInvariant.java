@@ -44,11 +44,9 @@ final class PipelineRecoveryInvariant extends NamedInvariant {
     } else if (!replaced && recovered.survivors() < enough && !config.replacementBestEffort()) {
       violated(
           verdicts,
-          ViolationMessage.withSignature(
-              "%s continued block %d without the replacement that the policy requires",
+          ViolationMessage.of(
               "%s continued to write block %d without adding the replacement data node that the replacement policy requires",
-              node,
-              recovered.block()));
+              node, recovered.block()));
     }
   }
 }

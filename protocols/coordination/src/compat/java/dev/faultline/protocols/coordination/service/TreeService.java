@@ -1,7 +1,0 @@
-package dev.faultline.protocols.coordination.service;
-
-/**
- * @deprecated Use {@link DataTreeService}.
- */
-@Deprecated
-public final class TreeService extends DataTreeService {}

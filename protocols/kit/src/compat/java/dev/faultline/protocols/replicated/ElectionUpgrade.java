@@ -1,9 +1,0 @@
-package dev.faultline.protocols.replicated;
-
-/**
- * @deprecated Use {@link ElectionUpgradeValidator}.
- */
-@Deprecated
-public final class ElectionUpgrade extends ElectionUpgradeValidator {
-  private ElectionUpgrade() {}
-}

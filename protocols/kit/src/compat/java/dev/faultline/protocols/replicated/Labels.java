@@ -1,9 +1,0 @@
-package dev.faultline.protocols.replicated;
-
-/**
- * @deprecated Use {@link LogEntryLabels}.
- */
-@Deprecated
-public final class Labels extends LogEntryLabels {
-  private Labels() {}
-}

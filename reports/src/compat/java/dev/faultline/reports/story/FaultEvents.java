@@ -1,9 +1,0 @@
-package dev.faultline.reports.story;
-
-/**
- * @deprecated Use {@link FaultStartEventFinder}.
- */
-@Deprecated
-public final class FaultEvents extends FaultStartEventFinder {
-  private FaultEvents() {}
-}

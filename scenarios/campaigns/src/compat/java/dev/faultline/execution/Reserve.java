@@ -1,7 +1,0 @@
-package dev.faultline.execution;
-
-/**
- * @deprecated Use {@link OutOfMemoryReserve}.
- */
-@Deprecated
-public final class Reserve extends OutOfMemoryReserve {}

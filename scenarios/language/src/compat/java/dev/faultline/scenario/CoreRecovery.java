@@ -1,9 +1,0 @@
-package dev.faultline.scenario;
-
-/**
- * @deprecated Use {@link QuorumOnlyRecoveryValidator}.
- */
-@Deprecated
-public final class CoreRecovery extends QuorumOnlyRecoveryValidator {
-  private CoreRecovery() {}
-}

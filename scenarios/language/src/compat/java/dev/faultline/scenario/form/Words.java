@@ -1,9 +1,0 @@
-package dev.faultline.scenario.form;
-
-/**
- * @deprecated Use {@link WordListFormatter}.
- */
-@Deprecated
-public final class Words extends WordListFormatter {
-  private Words() {}
-}

@@ -1,9 +1,0 @@
-package dev.faultline.scenario.tree;
-
-/**
- * @deprecated Use {@link SpellingSuggester}.
- */
-@Deprecated
-public final class Spelling extends SpellingSuggester {
-  private Spelling() {}
-}

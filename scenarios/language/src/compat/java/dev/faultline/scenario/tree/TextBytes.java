@@ -1,9 +1,0 @@
-package dev.faultline.scenario.tree;
-
-/**
- * @deprecated Use {@link TextFileDecoder}.
- */
-@Deprecated
-public final class TextBytes extends TextFileDecoder {
-  private TextBytes() {}
-}

@@ -1,9 +1,0 @@
-package dev.faultline.cli.record;
-
-/**
- * @deprecated Use {@link TraceParticipantFinder}.
- */
-@Deprecated
-public final class TraceNodes extends TraceParticipantFinder {
-  private TraceNodes() {}
-}
