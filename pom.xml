@@ -1096,7 +1096,7 @@
               <excludedMethods>toString,hashCode</excludedMethods>
               <targetTests>dev.faultline.*Test,dev.faultline.*Properties</targetTests>
               <!-- These compare with fingerprints or golden files, which notice any change and explain none. -->
-              <excludedTestClasses>dev.faultline.compat.*,*.BadScenariosTest,*.CommittedSchemaTest,*.CrowdedUplinkTest,*.KeyedRandomSourceTest,*.StructuralHashTest</excludedTestClasses>
+              <excludedTestClasses>dev.faultline.compat.*,*.BadScenariosTest,*.CommittedSchemaTest,*.KeyedRandomSourceTest,*.StructuralHashTest</excludedTestClasses>
               <parseSurefireConfig>false</parseSurefireConfig>
               <excludedGroups>${faultline.skippedTags}</excludedGroups>
               <parseSurefireArgLine>false</parseSurefireArgLine>

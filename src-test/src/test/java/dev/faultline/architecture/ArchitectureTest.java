@@ -149,42 +149,6 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyCorrectionsNameAVersion() {
-    assertThat(VersionUses.namedOutsideCorrections(CLASSES))
-        .as("add a constant to the module's enum of corrections, and ask whether it applies")
-        .containsExactlyInAnyOrder(
-            // The first version stands for "in all versions".
-            "DefaultTimeout V1",
-            "Invariant V1",
-            "RunRequirements V1",
-            "ScenarioReader V1",
-            // The version of a stored file that states none.
-            "Scenario V1",
-            // Real Kafka is comparable only with a model that has all corrections of that version.
-            "RealKafkaScenario V7");
-  }
-
-  @Test
-  void noVersionIsComparedWithAnInteger() throws IOException {
-    assertThat(sourcesThat(module -> true, source -> !VersionUses.numberTests(source).isEmpty()))
-        .isEmpty();
-  }
-
-  @Test
-  void everyCorrectionIsUsed() {
-    assertThat(VersionUses.unusedCorrections(CLASSES)).isEmpty();
-  }
-
-  /** The manual's list of corrections would miss any other. */
-  @Test
-  void correctionsAreTopLevelEnumsNamedSo() {
-    assertThat(VersionUses.corrections(CLASSES))
-        .isNotEmpty()
-        .allMatch(type ->
-            type.isEnum() && type.isTopLevelClass() && type.getName().endsWith("Correction"));
-  }
-
-  @Test
   void packagesFormNoCycle() {
     Rules.noCycles(ROOT).check(CLASSES);
   }

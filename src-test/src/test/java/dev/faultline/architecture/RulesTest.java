@@ -89,26 +89,6 @@ class RulesTest {
   }
 
   @Test
-  void namedVersionAndUnusedCorrectionAreCaught() {
-    JavaClasses classes = new ClassFileImporter().importPackages(FIXTURE + ".versions");
-
-    assertThat(VersionUses.namedOutsideCorrections(classes))
-        .containsExactlyInAnyOrder("Callers V7", "Callers$1 V3");
-    assertThat(VersionUses.unusedCorrections(classes)).containsExactly("UNUSED");
-  }
-
-  @Test
-  void comparisonOfAVersionWithAnIntegerIsCaught() {
-    String source =
-        """
-        run.semantics().number() >= 7 || 3 < version.ordinal() || Semantics.of(4) == semantics
-        print("semantics=" + semantics.number(), Semantics.of(stated));
-        """;
-
-    assertThat(VersionUses.numberTests(source)).hasSize(3);
-  }
-
-  @Test
   void cycleIsCaught() {
     assertThat(violations(Rules.noCycles(FIXTURE + ".cycle"), "cycle")).hasSize(1);
     assertThat(violations(Rules.noCycles(FIXTURE + ".world"), "world")).isEmpty();

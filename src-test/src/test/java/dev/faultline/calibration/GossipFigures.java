@@ -8,6 +8,7 @@ import dev.faultline.protocols.gossip.Gossip;
 import dev.faultline.protocols.gossip.GossipFact.MemberSuspected;
 import dev.faultline.protocols.gossip.GossipMessage;
 import dev.faultline.protocols.gossip.GossipSettings;
+import dev.faultline.protocols.kit.ForwardingContext;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Options;
@@ -17,11 +18,11 @@ import dev.faultline.simulation.Simulation;
 import dev.faultline.simulation.Tier;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongToDoubleFunction;
+import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
 /** How fast news spreads, and how soon a dead member is missed. */
@@ -92,9 +93,8 @@ final class GossipFigures {
 
   private static Simulation simulation(int members, long seed) {
     List<NodeId> all = Tier.SERVERS.numbered(members);
-    // The formulas assume that all members begin their rounds together, as they do in semantics 1.
-    RunSettings lockstep = RunSettings.calm(seed, Duration.ofMinutes(1), all).with(Semantics.V1);
-    return new Simulation(new Village(all), lockstep, Options.DEFAULT);
+    return new Simulation(
+        new Village(all), RunSettings.calm(seed, Duration.ofMinutes(1), all), Options.DEFAULT);
   }
 
   private record Rumour() {}
@@ -129,6 +129,31 @@ final class GossipFigures {
     }
   }
 
+  /** The formulas assume that all members begin their rounds together, so the first draw is 0. */
+  private static final class WithoutPhase extends ForwardingContext<GossipMessage> {
+    private final Context<GossipMessage> delegate;
+    private boolean hasDrawnPhase;
+
+    WithoutPhase(Context<GossipMessage> delegate) {
+      super(delegate);
+      this.delegate = delegate;
+    }
+
+    @Override
+    public void send(NodeId to, GossipMessage message) {
+      delegate.send(to, message);
+    }
+
+    @Override
+    public RandomGenerator random() {
+      if (hasDrawnPhase) {
+        return super.random();
+      }
+      hasDrawnPhase = true;
+      return () -> 0;
+    }
+  }
+
   private static final class Villager implements Node<Object> {
     private final Context<Object> context;
     private final Gossip gossip;
@@ -137,7 +162,9 @@ final class GossipFigures {
     Villager(Context<Object> context, List<NodeId> members) {
       this.context = context;
       this.knows = context.self().equals(members.getFirst());
-      this.gossip = new Gossip(context.embed(message -> message), members, SETTINGS, this::tell);
+      this.gossip =
+          new Gossip(
+              new WithoutPhase(context.embed(message -> message)), members, SETTINGS, this::tell);
     }
 
     private void tell(NodeId peer) {

@@ -3,9 +3,7 @@ package dev.faultline.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.support.ExitCode;
-import dev.faultline.compat.PinnedFingerprints.Pin;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.execution.FingerprintFormat;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -33,8 +31,8 @@ class ReleasedLibraryTest {
   private static final Path LIBRARY = Release.ROOT.resolve("scenarios/library");
   private static final Path EXCEPTIONS = Release.COMPAT.resolve("exit-codes.txt");
 
-  /** A scenario in the library of a release, with the fingerprint that it had there. */
-  record Released(Release release, String name, String fingerprint) {
+  /** A scenario in the library of a release. */
+  record Released(Release release, String name) {
     /** A release's folder has only the files that it added or changed. */
     Path file() {
       return Release.ALL.subList(0, Release.ALL.indexOf(release) + 1).reversed().stream()
@@ -60,7 +58,7 @@ class ReleasedLibraryTest {
     List<Released> all = new ArrayList<>();
     for (Release release : Release.ALL.reversed()) {
       PinnedFingerprints.read(release.file(PinnedFingerprints.FILE))
-          .forEach((name, pin) -> all.add(new Released(release, name, pin.fingerprint())));
+          .forEach((name, pin) -> all.add(new Released(release, name)));
     }
     return all;
   }
@@ -86,15 +84,6 @@ class ReleasedLibraryTest {
     return distinct(selected());
   }
 
-  /** The scenarios that have another fingerprint today. */
-  static List<Released> corrected() {
-    Map<String, Pin> today = PinnedFingerprints.read(Release.LATEST.file(PinnedFingerprints.FILE));
-    today.putAll(PinnedFingerprints.read(Release.UNRELEASED.resolve(PinnedFingerprints.FILE)));
-    return selected().stream()
-        .filter(each -> !each.fingerprint().equals(today.get(each.name()).fingerprint()))
-        .toList();
-  }
-
   /** The tests of each release required that its library ends as expected. */
   @Tag("system")
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
@@ -106,16 +95,6 @@ class ReleasedLibraryTest {
         .as(() ->
             run.result().violations() + " " + run.result().undecided() + "; see " + EXCEPTIONS)
         .isEqualTo(exceptions().getOrDefault(scenario.toString(), ExitCode.AS_EXPECTED));
-  }
-
-  @Tag("system")
-  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
-  @MethodSource("corrected")
-  void aCorrectedScenarioKeepsItsFingerprintUnderTheSemanticsOfItsRelease(Released scenario) {
-    CompletedRun run = run(scenario, "semantics=" + scenario.release().semantics().number());
-
-    assertThat(FingerprintFormat.text(run.result().fingerprint()))
-        .isEqualTo(scenario.fingerprint());
   }
 
   @Test
@@ -133,8 +112,8 @@ class ReleasedLibraryTest {
     return codes;
   }
 
-  private static CompletedRun run(Released released, String... overrides) {
-    Scenario scenario = new ScenarioLoader(PROTOCOLS).load(released.file(), List.of(overrides));
+  private static CompletedRun run(Released released) {
+    Scenario scenario = new ScenarioLoader(PROTOCOLS).load(released.file(), List.of());
     return new dev.faultline.execution.Execution(scenario, PROTOCOLS, /* keepGoing= */ false)
         .run(share -> {});
   }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cli.InProcess;
 import dev.faultline.cli.InProcess.Done;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.sweep.RunSummary;
+import dev.faultline.values.Semantics;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +24,13 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** What the releases wrote, and what was written against them, works with this build. */
 @Tag("system")
 class StoredRunsTest {
   private static final String SAME_RUN = "the same run: the fingerprint is the recorded one";
+  private static final String SAME_VERDICT = "replayed with the verdict";
   private static final ScenarioLoader LOADER = new ScenarioLoader(Protocols.installed());
 
   @TempDir private Path folder;
@@ -80,30 +84,48 @@ class StoredRunsTest {
     assertThat(namesIn("failures")).containsAll(protocols);
   }
 
+  /** Every pinned recording ended as its scenario expects. */
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("recordings")
-  void aRecordingReplaysWithItsFingerprint(Release release, Path recording) {
+  void aRecordingKeepsItsVerdict(Release release, Path recording) throws IOException {
     Done done = InProcess.run("replay", recording.toString());
 
-    assertThat(done.output()).contains(SAME_RUN);
+    assertReplayed(release, done);
     assertThat(done.exit()).as(done.output()).isZero();
-    assertThat(LOADER.load(recording.resolve("scenario.yaml"), List.of()).semantics())
-        .isEqualTo(release.semantics());
+    assertLoadsWhole(release, recording.resolve("scenario.yaml"));
+  }
+
+  private static void assertReplayed(Release release, Done done) {
+    assertThat(done.output().replaceAll("\\s+", " "))
+        .containsAnyOf(
+            SAME_RUN, release.semantics() == Semantics.CURRENT ? SAME_RUN : SAME_VERDICT);
+  }
+
+  /** The loader refuses unknown keys, so only the lists of a file could be cut short. */
+  private static void assertLoadsWhole(Release release, Path file) throws IOException {
+    Scenario scenario = LOADER.load(file, List.of());
+    JsonNode written = YAMLMapper.shared().readTree(Files.readString(file));
+
+    assertThat(scenario.semantics()).isEqualTo(release.semantics());
+    assertThat(scenario.faults()).hasSize(written.path("faults").size());
+    assertThat(scenario.operations()).hasSize(written.path("operations").size());
   }
 
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("failures")
-  void aMinimalFailureIsTheSameRunAndStillFails(Release release, Path failure) {
-    String fingerprint =
-        PinnedFingerprints.read(release.file("failure-fingerprints.txt"))
-            .get(name(failure))
-            .fingerprint();
+  void aMinimalFailureReproducesItsCheck(Release release, Path failure) throws IOException {
     Done done = InProcess.run("replay", failure.toString());
 
     assertThat(done.output()).containsIgnoringWhitespaces("is broken, as it was found");
-    assertThat(done.output()).contains(fingerprint);
     assertThat(done.exit()).as(done.output()).isEqualTo(1);
-    assertThat(LOADER.load(failure, List.of()).semantics()).isEqualTo(release.semantics());
+    assertLoadsWhole(release, failure);
+    if (release.semantics() == Semantics.CURRENT) {
+      assertThat(done.output())
+          .contains(
+              PinnedFingerprints.read(release.file("failure-fingerprints.txt"))
+                  .get(name(failure))
+                  .fingerprint());
+    }
   }
 
   @ParameterizedTest(name = "{0} {1}")
@@ -125,8 +147,7 @@ class StoredRunsTest {
 
     assertThat(campaign.output()).containsPattern("still fails +link/exactly-once-in-order");
     assertThat(campaign.exit()).as(campaign.output()).isEqualTo(1);
-    assertThat(InProcess.run("replay", copy.resolve("found.yaml").toString()).output())
-        .contains(SAME_RUN);
+    assertReplayed(release, InProcess.run("replay", copy.resolve("found.yaml").toString()));
     assertThat(LOADER.load(copy.resolve("minimal.yaml"), List.of()).semantics())
         .isEqualTo(release.semantics());
   }
@@ -214,7 +235,7 @@ class StoredRunsTest {
     for (String name : List.of("crashes", "hasty")) {
       Done done =
           InProcess.run("replay", stored("example/recordings/" + name), "--classpath", classPath);
-      assertThat(done.output()).contains(SAME_RUN);
+      assertReplayed(Release.FIRST, done);
       assertThat(done.exit()).as(done.output()).isZero();
     }
   }

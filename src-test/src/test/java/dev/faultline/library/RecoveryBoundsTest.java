@@ -12,10 +12,8 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.budget.TimeoutPrecheck;
-import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,20 +124,6 @@ class RecoveryBoundsTest {
     assertThat(run(scenario).verdict()).isEqualTo(Verdict.PASS);
   }
 
-  @Test
-  void theFirstSemanticsKeepTheirCalmAndTheirMessage() {
-    Scenario scenario =
-        calm(
-            "two-phase-commit",
-            "semantics=1",
-            "network.latency=20us",
-            "system.config.patience=2ms");
-
-    assertThat(run(scenario).violations().getFirst().message())
-        .startsWith("no write of")
-        .doesNotContain(Violation.WITHOUT_FAULTS);
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"pipeline", "entriesPerAppend"})
   void raftWorksWithTheLargestLimits(String setting) {
@@ -159,15 +143,6 @@ class RecoveryBoundsTest {
 
     assertThat(run(load(new Subject(protocol, STICKING), overrides)).verdict())
         .isEqualTo(Verdict.PASS);
-  }
-
-  @Test
-  void theFirstSemanticsKeepTheirBounds() {
-    Deployment<?> saga =
-        load(new Subject("saga", STICKING), List.of()).prepare(PROTOCOLS).deployment();
-
-    assertThat(saga.recovery(Semantics.V1).catchUp()).isZero();
-    assertThat(saga.recovery(Semantics.V2).catchUp()).isPositive();
   }
 
   @Test

@@ -79,8 +79,8 @@ class TimerPhasesTest {
     return new Simulation(run.deployment(), run.settings(), run.options());
   }
 
-  private static double secondsToDetect(Case story, long seed, int semantics) {
-    Simulation simulation = simulation(story.scenario(), "seed=" + seed, "semantics=" + semantics);
+  private static double secondsToDetect(Case story, long seed) {
+    Simulation simulation = simulation(story.scenario(), "seed=" + seed);
     assertThat(simulation.runUntil(Detection.class, Duration.ofSeconds(80))).isPresent();
     return simulation.now().minus(FAULT).toMillis() / 1e3;
   }
@@ -90,20 +90,12 @@ class TimerPhasesTest {
   void seedsCoverTheWholeRange(Case story) {
     DoubleSummaryStatistics times =
         LongStream.rangeClosed(1, 24)
-            .mapToDouble(seed -> secondsToDetect(story, seed, 2))
+            .mapToDouble(seed -> secondsToDetect(story, seed))
             .summaryStatistics();
 
     double quarter = (story.worst() - story.best()) / 4;
     assertThat(times.getMin()).isBetween(Math.max(0, story.best() - SLACK), story.best() + quarter);
     assertThat(times.getMax()).isBetween(story.worst() - quarter, story.worst() + SLACK);
-  }
-
-  @Test
-  void theFirstSemanticsKeepOnePhase() {
-    Case story = cases().findFirst().orElseThrow();
-
-    assertThat(LongStream.rangeClosed(1, 4).mapToObj(seed -> secondsToDetect(story, seed, 1)))
-        .allSatisfy(seconds -> assertThat(seconds).isBetween(2.0, 2 + SLACK));
   }
 
   @Test

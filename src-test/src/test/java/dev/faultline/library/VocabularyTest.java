@@ -196,23 +196,20 @@ class VocabularyTest {
       delimiter = '|',
       textBlock =
           """
-          replication_factor: 3          | zones: [a, b, c] | 6 | spread over zones and racks
-          replication_factor: 3          | regions: [a, b]  | 6 | no strategy of Cassandra
-          replication_factor: 3          | zones: [a, b, c] | 5 |
-          replication_factor: 6          | zones: [a, b, c] | 6 |
-          replication_factor: 3          | loss: 0%         | 6 |
-          class: SimpleStrategy          | zones: [a, b, c] | 6 |
-          class: NetworkTopologyStrategy | zones: [a, b, c] | 6 |
-          mode: dynamo                   | zones: [a, b, c] | 6 |
+          replication_factor: 3          | zones: [a, b, c] | spread over zones and racks
+          replication_factor: 3          | regions: [a, b]  | no strategy of Cassandra
+          replication_factor: 6          | zones: [a, b, c] |
+          replication_factor: 3          | loss: 0%         |
+          class: SimpleStrategy          | zones: [a, b, c] |
+          class: NetworkTopologyStrategy | zones: [a, b, c] |
+          mode: dynamo                   | zones: [a, b, c] |
           """)
   void cassandraWarnsIfTheOmittedStrategyDecidesThePlacement(
-      String config, String network, int semantics, String warning) {
+      String config, String network, String warning) {
     List<String> misfits =
         misfits(
             parse(
-                system("quorum-store", config) + "network: { " + network + " }",
-                "system.nodes=6",
-                "semantics=" + semantics));
+                system("quorum-store", config) + "network: { " + network + " }", "system.nodes=6"));
 
     assertThat(misfits).hasSize(warning == null ? 0 : 1).allMatch(line -> line.contains(warning));
   }
@@ -435,18 +432,16 @@ class VocabularyTest {
         .hasMessageContaining("there is no server in caches");
   }
 
-  @ParameterizedTest
-  @CsvSource({"6, a", "5, m"})
-  void theLeaderOfMapReduceIsTheJobMasterFromSemantics6(int semantics, String letter) {
+  @Test
+  void theLeaderOfMapReduceIsTheJobMaster() {
     RunResult result =
         Scenarios.runWithoutViolations(
             Scenarios.load(
                 "mapreduce/calm",
-                "semantics=" + semantics,
                 "checks=[mapreduce]",
                 "faults=[{ at: 5s, for: 5s, crash: { target: leader } }]"));
 
-    assertThat(result.faults().getFirst().nodes()).singleElement().asString().startsWith(letter);
+    assertThat(result.faults().getFirst().nodes()).singleElement().asString().startsWith("a");
   }
 
   /** Three of the servers are in each region, in zones of their own. */
@@ -465,18 +460,14 @@ class VocabularyTest {
       delimiter = '|',
       textBlock =
           """
-          sharded-store | shards: 18, table: { rows: 180 }                                         | 6 | true
-          sharded-store | shards: 18, table: { rows: 180 }                                         | 5 | false
-          quorum-store  | readConsistency: QUORUM, writeConsistency: QUORUM                        | 6 | true
-          quorum-store  | readConsistency: QUORUM, writeConsistency: QUORUM                        | 5 | false
-          quorum-store  | readConsistency: QUORUM, writeConsistency: QUORUM, class: SimpleStrategy | 6 | false
-          quorum-store  | mode: dynamo, sloppyQuorum: false                                        | 6 | true
+          sharded-store | shards: 18, table: { rows: 180 }                                         | true
+          quorum-store  | readConsistency: QUORUM, writeConsistency: QUORUM                        | true
+          quorum-store  | readConsistency: QUORUM, writeConsistency: QUORUM, class: SimpleStrategy | false
+          quorum-store  | mode: dynamo, sloppyQuorum: false                                        | true
           """)
-  void aStoreSurvivesTheLossOfOneRegionInThree(
-      String protocol, String config, int semantics, boolean survives) {
+  void aStoreSurvivesTheLossOfOneRegionInThree(String protocol, String config, boolean survives) {
     RunResult result =
-        Scenarios.runWithoutViolations(
-            parse(system(protocol, config) + REGIONS, "system.nodes=9", "semantics=" + semantics));
+        Scenarios.runWithoutViolations(parse(system(protocol, config) + REGIONS, "system.nodes=9"));
 
     assertThat(result.traffic().outcomes().ok() == result.traffic().outcomes().total())
         .as("%s", result.traffic().outcomes())

@@ -112,7 +112,7 @@ class WorkloadTimeoutTest {
     assertThat(
             run(load(
                     defaults("kafka"),
-                    "semantics=6",
+                    "workload.timeout=1s",
                     "faults=[{ at: 5s, pause: { target: brokers } }]"))
                 .timeoutWarning()
                 .orElseThrow()
@@ -173,7 +173,7 @@ class WorkloadTimeoutTest {
   }
 
   @Test
-  void aDefaultBlockIsFetchedInTimeFromSemantics6On() {
+  void aDefaultBlockIsFetchedInTimeButNotWithTheTimeoutOfAnOlderFile() {
     String fetches = "workload={ clients: 1, rate: 20/m, mix: { fetch: 100% } }";
     CompletedRun current = run(load(defaults("block-store"), fetches));
     CompletedRun earlier = run(load(defaults("block-store"), fetches, "semantics=5"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What clients see of {@code slow} and {@code isolate}, and what older semantics keep. */
+/** What clients see of {@code slow} and {@code isolate}. */
 @Tag("system")
 class FaultEffectsTest {
   private static final Protocols PROTOCOLS = Protocols.installed();
@@ -55,6 +55,9 @@ class FaultEffectsTest {
       workload: { clients: 1, rate: 10/s }
       """;
 
+  private static final String SLOW_LEADER =
+      "faults=[{ at: 1s, slow: { target: leader, factor: 200x } }]";
+
   private static RunResult run(String yaml, String... overrides) {
     PreparedRun run =
         new ScenarioLoader(PROTOCOLS).parse(yaml, "test", List.of(overrides)).prepare(PROTOCOLS);
@@ -82,13 +85,13 @@ class FaultEffectsTest {
   @ParameterizedTest
   @CsvSource({"faults[0].slow.by=20ms", "system.serviceTime=100us"})
   void whatTheReportOfAnIdleSlowdownRecommendsWorks(String cure) {
-    RunResult idle = run(KAFKA, "semantics=5");
+    RunResult idle = run(RAFT, SLOW_LEADER);
     assertThat(idle.idleFaults())
         .singleElement()
         .extracting(IdleFault::why)
         .asString()
         .contains("by: ", "system.serviceTime");
-    RunResult cured = run(KAFKA, "semantics=5", cure);
+    RunResult cured = run(RAFT, SLOW_LEADER, cure);
     assertThat(cured.idleFaults()).isEmpty();
     assertThat(meanLatency(cured)).isGreaterThan(meanLatency(idle).plusMillis(15));
   }
@@ -177,9 +180,6 @@ class FaultEffectsTest {
     String fault = "faults=[{ at: 1s, for: 3s, slow: { target: db, factor: 20x } }]";
     assertThat(maxLatency(run(SHOP, fault)))
         .isBetween(Duration.ofMillis(200), Duration.ofMillis(220));
-    RunResult stored = run(SHOP, fault, "semantics=5");
-    assertThat(maxLatency(stored)).isLessThan(Duration.ofMillis(30));
-    assertThat(stored.idleFaults()).hasSize(1);
   }
 
   @Test
@@ -223,13 +223,10 @@ class FaultEffectsTest {
   }
 
   @Test
-  void isolateLeavesClientsConnectedToAReplicaAndUnderOlderSemantics() {
+  void isolateLeavesClientsConnectedToAReplica() {
     RunResult replicas = isolated("logical-clocks", "all");
     assertThat(replicas.traffic().measured().latencies().count()).isPositive();
     assertThat(replicas.faults().getFirst().label()).endsWith("(clients connected)");
-    RunResult stored = isolated("coap", "n1", "semantics=5");
-    assertThat(stored.traffic().measured().latencies().count()).isPositive();
-    assertThat(stored.idleFaults().getFirst().why()).contains("[[n1], [clients]]");
   }
 
   private static RunResult isolated(String protocol, String target, String... overrides) {

@@ -140,15 +140,6 @@ class AntithesisSdkTest {
   }
 
   @Test
-  void earlierSemanticsRunTheSdkItself() {
-    assertThat(
-            Runs.of(Fails.class, "system.config.args=[always]", "semantics=5")
-                .result()
-                .violations())
-        .isEmpty();
-  }
-
-  @Test
   void everyAssertionOfTheSdkIsKnown() {
     assertThat(
             Stream.of(Assert.class.getDeclaredMethods())

@@ -41,11 +41,6 @@ public record CampaignVerdict(Verdict verdict, List<String> doubts) {
     return new CampaignVerdict(verdict, doubts);
   }
 
-  /** Like {@link #doubts(SeedCounts, Coverage, List, Share)}, but names no undecided seed. */
-  public static List<String> doubts(SeedCounts counts, Coverage coverage, Share maxUndecided) {
-    return doubts(counts, coverage, List.of(), maxUndecided);
-  }
-
   /** Returns the reasons why these seeds do not amount to a pass, one sentence each. */
   public static List<String> doubts(
       SeedCounts counts, Coverage coverage, List<UndecidedSeed> undecided, Share maxUndecided) {

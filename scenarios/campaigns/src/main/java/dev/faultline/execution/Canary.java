@@ -34,18 +34,6 @@ public final class Canary implements AutoCloseable {
     this.runs = runs;
   }
 
-  /**
-   * Starts the second JVM.
-   *
-   * @param program the arguments that make this program run the scenario files that follow, and
-   *     print the {@link #fingerprint} of each on its own line
-   * @param files the scenario files, in the order in which this JVM runs them
-   * @throws IOException when the JVM cannot be started
-   */
-  public static Canary start(List<String> program, List<String> files) throws IOException {
-    return start(program, files, SecretVariables.NONE);
-  }
-
   /** Like {@link #start(List, List)}, for files that refer to secrets. */
   public static Canary start(List<String> program, List<String> files, SecretVariables secrets)
       throws IOException {

@@ -56,9 +56,7 @@ final class WorkloadTimeoutWarning {
     }
     // A scenario does not record whether its file stated the value.
     boolean equalsDefault =
-        timeout.equals(
-            DefaultTimeout.of(
-                protocols.serviceOf(scenario.system(), workload), scenario.semantics()));
+        timeout.equals(DefaultTimeout.of(protocols.serviceOf(scenario.system(), workload)));
     List<Timeout> longer = atLeast(timeout, system);
     boolean noneSucceeded = measured.counts().of(OperationClass.SUCCEEDED) == 0;
     boolean isUnexplained =

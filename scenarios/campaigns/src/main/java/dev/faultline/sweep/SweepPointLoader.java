@@ -37,15 +37,6 @@ public final class SweepPointLoader {
   private final Map<WorkloadSettings, WorkloadSettings> workloads = new HashMap<>();
 
   /**
-   * Creates a loader that ignores the diagnostics of data files.
-   *
-   * @param code a hash of the program and of the user's classes
-   */
-  public SweepPointLoader(Protocols protocols, String code) {
-    this(protocols, scenario -> code, diagnostic -> {});
-  }
-
-  /**
    * Creates a loader for scenarios that may name code themselves, so that its hash depends on them.
    *
    * @param listener receives the diagnostics of {@link ScenarioLoader}, for each point

@@ -27,7 +27,6 @@ class CauseRulesInRunsTest {
     assertThat(run(flawed, "").violations())
         .map(Violation::check)
         .containsOnly("two-phase-commit/durable-first");
-    assertThat(run(flawed, "semantics: 3").violations()).isEmpty();
   }
 
   @Test

@@ -65,8 +65,6 @@ class DecisionLoadTest {
   @ValueSource(strings = {"workload.keys.distribution=uniform", "workload.keys={}"})
   void statingADefaultChangesNothing(String override) {
     assertThat(Scenarios.parse(SCENARIO, override)).isEqualTo(Scenarios.parse(SCENARIO));
-    assertThat(Scenarios.parse(SCENARIO, override, "semantics=7"))
-        .isEqualTo(Scenarios.parse(SCENARIO, "semantics=7", "workload.keys.count=16"));
   }
 
   @ParameterizedTest

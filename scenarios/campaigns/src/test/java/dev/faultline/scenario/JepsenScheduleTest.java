@@ -105,15 +105,10 @@ class JepsenScheduleTest {
   }
 
   @Test
-  void everyRoundCutsALinkOfTwoServersFromSemantics8() {
+  void everyRoundCutsALinkOfTwoServers() {
     int now = Scenarios.run(Scenarios.parse(PACED, NEMESIS, "system.nodes=2")).faults().size();
-    int before =
-        Scenarios.run(Scenarios.parse(PACED, NEMESIS, "system.nodes=2", "semantics=7"))
-            .faults()
-            .size();
 
     assertThat(now).isEqualTo(Scenarios.run(Scenarios.parse(PACED, NEMESIS)).faults().size());
-    assertThat(before).isLessThan(now);
   }
 
   @ParameterizedTest

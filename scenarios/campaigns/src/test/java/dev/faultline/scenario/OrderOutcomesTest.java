@@ -9,6 +9,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.Traffic;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -136,12 +137,6 @@ class OrderOutcomesTest {
     assertThat(soldOut.classes().of(OperationClass.REFUSED)).isPositive();
   }
 
-  @Test
-  void theFirstSemanticsReportItAsRefusedAndResumeUnasked() {
-    assertThat(run("semantics=1").traffic().answers())
-        .containsOnlyKeys("completed", "refused by book", "resumed");
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -153,7 +148,8 @@ class OrderOutcomesTest {
   void theBriefFormKeepsTheMix(String settings) {
     Scenario scenario = load(HOTEL, settings.split(" & "));
 
-    assertThat(load(new ScenarioWriter(PROTOCOLS).printBriefly(scenario))).isEqualTo(scenario);
+    assertThat(load(new ScenarioWriter(PROTOCOLS).printBriefly(scenario)))
+        .isEqualTo(scenario.edited(draft -> draft.semantics = Semantics.CURRENT));
   }
 
   @Test

@@ -3,8 +3,8 @@ package dev.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.simulation.Retention;
-import dev.faultline.simulation.RunSettings;
+import dev.faultline.diagnostic.CommonDiagnostics;
+import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.values.Semantics;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SemanticsTest {
@@ -41,7 +42,7 @@ class SemanticsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", RECORDED, FOUND})
+  @ValueSource(strings = {RECORDED, FOUND})
   void bothPrintedFormsReadBackWithTheirSemantics(String mark) {
     ScenarioWriter writer = new ScenarioWriter(protocols);
     for (Semantics version : Semantics.values()) {
@@ -68,18 +69,55 @@ class SemanticsTest {
   }
 
   @Test
-  void editsOfScenarioAndSettingsKeepThem() {
-    Scenario edited = read(PLAIN + RECORDED).edited(draft -> draft.recorded = Optional.empty());
-    RunSettings settings = edited.withSeed(7).prepare(protocols).settings();
-
-    assertThat(settings.withFaults(List.of(), List.of()).with(Retention.SUMMARY).semantics())
-        .isEqualTo(Semantics.V1);
-  }
-
-  @Test
   void anUnknownNumberIsRefused() {
     assertThatThrownBy(() -> read(PLAIN + "semantics: 9"))
         .isInstanceOf(ScenarioException.class)
         .hasMessageContaining("expected a whole number from 1 to 8");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          7 | protocol: balancer | network.tcp=false
+          3 | protocol: balancer, config: { health: { check: {} } } | network.tcp=false & system.config.health.check.fixedRate=true
+          3 | protocol: balancer, config: { health: { check: true } } | network.tcp=false & system.config.health.check.fixedRate=true
+          3 | protocol: balancer, config: { health: { check: false } } | network.tcp=false
+          7 | protocol: paxos | workload.keys.count=16
+          7 | protocol: saga | system.config.attemptTimeout=0s
+          1 | protocol: try-confirm-cancel | workload.mix={ order: 98%, resume: 2% }
+          6 | protocol: kafka | workload.timeout=1s
+          5 | protocol: block-store | workload.timeout=1s
+          6 | protocol: block-store | seed=1
+          6 | protocol: quorum-store | workload.timeout=1s & system.config.driver=false
+          5 | protocol: quorum-store | workload.timeout=1s & system.config.driver=false & system.config.class=SimpleStrategy
+          6 | protocol: mqtt | system.config.publishQueue=unlimited & system.config.max_queued_messages=0
+          6 | protocol: mqtt, config: { max_queued_messages: 7 } | system.config.publishQueue=unlimited
+          """)
+  void anOlderFileHasItsFormerDefaultsUnlessItStatesOthers(
+      int version, String system, String formerDefaults) {
+    String yaml = "system: { " + system + " }\nworkload: { clients: 2 }\n";
+    ScenarioWriter writer = new ScenarioWriter(protocols);
+    Scenario older = read(yaml + "semantics: " + version);
+    Scenario stating =
+        new ScenarioLoader(protocols)
+            .parse(yaml, "test.yaml", List.of(formerDefaults.split(" & ", -1)));
+
+    assertThat(writer.printWithSecrets(older)).isEqualTo(writer.printWithSecrets(stating));
+    assertThat(writer.printBriefly(older)).isEqualTo(writer.printBriefly(stating));
+    assertThat(ScenarioDiagnostics.of(older, protocols))
+        .as("a default is no setting without effect")
+        .noneMatch(CommonDiagnostics.SETTING_NO_EFFECT::matches);
+  }
+
+  @Test
+  void aNewerRefusalIsOnlyAWarningForAnOlderFile() {
+    String yaml =
+        "system: { protocol: discovery, config: { ttl: 1ms } }\nworkload: { clients: 1 }\n";
+
+    assertThatThrownBy(() -> read(yaml)).hasMessageContaining("ttl");
+    assertThat(ScenarioDiagnostics.of(read(yaml + "semantics: 3"), protocols))
+        .anyMatch(warning -> warning.sentence().contains("ttl"));
   }
 }

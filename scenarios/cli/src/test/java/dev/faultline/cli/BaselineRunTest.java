@@ -12,8 +12,6 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
-import dev.faultline.history.Disruptions;
-import dev.faultline.history.Tally;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.metrics.Threshold;
@@ -23,7 +21,6 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.servicelevel.ServiceLevels;
-import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
@@ -246,30 +243,5 @@ class BaselineRunTest {
 
     assertThat(shell.probe("run", scenario, "--no-files", "--hang-after", "200ms").toString())
         .contains("never returned");
-  }
-
-  @Test
-  void aCopyOfATallyIsEqualUnlessItIsGivenOtherDisruptions() {
-    Tally tally =
-        run(closedLoop.settings().with(Retention.SUMMARY)).readings().tally().orElseThrow();
-    Tally.Breakdown original = tally.breakdown();
-    Disruptions other = new Disruptions(1, 2, List.of());
-
-    assertThat(tally.toString()).contains(tally.outages().getFirst().toString());
-    assertThat(with(original, original.disruptions())).isEqualTo(original);
-    assertThat(with(original, other)).isNotEqualTo(original);
-    assertThat(with(original, other).disruptions()).isEqualTo(other);
-  }
-
-  private static Tally.Breakdown with(Tally.Breakdown counts, Disruptions disruptions) {
-    return new Tally.Breakdown(
-        counts.classes(),
-        counts.outcomes(),
-        counts.answers(),
-        counts.clientBusy(),
-        counts.anyAnswered(),
-        counts.measured(),
-        counts.business(),
-        disruptions);
   }
 }

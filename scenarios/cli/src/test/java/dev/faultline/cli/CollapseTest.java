@@ -33,9 +33,6 @@ class CollapseTest {
             """);
 
     assertThat(shell.run("run", file, "--no-files").out()).startsWith("PASS");
-    assertThat(shell.run("run", file, "--no-files", "--set=semantics=7").out())
-        .as("stored runs keep their end")
-        .startsWith("VIOLATION");
   }
 
   @Test

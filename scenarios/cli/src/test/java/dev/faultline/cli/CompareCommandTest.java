@@ -303,19 +303,6 @@ class CompareCommandTest {
   }
 
   @Test
-  void anotherFileKeepsItsSemanticsUnderTheFirstsConditions() {
-    String paxos = "system: { protocol: paxos, nodes: 3 }\nworkload: { clients: 2, rate: 20/s }\n";
-    String first = shell.write("new.yaml", paxos + "duration: 2s").toString();
-    String second = shell.write("old.yaml", paxos + "duration: 1s\nsemantics: 7").toString();
-
-    JsonNode runs = json("compare", first, second).get("runs");
-
-    assertThat(runs.at("/1/fingerprint"))
-        .isEqualTo(json("run", second, "--set=duration=2s").required("fingerprint"))
-        .isNotEqualTo(runs.at("/0/fingerprint"));
-  }
-
-  @Test
   void aClosedLoopIsNotReplayed() {
     String file =
         shell

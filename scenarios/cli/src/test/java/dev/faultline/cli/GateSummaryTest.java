@@ -52,13 +52,13 @@ class GateSummaryTest extends GatesFixture {
   }
 
   @Test
-  void theSummarySaysWhenARunHasTheBehaviourOfTheFirstRelease() {
+  void theSummarySaysThatBehaviourHasChangedSinceAnOlderFile() {
     Shell shell = Shell.in(folder);
     String file = shell.write("case.yaml", OVERLOAD).toString();
 
     assertThat(shell.run("run", file, "--no-files").out()).doesNotContain("semantics");
     assertThat(shell.run("run", file, "--no-files", "--set=semantics=1").out())
-        .containsPattern("semantics +1, as in an earlier version");
+        .containsPattern("semantics +simulated behaviour has changed since");
   }
 
   @Test

@@ -3,9 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What TCP delivers when the recovery phase begins. */
 class TcpRecoveryTest {
@@ -23,16 +22,12 @@ class TcpRecoveryTest {
 
   @TempDir Path folder;
 
-  @ParameterizedTest
-  @CsvSource({"5, 1", "6, 2"})
-  void aDeadProcessDoesNotWaitForItsBackOff(int semantics, int sessions) {
+  @Test
+  void aDeadProcessDoesNotWaitForItsBackOff() {
     Shell shell = Shell.in(folder);
     Path file = shell.write("case.yaml", KILLED_BEHIND_A_PARTITION);
 
-    String trace =
-        shell
-            .run("trace", file.toString(), "--from", "30s", "--set", "semantics=" + semantics)
-            .out();
+    String trace = shell.run("trace", file.toString(), "--from", "30s").out();
 
     assertThat(
             trace
@@ -40,6 +35,6 @@ class TcpRecoveryTest {
                 .filter(line -> line.matches(" *30s .* handles CounterRequest.*"))
                 .map(line -> line.replaceAll(".*life=(-?\\d+).*", "$1"))
                 .distinct())
-        .hasSize(sessions);
+        .hasSize(2);
   }
 }

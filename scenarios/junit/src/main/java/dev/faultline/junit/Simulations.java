@@ -1,5 +1,6 @@
 package dev.faultline.junit;
 
+import dev.faultline.campaign.OlderFailures;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.run.SeedRun;
@@ -154,7 +155,13 @@ public final class Simulations {
     // A minimal scenario is known to reach its bug under its own seed only.
     boolean minimal = scenario.found().isPresent() && !isDrawn(scenario);
     long first = minimal && firstSeed == FIRST_SEED ? scenario.seed() : firstSeed;
-    Seeds range = SeedSystemProperties.orElse(new Seeds(first, seeds));
+    Seeds asked = SeedSystemProperties.orElse(new Seeds(first, seeds));
+    boolean needsMoreSeeds =
+        minimal && OlderFailures.includes(scenario) && SeedSystemProperties.only().isEmpty();
+    Seeds range =
+        needsMoreSeeds
+            ? new Seeds(asked.first(), Math.max(asked.count(), OlderFailures.SEEDS))
+            : asked;
     boolean regression = minimal && range.first() == scenario.seed();
     // A single seed has no timeout, so that a debugger can stop in its handlers.
     Duration timeout = range.count() == 1 ? NO_TIMEOUT : patience;

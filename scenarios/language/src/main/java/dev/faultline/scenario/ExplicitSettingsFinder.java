@@ -54,6 +54,9 @@ record ExplicitSettingsFinder(RenamedScenarioKeys renamed) {
   }
 
   private void collect(String path, Tree tree, Map<String, String> to) {
+    if (ScenarioMigration.hasAdded(tree)) {
+      return;
+    }
     switch (tree) {
       case Scalar scalar -> to.put(path, scalar.text());
       case Mapping mapping when !mapping.entries().isEmpty() ->

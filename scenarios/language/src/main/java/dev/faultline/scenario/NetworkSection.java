@@ -19,7 +19,6 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -339,8 +338,8 @@ public record NetworkSection(
   }
 
   /** Returns this network, with TCP if the system needs it. */
-  public NetworkSection asRequiredBy(Deployment<?> system, Semantics semantics) {
-    return tcp.isEmpty() && RequiredSimulatorFeatures.of(system, semantics).tcp()
+  public NetworkSection asRequiredBy(Deployment<?> system) {
+    return tcp.isEmpty() && RequiredSimulatorFeatures.of(system).tcp()
         ? over(Optional.of(TcpSettings.DEFAULT))
         : this;
   }

@@ -134,7 +134,6 @@ final class PreparedRunBuilder {
                 || (SameRule.unwrap(invariant) instanceof CheckerBackedInvariant shared
                     && shared.isRequired())
                 || (all
-                    && scenario.semantics().isAtLeast(invariant.since())
                     && !scenario.expect().isForestalledBy(invariant)
                     && (quiesces || !invariant.judgesRest())))
         .map(invariant ->
@@ -183,7 +182,7 @@ final class PreparedRunBuilder {
             scenario.system().nodes(),
             scenario.system().spares(),
             upgrade,
-            scenario.network().asRequiredBy(deployment, scenario.semantics()).settings(),
+            scenario.network().asRequiredBy(deployment).settings(),
             scenario.disk(),
             scenario.clocks(),
             scenario.system().serviceTime(),
@@ -195,10 +194,8 @@ final class PreparedRunBuilder {
             scenario.recovery(),
             scenario.bounds(),
             scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO),
-            scenario.retention(),
-            scenario.semantics());
-    return scenario.network().leavesTransportOpen()
-            && LossRetransmission.isDefaultOf(deployment, scenario.semantics())
+            scenario.retention());
+    return scenario.network().leavesTransportOpen() && LossRetransmission.isDefaultOf(deployment)
         ? settings.with(settings.extensions().with(new LossRetransmission()))
         : settings;
   }

@@ -40,7 +40,7 @@ public record Scenario(
             "Marks a recorded run, whose faults and operations are replayed instead of drawn at random.")
         Optional<Recording> recorded,
     @About(
-            "The version of simulated behaviour; if omitted, 1 in a recording or a stored failure, otherwise the latest.")
+            "The version that wrote the file, whose defaults apply; if omitted, 1 in a recording or a stored failure, otherwise the latest.")
         Semantics semantics,
     @About("The seed of every random decision.") long seed,
     @About("Salts and priorities that change random draws without changing the seed.")
@@ -77,14 +77,6 @@ public record Scenario(
     checks = List.copyOf(checks);
     // Campaigns and shrinking remove nodes, which failure domains may still list.
     network = network.among(system, workload);
-  }
-
-  /**
-   * Returns the semantics version of a scenario that states none. A recording or stored failure
-   * without one is from the first release, so it gets version 1.
-   */
-  static Semantics defaultSemantics(boolean stored) {
-    return stored ? Semantics.V1 : Semantics.CURRENT;
   }
 
   /**
@@ -190,6 +182,7 @@ public record Scenario(
       generated = replaysOperations() ? Optional.empty() : Optional.of(false);
     }
     return edited(draft -> {
+      draft.semantics = Semantics.CURRENT;
       draft.seed = result.seed();
       draft.operations = listed ? result.operations() : operations;
       draft.faults = result.actions().stream().<Fault>map(Fault.Once::new).toList();

@@ -134,7 +134,7 @@ final class ScenarioDefaultsStripper {
 
   private Optional<Entry> shortened(Entry entry, Optional<Tree> usual) {
     // A stored run without a semantics key would be read as a run of the first release, and the
-    // steps of a schedule need not be possible under a later version.
+    // steps of a schedule may depend on the defaults of its version.
     if ((scenario.isStored() || scenario.schedule().isPresent())
         && entry.key().equals("semantics")) {
       return Optional.of(entry);

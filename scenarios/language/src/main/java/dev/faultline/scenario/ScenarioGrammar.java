@@ -1,7 +1,5 @@
 package dev.faultline.scenario;
 
-import static dev.faultline.scenario.LanguageCorrection.CLIENTS_LEAVE_A_PARTITIONED_SITE;
-
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.Domains;
@@ -96,7 +94,6 @@ record ScenarioGrammar(
       Path folder,
       SystemSection system,
       Optional<WorkloadSettings> workload,
-      Semantics semantics,
       Optional<Duration> end,
       Function<Roster, Domains> domains) {
     Protocol<?> protocol = protocols.guarded(system.protocol());
@@ -107,9 +104,7 @@ record ScenarioGrammar(
     Roster roster =
         new Roster(system.servers(), Roster.numbered("c", clients), groups(deployment, system))
             .withTiers(tiers)
-            .withClientFailover(
-                CLIENTS_LEAVE_A_PARTITIONED_SITE.appliesIn(semantics)
-                    && ContainerFaultDescriptor.runsContainers(deployment));
+            .withClientFailover(ContainerFaultDescriptor.runsContainers(deployment));
     GeographyCodecs geography =
         new GeographyCodecs(folder, roster.with(familyNames(deployment)), domains.apply(roster));
     Codecs codecs = geography.codecs();
@@ -128,13 +123,12 @@ record ScenarioGrammar(
         codecs,
         geography,
         systems,
-        new WorkloadCodec(
-            offered, protocol.multiplexes(), system.nodes().size(), codecs, semantics),
+        new WorkloadCodec(offered, protocol.multiplexes(), system.nodes().size(), codecs),
         deployment
             .capability(DefaultLatencies.class)
             .map(own -> NetworkSection.calm(own.serverLatency()))
             .orElse(NetworkSection.CALM),
-        LossRetransmission.isDefaultOf(deployment, semantics),
+        LossRetransmission.isDefaultOf(deployment),
         service.stream().toList(),
         AvailableChecks.of(protocol.name(), deployment, service),
         Vocabulary.acceptedBy(deployment),
@@ -183,7 +177,7 @@ record ScenarioGrammar(
         codecs,
         new GeographyCodecs(Path.of(""), codecs.roster(), Domains.NONE),
         new SystemCodec(protocols, codecs),
-        new WorkloadCodec(services, true, 1, codecs, Semantics.CURRENT),
+        new WorkloadCodec(services, true, 1, codecs),
         NetworkSection.CALM,
         /* retransmitsByDefault= */ false,
         services,

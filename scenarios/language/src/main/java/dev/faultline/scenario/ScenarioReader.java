@@ -1,7 +1,5 @@
 package dev.faultline.scenario;
 
-import static dev.faultline.simulation.SimulationCorrection.TIERS_CAN_BE_COMBINED;
-
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Domains;
@@ -32,10 +30,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads a whole scenario. The system, the workload and the checks are read first, because they
@@ -61,15 +57,16 @@ record ScenarioReader(Protocols protocols, Path folder) {
     if (!(written.tree() instanceof Mapping)) {
       throw written.expected("a scenario: a mapping with keys such as 'system'");
     }
-    Value root = KeyAliasResolver.resolve(written, protocols);
+    Value root =
+        ScenarioMigration.apply(KeyAliasResolver.resolve(written, protocols), name, protocols);
     Codecs codecs = formsWithoutNodes();
     MisplacedKeyDetector.refuse(root, protocols, codecs);
     Keys keys = topLevelKeys(root, codecs);
     keys.get(SloSectionValidator.KEY).ifPresent(SloSectionValidator::refusePercentiles);
     // A stored run states the servers that it had.
-    Scenario read = sections(root, keys, codecs, name, !isStored(keys, name));
+    Scenario read = sections(root, keys, codecs, name, !ScenarioMigration.isStored(root, name));
     // Failures of earlier releases have the section whatever became of their workload.
-    if (!isStored(keys, name)) {
+    if (!ScenarioMigration.isStored(root, name)) {
       keys.get(SloSectionValidator.KEY)
           .ifPresent(slo -> SloSectionValidator.refuse(read, protocols.deploy(read.system()), slo));
       keys.get(DiagnosticPolicy.KEY)
@@ -123,31 +120,22 @@ record ScenarioReader(Protocols protocols, Path folder) {
 
   private Scenario sections(
       Value root, Keys keys, Codecs codecs, String name, boolean mayCombineTiers) {
-    Semantics semantics =
-        keys.read("semantics", ScenarioGrammar.SEMANTICS)
-            .orElse(Scenario.defaultSemantics(isStored(keys, name)));
-    SystemSection stated =
-        keys.require("system", new SystemCodec(protocols, codecs.with(semantics)));
-    SystemSection combined = mayCombineTiers ? withCombinedTiers(stated, semantics) : stated;
+    SystemSection stated = keys.require("system", new SystemCodec(protocols, codecs));
+    SystemSection combined = mayCombineTiers ? withCombinedTiers(stated) : stated;
     if (combined.nodes().equals(stated.nodes())) {
-      return sections(root, keys, codecs, name, stated, semantics);
+      return sections(root, keys, codecs, name, stated);
     }
     try {
-      return sections(root, keys, codecs, name, combined, semantics);
+      return sections(root, keys, codecs, name, combined);
     } catch (InputException needsSeparateTiers) {
       // The scenario may name a server that combining removes. Any other error occurs again.
-      return sections(root, keys, codecs, name, stated, semantics);
+      return sections(root, keys, codecs, name, stated);
     }
   }
 
   private Scenario sections(
-      Value root,
-      Keys keys,
-      Codecs codecs,
-      String name,
-      SystemSection system,
-      Semantics semantics) {
-    Optional<WorkloadSettings> workload = workload(keys, system, codecs, semantics);
+      Value root, Keys keys, Codecs codecs, String name, SystemSection system) {
+    Optional<WorkloadSettings> workload = workload(keys, system, codecs);
     workload.ifPresent(load -> refuseTooManyClients(load.clients(), system, keys));
     ScenarioGrammar grammar =
         ScenarioGrammar.of(
@@ -155,7 +143,6 @@ record ScenarioReader(Protocols protocols, Path folder) {
             folder,
             system,
             workload,
-            semantics,
             end(keys),
             roster -> domains(keys, roster, codecs));
     boolean hasSchedule = keys.get(Schedule.KEY).isPresent();
@@ -171,7 +158,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
             .scenario(
                 EnumCodec.of(grammar.available().violationNames(checks, deployment)), sections)
             .orElse("name", name)
-            .alreadyRead("semantics", semantics)
+            .orElse("semantics", ScenarioMigration.defaultVersion(root, name))
             .alreadyRead("system", system)
             .alreadyRead("workload", workload)
             .alreadyRead("checks", checks);
@@ -204,9 +191,8 @@ record ScenarioReader(Protocols protocols, Path folder) {
     return read;
   }
 
-  private static SystemSection withCombinedTiers(SystemSection system, Semantics semantics) {
-    if (!TIERS_CAN_BE_COMBINED.appliesIn(semantics)
-        || !(system.config() instanceof CombinedTiersConfig config)) {
+  private static SystemSection withCombinedTiers(SystemSection system) {
+    if (!(system.config() instanceof CombinedTiersConfig config)) {
       return system;
     }
     return config
@@ -225,18 +211,18 @@ record ScenarioReader(Protocols protocols, Path folder) {
   }
 
   /**
-   * Turns TCP on for a system that needs it. Turning it off is an error only if the system never
-   * ran without it; otherwise the scenario may be older than the requirement, and gets warnings.
+   * Turns TCP on for a system that needs it. Turning it off is an error for a program, and a
+   * warning for a model.
    */
   private static Scenario withRequiredTcp(Scenario read, Value root, Deployment<?> deployment) {
-    NetworkSection network = read.network().asRequiredBy(deployment, read.semantics());
+    NetworkSection network = read.network().asRequiredBy(deployment);
     if (network.equals(read.network())) {
       return read;
     }
-    // A stored run may be tried under a later version than the one that wrote the key.
+    // A stored run may be older than the requirement.
     if (!read.isStored()) {
       Optional<Value> turnedOff = root.get("network").flatMap(section -> section.get("tcp"));
-      if (read.network().asRequiredBy(deployment, Semantics.V1).tcp().isEmpty()) {
+      if (!read.system().hasExternalProcesses()) {
         turnedOff.ifPresent(
             tcp -> tcp.warn("false has no effect, as this system always communicates over TCP"));
         root.get("faults").ifPresent(faults -> warnOfRetransmittedDrops(read, faults));
@@ -257,32 +243,10 @@ record ScenarioReader(Protocols protocols, Path folder) {
     }
   }
 
-  /**
-   * Like {@link Scenario#isStored}, but before the scenario is decoded. It also recognizes the file
-   * of a run that hung: that is named {@code scenario.yaml} and lists every default.
-   */
-  private static boolean isStored(Keys keys, String fileName) {
-    Predicate<String> has = key -> keys.get(key).isPresent();
-    return has.test("recorded")
-        || has.test("found")
-        || (fileName.equals("scenario")
-            && Stream.of(
-                    "name",
-                    "about",
-                    "seed",
-                    "network",
-                    "disk",
-                    "clocks",
-                    "expect",
-                    "recovery",
-                    "bounds")
-                .allMatch(has));
-  }
-
   /** Rejects a protocol setting that conflicts with the rest of the scenario. */
   private Scenario compatible(Scenario scenario, Value root) {
-    if (scenario.isStored()) {
-      return scenario; // It already ran with these settings on this network.
+    if (scenario.isStored() || scenario.semantics() != Semantics.CURRENT) {
+      return scenario; // It has run with these settings on this network, so it gets a warning.
     }
     PreparedRunBuilder.refusal(scenario, protocols)
         .ifPresent(misfit -> {
@@ -299,14 +263,11 @@ record ScenarioReader(Protocols protocols, Path folder) {
    * too short.
    */
   private Scenario scaledToNetwork(Scenario read, Keys keys, Codecs codecs) {
-    SystemCodec codec =
-        new SystemCodec(protocols, codecs.with(read.semantics()), RttScaledDefaults.of(read));
+    SystemCodec codec = new SystemCodec(protocols, codecs, RttScaledDefaults.of(read));
     try {
       SystemSection scaled = keys.require("system", codec);
       SystemSection system =
-          scaled.nodes().equals(read.system().nodes())
-              ? scaled
-              : withCombinedTiers(scaled, read.semantics());
+          scaled.nodes().equals(read.system().nodes()) ? scaled : withCombinedTiers(scaled);
       return read.edited(draft -> draft.system = system);
     } catch (InputException disagreement) {
       return read;
@@ -370,8 +331,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
         });
   }
 
-  private Optional<WorkloadSettings> workload(
-      Keys keys, SystemSection system, Codecs codecs, Semantics semantics) {
+  private Optional<WorkloadSettings> workload(Keys keys, SystemSection system, Codecs codecs) {
     Protocol<?> protocol = protocols.guarded(system.protocol());
     List<Service> services = protocols.offeredBy(protocol);
     Optional<Value> clients = keys.get("workload").or(() -> keys.get("operations"));
@@ -379,8 +339,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
       throw clients.get().error(system.protocol() + " has no client operations");
     }
     WorkloadCodec codec =
-        new WorkloadCodec(
-            services, protocol.multiplexes(), system.nodes().size(), codecs, semantics);
+        new WorkloadCodec(services, protocol.multiplexes(), system.nodes().size(), codecs);
     return keys.read("workload", codec)
         .or(() -> keys.get("operations").map(operations -> codec.usual(clients(operations))));
   }

@@ -60,7 +60,7 @@ public final class ScenarioValidator {
     Deployment<?> deployment = protocols.deploy(scenario.system());
     NetworkSection network = scenario.network();
     return scenario.workload().map(WorkloadSettings::clients).orElse(0) <= deployment.mostClients()
-        && network.asRequiredBy(deployment, scenario.semantics()).equals(network)
+        && network.asRequiredBy(deployment).equals(network)
         && scenario.faults().stream()
             .allMatch(fault -> earliestStart(fault).compareTo(scenario.duration()) < 0)
         && QuorumOnlyRecoveryValidator.refusal(scenario, protocols).isEmpty()
@@ -74,9 +74,7 @@ public final class ScenarioValidator {
     try {
       ScenarioGrammar.NAME.read(new Value(ScenarioGrammar.NAME.write(scenario.name()), "name"));
       Tree written = new SystemCodec(protocols, codecs).write(scenario.system());
-      SystemSection read =
-          new SystemCodec(protocols, codecs.with(scenario.semantics()))
-              .read(new Value(written, "system"));
+      SystemSection read = new SystemCodec(protocols, codecs).read(new Value(written, "system"));
       return read.equals(scenario.system()) && acceptsCombination(scenario);
     } catch (InputException
         | ScenarioException

@@ -4,6 +4,7 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlPrinter;
 import dev.faultline.simulation.UnlistedChecks;
+import dev.faultline.values.Semantics;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,8 @@ public final class ScenarioWriter {
 
   /** Prints a scenario without default values and without generated fault ids. */
   public String printBriefly(Scenario scenario) {
-    ScenarioDefaultsStripper abbreviation = new ScenarioDefaultsStripper(scenario, protocols);
+    ScenarioDefaultsStripper abbreviation =
+        new ScenarioDefaultsStripper(stamped(scenario), protocols);
     boolean usualIds = withUsualIds(scenario).faults().equals(scenario.faults());
     return YamlPrinter.print(
         protocols
@@ -65,11 +67,19 @@ public final class ScenarioWriter {
 
   /** Like {@link #tree}, but with the checks as a file states them. */
   private Tree.Mapping file(Scenario scenario) {
-    Scenario written = CheckSelection.forFile(scenario, AvailableChecks.of(scenario, protocols));
+    Scenario written =
+        CheckSelection.forFile(stamped(scenario), AvailableChecks.of(scenario, protocols));
     return Tree.mapping(
         tree(written).entries().stream()
             .filter(entry -> !(entry.key().equals("checks") && written.checks().isEmpty()))
             .toList());
+  }
+
+  /** A stored run keeps its stamp, which tells the version that gave its fingerprint or failure. */
+  private static Scenario stamped(Scenario scenario) {
+    return scenario.isStored() || scenario.semantics() == Semantics.CURRENT
+        ? scenario
+        : scenario.edited(draft -> draft.semantics = Semantics.CURRENT);
   }
 
   /** Encodes a scenario with every default filled in, and every check listed. */
@@ -80,7 +90,6 @@ public final class ScenarioWriter {
             Path.of(""),
             scenario.system(),
             scenario.workload(),
-            scenario.semantics(),
             Optional.empty(),
             roster -> scenario.network().geography().domains());
     EnumCodec<String> violationNames =

@@ -30,7 +30,7 @@ public final class ScheduleSupport {
       return Optional.of(
           subject + " supports only servers and clients, and " + protocol + " has other nodes");
     }
-    if (RequiredSimulatorFeatures.of(system, scenario.semantics()).tcp()) {
+    if (RequiredSimulatorFeatures.of(system).tcp()) {
       return Optional.of(
           subject + " has no model of TCP connections, which " + protocol + " needs");
     }

@@ -1,7 +1,5 @@
 package dev.faultline.scenario;
 
-import static dev.faultline.scenario.LanguageCorrection.DECISIONS_USE_UNLIMITED_KEYS;
-
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
@@ -14,7 +12,6 @@ import dev.faultline.service.DefaultLoad;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.values.Capacity;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.WorkloadSettings;
 import dev.faultline.workload.WorkloadSettings.Popularity;
 import java.time.Duration;
@@ -27,8 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param services the services that the protocol offers, the default one first
  * @param multiplexes whether a client can have many operations in flight on one session
  */
-record WorkloadCodec(
-    List<Service> services, boolean multiplexes, int servers, Codecs codecs, Semantics semantics)
+record WorkloadCodec(List<Service> services, boolean multiplexes, int servers, Codecs codecs)
     implements Codec<WorkloadSettings> {
   static final int MAX_CLIENTS = 10_000;
   static final int MAX_KEYS = 1_000_000;
@@ -61,7 +57,7 @@ record WorkloadCodec(
             : installed;
     RecordCodec<WorkloadSection> keys = record(List.of(service));
     // A fixed number of such keys is soon used up, and later operations only read them.
-    if (service.usesUpKeys() && DECISIONS_USE_UNLIMITED_KEYS.appliesIn(semantics)) {
+    if (service.usesUpKeys()) {
       keys.orElse("keys", UNLIMITED_KEYS);
       // The other distributions need a number of keys.
       if (value.get("keys").filter(WorkloadCodec::isUniform).isPresent()) {
@@ -72,7 +68,7 @@ record WorkloadCodec(
       useDefaults(load, keys);
     }
     return keys.orElse("service", service.name())
-        .orElse("mix", service.defaultMix(semantics))
+        .orElse("mix", service.defaultMix())
         .orElse("timeout", defaultTimeout(service))
         .as(section -> section.settings(multiplexes, service), this::section)
         .read(value);
@@ -144,6 +140,6 @@ record WorkloadCodec(
   }
 
   private Duration defaultTimeout(Service service) {
-    return DefaultTimeout.of(service, semantics);
+    return DefaultTimeout.of(service);
   }
 }

@@ -2,7 +2,6 @@ package dev.faultline.check;
 
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
@@ -26,15 +25,6 @@ public interface Invariant {
    */
   default List<Class<?>> watches() {
     return List.of();
-  }
-
-  /**
-   * Returns the first semantics version in which this invariant is on by default; older scenarios
-   * can enable it in {@code checks}. A violation ends a run, so a new invariant would otherwise
-   * change stored runs.
-   */
-  default Semantics since() {
-    return Semantics.V1;
   }
 
   /**

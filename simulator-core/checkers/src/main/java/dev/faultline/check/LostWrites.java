@@ -13,8 +13,8 @@ public interface LostWrites {
   long on(Fact fact, NodeId node);
 
   /**
-   * How many acknowledged writes are still on their way to the servers that own them. From
-   * semantics 5, the wait for quiescence is repeated as long as this number falls.
+   * How many acknowledged writes are still on their way to the servers that own them. The wait for
+   * quiescence is repeated as long as this number falls.
    */
   default long unsettled() {
     return 0;

@@ -2,7 +2,6 @@ package dev.faultline.check;
 
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,11 +29,6 @@ public record SameRule(Invariant rule, boolean mayBeIdle) implements Invariant {
   @Override
   public List<Class<?>> watches() {
     return rule.watches();
-  }
-
-  @Override
-  public Semantics since() {
-    return rule.since();
   }
 
   @Override

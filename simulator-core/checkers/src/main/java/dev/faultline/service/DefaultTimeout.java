@@ -1,6 +1,5 @@
 package dev.faultline.service;
 
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import org.apiguardian.api.API;
 
@@ -12,12 +11,6 @@ public interface DefaultTimeout {
 
   /** Returns the default of {@code workload.timeout}. */
   Duration defaultTimeout();
-
-  /** Returns the first version that has this default; earlier ones have the usual timeout. */
-  @API(status = API.Status.INTERNAL)
-  default Semantics defaultTimeoutSince() {
-    return Semantics.V1;
-  }
 
   /**
    * Returns whether operations take much longer than a request. A time without a success then says
@@ -45,9 +38,7 @@ public interface DefaultTimeout {
 
   /** Returns the default of {@code workload.timeout} for any service. */
   @API(status = API.Status.INTERNAL)
-  static Duration of(Service service, Semantics semantics) {
-    return service instanceof DefaultTimeout slow && semantics.isAtLeast(slow.defaultTimeoutSince())
-        ? slow.defaultTimeout()
-        : USUAL;
+  static Duration of(Service service) {
+    return service instanceof DefaultTimeout slow ? slow.defaultTimeout() : USUAL;
   }
 }

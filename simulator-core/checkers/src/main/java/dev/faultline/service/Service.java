@@ -8,7 +8,6 @@ import dev.faultline.history.Counted;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordShape;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.lang.reflect.RecordComponent;
 import java.util.Collections;
@@ -99,14 +98,6 @@ public interface Service {
     SortedMap<String, Share> mix = new TreeMap<>();
     kinds().forEach(kind -> mix.put(kind.name(), kind.share()));
     return Collections.unmodifiableSortedMap(mix);
-  }
-
-  /**
-   * Returns the default share of each kind of operation under a semantics version, because stored
-   * runs may rely on the default of their version.
-   */
-  default SortedMap<String, Share> defaultMix(Semantics semantics) {
-    return defaultMix();
   }
 
   /**

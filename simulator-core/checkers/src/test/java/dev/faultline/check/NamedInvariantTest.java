@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -45,13 +44,8 @@ class NamedInvariantTest {
   @Test
   void aGroupGivesThePrefixAndWhetherAnInvariantMayBeIdle() {
     assertThat(new Never(RAFT))
-        .extracting(
-            Invariant::name,
-            Invariant::reason,
-            Invariant::mayBeIdle,
-            Invariant::seesCause,
-            Invariant::since)
-        .containsExactly("raft/never", "It is forbidden.", false, false, Semantics.V1);
+        .extracting(Invariant::name, Invariant::reason, Invariant::mayBeIdle, Invariant::seesCause)
+        .containsExactly("raft/never", "It is forbidden.", false, false);
     assertThat(new Never(RAFT.mayBeIdle()).mayBeIdle()).isTrue();
   }
 
@@ -66,10 +60,10 @@ class NamedInvariantTest {
   }
 
   @Test
-  void aRootCauseInvariantMayBeIdleAndIsOffBeforeSemantics4() {
+  void aRootCauseInvariantMayBeIdle() {
     assertThat(new Cause())
-        .extracting(Invariant::seesCause, Invariant::mayBeIdle, Invariant::since)
-        .containsExactly(true, true, Semantics.V4);
+        .extracting(Invariant::seesCause, Invariant::mayBeIdle)
+        .containsExactly(true, true);
   }
 
   @Test

@@ -79,7 +79,6 @@ class SameRuleTest {
                 Invariant::reason,
                 Invariant::observes,
                 Invariant::watches,
-                Invariant::since,
                 Invariant::seesCause,
                 Invariant::judgesRest,
                 each -> each.claim(new Seen(), node)))

@@ -44,8 +44,8 @@ public final class Cluster {
 
   private final List<NodeId> clients = new ArrayList<>();
 
-  /** The servers that {@link #isStandalone}; null before semantics 6, and never iterated. */
-  private @Nullable Set<NodeId> standalone;
+  /** The servers that {@link #isStandalone}; never iterated. */
+  private Set<NodeId> standalone = Set.of();
 
   private @Nullable Machine<?> administrator;
 
@@ -58,8 +58,8 @@ public final class Cluster {
   /** The nodes that have been leader, the most recently elected last. */
   private final List<NodeId> leaders = new ArrayList<>();
 
-  /** The servers that are never the leader; null before semantics 6, and never iterated. */
-  private @Nullable Set<NodeId> nonLeaders;
+  /** The servers that are never the leader; never iterated. */
+  private Set<NodeId> nonLeaders = Set.of();
 
   private long leaderships;
   private @Nullable NodeId latestLeader;
@@ -106,19 +106,14 @@ public final class Cluster {
     containers.add(container);
   }
 
-  /** Makes isolating these servers, a container or an infrastructure node cut off clients too. */
+  /** Makes isolating these servers cut off clients too, as for a container or infrastructure. */
   public void declareStandalone(Collection<NodeId> declared) {
     standalone = new HashSet<>(declared);
   }
 
-  /** Returns false under the semantics in which every isolated node keeps its clients. */
-  boolean distinguishesStandalone() {
-    return standalone != null;
-  }
-
   /** Returns whether isolating a node cuts it off from clients too. */
   boolean isStandalone(NodeId node) {
-    return standalone != null && (standalone.contains(node) || isOrchestrated(node));
+    return standalone.contains(node) || isOrchestrated(node);
   }
 
   List<NodeId> clients() {
@@ -364,7 +359,7 @@ public final class Cluster {
     return machine;
   }
 
-  /** Makes the target {@code leader} skip these servers, and follow appointments too. */
+  /** Makes the target {@code leader} skip these servers. */
   public void declareNonLeaders(Collection<NodeId> declared) {
     nonLeaders = new HashSet<>(declared);
   }
@@ -372,12 +367,12 @@ public final class Cluster {
   /** Counts an election, and returns whether the node became the target {@code leader}. */
   boolean elected(NodeId node) {
     leaderships++;
-    return (nonLeaders == null || !nonLeaders.contains(node)) && lead(node);
+    return !nonLeaders.contains(node) && lead(node);
   }
 
   /** Returns whether the appointed node became the target {@code leader}. */
   boolean appointed(NodeId node) {
-    return nonLeaders != null && lead(node);
+    return lead(node);
   }
 
   void steppedDown(NodeId node) {

@@ -54,7 +54,7 @@ final class FaultSideEffectDescriber {
   }
 
   private static List<NodeId> serversWithClients(List<NodeId> nodes, Cluster cluster) {
-    return !cluster.distinguishesStandalone() || cluster.clients().isEmpty()
+    return cluster.clients().isEmpty()
         ? List.of()
         : nodes.stream().filter(it -> cluster.isServer(it) || cluster.isOrchestrated(it)).toList();
   }

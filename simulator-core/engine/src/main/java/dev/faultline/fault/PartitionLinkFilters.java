@@ -1,10 +1,7 @@
 package dev.faultline.fault;
 
-import static dev.faultline.node.EngineCorrection.CONTROL_PLANE_JOINS_A_PARTITION_GROUP;
-
 import dev.faultline.network.Endpoint;
 import dev.faultline.network.LinkFilter;
-import dev.faultline.node.ContainerRuntime;
 import dev.faultline.node.Machine;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -53,9 +50,7 @@ record PartitionLinkFilters(Cluster cluster) {
    * both is the group with the most hosts, or the last of several.
    */
   private List<List<NodeId>> withControlPlane(List<List<NodeId>> groups) {
-    if (cluster.infrastructure().isEmpty()
-        || !CONTROL_PLANE_JOINS_A_PARTITION_GROUP.appliesIn(
-            ContainerRuntime.semantics(cluster.servers().getFirst()))) {
+    if (cluster.infrastructure().isEmpty()) {
       return groups;
     }
     Set<NodeId> hosts = new HashSet<>(serverIds());

@@ -1,9 +1,6 @@
 package dev.faultline.fault;
 
-import static dev.faultline.node.EngineCorrection.NEMESIS_ALWAYS_CUTS_A_LINK;
-
 import dev.faultline.engine.Engine;
-import dev.faultline.node.ContainerRuntime;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Decision;
 import dev.faultline.random.RandomValues;
@@ -76,13 +73,10 @@ final class PartitionNemesisScheduler {
     }
   }
 
-  /** Before semantics 8, a round could draw a shape that cuts no link between so few servers. */
+  /** Between two or three servers, some shapes would cut no link. */
   private List<JepsenPartitions> shapes() {
     List<JepsenPartitions> all = List.of(JepsenPartitions.values());
-    return NEMESIS_ALWAYS_CUTS_A_LINK.appliesIn(
-            ContainerRuntime.semantics(cluster.servers().getFirst()))
-        ? JepsenPartitions.thatCut(all, cluster.members())
-        : all;
+    return JepsenPartitions.thatCut(all, cluster.members());
   }
 
   /** Returns whole milliseconds, uniformly distributed up to twice the mean. */

@@ -22,10 +22,10 @@ public final class FlowScheduler {
   private final NodeIdMap<SharedBandwidth> disks = new NodeIdMap<>();
   private final Map<BandwidthLimitedLink, SharedBandwidth> links = new HashMap<>();
 
-  public FlowScheduler(Engine engine, Network network, boolean mayGroupTransfers) {
+  public FlowScheduler(Engine engine, Network network) {
     this.engine = engine;
     this.network = network;
-    this.grouper = new TransferGrouper(engine, mayGroupTransfers);
+    this.grouper = new TransferGrouper(engine);
     network.onLinksChanged(this::refresh);
   }
 

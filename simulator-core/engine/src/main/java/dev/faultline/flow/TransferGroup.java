@@ -40,7 +40,7 @@ final class TransferGroup extends Countdown {
 
   void add(BulkTransferFlow transfer) {
     if (transfers.isEmpty()) {
-      setValue(transfer.offset); // Alone, it is rounded as in semantics 1 to 6.
+      setValue(transfer.offset); // A single transfer is rounded as if it were in no group.
     } else if (transfers.size() == 1) {
       transfers.getFirst().offset += value();
       setValue(0); // The bytes of a long transfer would round off those of a short one.

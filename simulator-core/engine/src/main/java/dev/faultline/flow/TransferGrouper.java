@@ -23,7 +23,6 @@ final class TransferGrouper {
   private static final double HEADROOM = 2;
 
   private final Engine engine;
-  private final boolean mayGroup;
   private final MaxMinAllocator allocator = new MaxMinAllocator(this::reserveForRate);
   private final List<SharedBandwidth> overbooked = new ArrayList<>();
 
@@ -33,12 +32,9 @@ final class TransferGrouper {
   /** Until then, every resource is contended and every transfer is a group of its own. */
   private boolean isGrouping;
 
-  /**
-   * @param mayGroup false to round as semantics 1 to 6 do
-   */
-  TransferGrouper(Engine engine, boolean mayGroup) {
+  TransferGrouper(Engine engine) {
     this.engine = engine;
-    this.mayGroup = mayGroup;
+
     this.reallocation = new FlowTimer(engine, event -> reallocate());
   }
 
@@ -59,7 +55,7 @@ final class TransferGrouper {
     transfer.resources = used;
     for (SharedBandwidth resource : used) {
       resource.transfers.add(transfer);
-      isGrouping |= mayGroup && resource.transfers.size() >= MIN_TRANSFERS;
+      isGrouping |= resource.transfers.size() >= MIN_TRANSFERS;
     }
     if (used.length > 0) {
       regroup(transfer);

@@ -100,11 +100,6 @@ public record Disruptions(
       long slowest,
       long waitedUntil) {}
 
-  /** Returns the time buckets of operation counts that begin in {@code [from, to)}. */
-  public List<Bucket> bucketsIn(long from, long to) {
-    return buckets.subList(firstFrom(from), firstFrom(Math.max(from, to)));
-  }
-
   private int firstFrom(long time) {
     Bucket key = new Bucket(time, time, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     int place = Collections.binarySearch(buckets, key, Comparator.comparingLong(Bucket::from));

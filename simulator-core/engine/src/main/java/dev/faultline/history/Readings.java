@@ -6,7 +6,6 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -94,14 +93,6 @@ public record Readings(
   /** Returns what the system's own collectors measured. */
   public Measurements measurements() {
     return figures.map(LazyMeasurements::get).orElse(Measurements.NONE);
-  }
-
-  /** Returns the server with the highest utilisation; ties go to the longest mean queue. */
-  public Optional<ServerLoad> busiest() {
-    return servers.stream()
-        .max(
-            Comparator.comparingLong((ServerLoad server) -> Math.round(100 * server.utilisation()))
-                .thenComparingDouble(ServerLoad::meanQueue));
   }
 
   /** Returns the busiest server if it was practically never idle, so more clients cannot help. */

@@ -28,9 +28,9 @@ public record Symptoms(
   public record Suspicion(long time, NodeId node, NodeId suspect) {}
 
   /**
-   * How often a symptom, such as a lost write, occurred in each {@linkplain Slots time slot}, keyed
-   * by the slot's start time. Slots are also split where a fault begins or ends, and the last slot
-   * includes the recovery phase.
+   * How often a symptom, such as a lost write, occurred in each time slot, keyed by the slot's
+   * start time. Slots are also split where a fault begins or ends, and the last slot includes the
+   * recovery phase.
    */
   public record Counts(SortedMap<Long, Long> bySlot) {
     public Counts {

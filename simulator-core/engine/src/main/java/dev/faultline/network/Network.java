@@ -217,20 +217,6 @@ public final class Network implements Receiver {
     }
   }
 
-  /** Keeps track of the sockets of ended processes after newer ones have replaced them. */
-  public void trackOrphanedSockets() {
-    if (tcp != null) {
-      tcp.trackOrphans();
-    }
-  }
-
-  /** Lets a {@link ParallelHandshake} overtake delayed messages. */
-  public void allowParallelConnections() {
-    if (tcp != null) {
-      tcp.allowParallel();
-    }
-  }
-
   /** Makes each TCP connection that stalls retransmit immediately. */
   public void retransmitNow() {
     if (tcp != null) {

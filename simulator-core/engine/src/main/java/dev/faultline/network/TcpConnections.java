@@ -25,9 +25,6 @@ final class TcpConnections {
   /** The sockets of ended processes that a newer socket replaced while they still had data. */
   private final List<TcpSocket> orphans = new ArrayList<>();
 
-  private boolean tracksOrphans;
-  private boolean allowsParallel;
-
   TcpConnections(Network network, Engine engine, TcpSettings settings) {
     this.network = network;
     this.engine = engine;
@@ -62,7 +59,7 @@ final class TcpConnections {
         .put(socket.peer().local().id(), socket);
     TcpSocket older =
         sockets.put(key(socket.local().index(), socket.peer().local().index()), socket);
-    if (tracksOrphans && older != null && older != socket && older.inTransit() > 0) {
+    if (older != null && older != socket && older.inTransit() > 0) {
       orphans.removeIf(orphan -> orphan.inTransit() == 0);
       orphans.add(older);
     }
@@ -102,18 +99,6 @@ final class TcpConnections {
 
   void retransmitNow() {
     sockets().forEach(TcpSocket::retransmitNow);
-  }
-
-  void trackOrphans() {
-    tracksOrphans = true;
-  }
-
-  void allowParallel() {
-    allowsParallel = true;
-  }
-
-  boolean allowsParallel() {
-    return allowsParallel;
   }
 
   List<TcpSocket> sockets() {

@@ -113,10 +113,8 @@ final class TcpSocket implements Receiver {
 
   void send(Segment segment) {
     Object message = segment.message();
-    boolean isParallel =
-        message != null
-            && connections.allowsParallel()
-            && Envelope.open(message) instanceof ParallelHandshake;
+    boolean isParallel = message != null && Envelope.open(message) instanceof ParallelHandshake;
+
     if (isParallel || message instanceof Handshake) {
       retransmitNow();
       peer.retransmitNow();

@@ -1,7 +1,6 @@
 package dev.faultline.node;
 
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.work.CpuLimits;
 
 /**
@@ -46,10 +45,5 @@ public interface ContainerRuntime<M> {
   static boolean isCutOff(Context<?> context, NodeId peer) {
     Machine<?> machine = NodeIncarnationContext.of(context).machine();
     return machine.world().network().isCutEitherWay(machine, peer);
-  }
-
-  /** Returns the semantics under which a host runs. */
-  static Semantics semantics(Machine<?> host) {
-    return host.world().semantics();
   }
 }

@@ -82,7 +82,7 @@ public interface Context<M> {
   /** Returns this node's disk, which survives crashes. */
   Disk disk();
 
-  /** Returns the version of simulated behaviour; fixes that change runs are conditional on it. */
+  /** Returns the version of simulated behaviour, which is always the current one. */
   default Semantics semantics() {
     return Semantics.CURRENT;
   }

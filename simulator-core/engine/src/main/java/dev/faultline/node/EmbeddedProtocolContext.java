@@ -5,7 +5,6 @@ import dev.faultline.disk.NamedDisk;
 import dev.faultline.network.Topology;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
 import dev.faultline.work.WorkerSettings;
 import dev.faultline.work.Workers;
@@ -37,11 +36,6 @@ sealed class EmbeddedProtocolContext<N, M> implements Context<N> permits Session
   @Override
   public NodeId self() {
     return outer.self();
-  }
-
-  @Override
-  public Semantics semantics() {
-    return outer.semantics();
   }
 
   @Override

@@ -13,7 +13,6 @@ import dev.faultline.trace.Lied;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
 import dev.faultline.work.SimulatedWorkers;
 import dev.faultline.work.WorkerSettings;
@@ -69,11 +68,6 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
   @Override
   public NodeId self() {
     return machine.id();
-  }
-
-  @Override
-  public Semantics semantics() {
-    return world.semantics();
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.faultline.node;
 
-import static dev.faultline.node.EngineCorrection.TIMERS_HAVE_RANDOM_PHASES;
-
 import java.time.Duration;
 
 /**
@@ -12,18 +10,12 @@ import java.time.Duration;
 public final class TimerPhase {
   private TimerPhase() {}
 
-  /** Returns whether periodic timers first fire after a random delay in this run. */
-  public static boolean isDrawn(Context<?> context) {
-    return TIMERS_HAVE_RANDOM_PHASES.appliesIn(context);
-  }
-
   /**
    * Returns the delay until a periodic timer first fires: uniform, above 0 and at most the period,
-   * so leases and bounds that rely on the period hold. Unless it {@linkplain #isDrawn is drawn}, it
-   * is the period.
+   * so leases and bounds that rely on the period hold.
    */
   public static Duration firstDelay(Context<?> context, Duration period) {
-    return isDrawn(context) && period.isPositive()
+    return period.isPositive()
         ? period.minusNanos(context.random().nextLong(period.toNanos()))
         : period;
   }

@@ -1,9 +1,5 @@
 package dev.faultline.node;
 
-import static dev.faultline.node.EngineCorrection.NEW_CONNECTIONS_OVERTAKE_DELAYED_ONES;
-import static dev.faultline.node.EngineCorrection.RECOVERY_AWAITS_DATA_OF_ENDED_PROCESSES;
-import static dev.faultline.node.EngineCorrection.TRANSFERS_ARE_GROUPED;
-
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.engine.Engine;
@@ -14,7 +10,6 @@ import dev.faultline.random.Ordinals;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.TypeNameCache;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.work.CpuUsage;
 import dev.faultline.work.CpuUsageAccumulator;
 import dev.faultline.work.Period;
@@ -52,7 +47,6 @@ public final class World {
   private @Nullable SendInterceptor interceptor;
 
   private Period measured = Period.NEVER;
-  private Semantics semantics = Semantics.CURRENT;
 
   /** Callbacks through which machines report sync points, exceptions and stops to the run. */
   public interface Hooks {
@@ -159,21 +153,6 @@ public final class World {
     measured = period;
   }
 
-  /** Sets the version of simulated behaviour; call before any machine starts. */
-  public void useSemantics(Semantics version) {
-    semantics = version;
-    if (RECOVERY_AWAITS_DATA_OF_ENDED_PROCESSES.appliesIn(version)) {
-      network.trackOrphanedSockets();
-    }
-    if (NEW_CONNECTIONS_OVERTAKE_DELAYED_ONES.appliesIn(version)) {
-      network.allowParallelConnections();
-    }
-  }
-
-  public Semantics semantics() {
-    return semantics;
-  }
-
   /** Passes the messages that nodes send from now on through an interceptor. */
   public void interceptSends(SendInterceptor with) {
     interceptor = with;
@@ -209,7 +188,7 @@ public final class World {
 
   FlowScheduler flows() {
     if (flows == null) {
-      flows = new FlowScheduler(engine, network, TRANSFERS_ARE_GROUPED.appliesIn(semantics));
+      flows = new FlowScheduler(engine, network);
     }
     return flows;
   }

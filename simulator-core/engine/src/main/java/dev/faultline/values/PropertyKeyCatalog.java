@@ -30,7 +30,7 @@ public interface PropertyKeyCatalog {
    * Returns the syntax that takes precedence in a settings file, where the same text means
    * something else than in a scenario.
    */
-  default Optional<RealSystemValueSyntax> syntaxInFile(Class<?> type, Semantics semantics) {
+  default Optional<RealSystemValueSyntax> syntaxInFile(Class<?> type) {
     return Optional.empty();
   }
 

@@ -2,7 +2,6 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.Readings;
-import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +21,6 @@ record CounterBasedTrafficStats(Tally tally, Readings readings) implements Traff
   }
 
   @Override
-  public Slots slots() {
-    return tally.slots();
-  }
-
-  @Override
   public SortedMap<String, Tally.Served> byKind() {
     return OperationKindCounter.named(tally.byClass(), readings);
   }
@@ -39,7 +33,8 @@ record CounterBasedTrafficStats(Tally tally, Readings readings) implements Traff
         new Windows(readings.period().window(), tally.windows().size()),
         tally.windows().stream().map(CounterBasedTrafficStats::counts).toList(),
         Availability.outagesAfter(
-            readings.period().from(), OperationStatsAccumulator.outages(breakdown())));
+            readings.period().from(),
+            OperationStatsAccumulator.serviceLevels(breakdown()).outageSpans()));
   }
 
   private static Availability.Counts counts(Tally.Window window) {

@@ -5,7 +5,6 @@ import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Readings;
-import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
 import dev.faultline.work.Period;
 import java.util.Comparator;
@@ -50,13 +49,6 @@ record HistoryBasedTrafficStats(
   }
 
   @Override
-  public Slots slots() {
-    Slots slots = new Slots(new Period(0, planned, Windows.of(planned).length()));
-    entries().forEach(slots::add);
-    return slots;
-  }
-
-  @Override
   public SortedMap<String, Tally.Served> byKind() {
     OperationKindCounter kinds = new OperationKindCounter();
     long from = serviceLevels().measuredFrom();
@@ -78,7 +70,7 @@ record HistoryBasedTrafficStats(
         totals.measured().counts(),
         Windows.of(until),
         windows().counts(),
-        OperationStatsAccumulator.outages(totals),
+        OperationStatsAccumulator.serviceLevels(totals).outageSpans(),
         readings.period().from());
   }
 

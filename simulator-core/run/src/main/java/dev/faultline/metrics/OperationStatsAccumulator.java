@@ -150,7 +150,7 @@ public final class OperationStatsAccumulator {
     long waiting = clientBusy + queued;
     FaultTimeline timeline = new FaultTimeline(faults, Math.min(end, period.until()));
     Optional<StartUp> unmeasured = startUp.end(timeline.first(), reruns, this::longestStartUp);
-    return Tally.Breakdown.deferred(
+    return new Tally.Breakdown(
         classes,
         new Tally.Outcomes(ok, classes.total() - ok - unknown - waiting, unknown, waiting),
         Collections.unmodifiableSortedMap(answers),
@@ -161,20 +161,8 @@ public final class OperationStatsAccumulator {
         new ServiceLevels(log, settings, timeline, refusals.first(), unmeasured, reruns));
   }
 
-  /**
-   * Returns the service levels behind totals; those that a caller built by hand have no operations.
-   */
+  /** Returns the service levels behind totals that an accumulator has made. */
   public static ServiceLevels serviceLevels(Tally.Breakdown totals) {
-    return totals.source().orElse(null) instanceof ServiceLevels levels
-        ? levels
-        : serviceLevels(
-            new OperationStatsAccumulator(Period.NEVER).breakdown(0, List.of(), List.of()));
-  }
-
-  /** Returns the outages of totals, if possible without the rest of their disruptions. */
-  static List<Tally.Span> outages(Tally.Breakdown totals) {
-    return totals.source().isPresent()
-        ? serviceLevels(totals).outageSpans()
-        : totals.disruptions().outages();
+    return (ServiceLevels) totals.source();
   }
 }

@@ -6,7 +6,6 @@ import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
-import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.work.Period;
@@ -22,16 +21,6 @@ public final class StreamingOperationStats implements Counter {
   private final OperationKindCounter kinds = new OperationKindCounter();
   private final WindowedOperationCounter windows;
   private final Latencies[] latencyPerWindow;
-  private final Slots slots;
-
-  /**
-   * Creates a counter for a fault-free run.
-   *
-   * @param severalOpen has no effect: metrics are defined identically for all clients
-   */
-  public StreamingOperationStats(Period period, boolean severalOpen) {
-    this(period, new OperationStatsAccumulator(period));
-  }
 
   /** Creates a counter that adds to these totals, and also counts over time and by kind. */
   public StreamingOperationStats(Period period, OperationStatsAccumulator totals) {
@@ -43,7 +32,6 @@ public final class StreamingOperationStats implements Counter {
         Stream.generate(Latencies::coarse).limit(count).toArray(Latencies[]::new);
     this.totals = totals;
     totals.alsoMeasure(kinds::add);
-    this.slots = new Slots(period);
   }
 
   @Override
@@ -76,8 +64,6 @@ public final class StreamingOperationStats implements Counter {
     if (entry.succeeded()) {
       latencyPerWindow[window].add(entry.latency());
     }
-
-    slots.add(entry);
   }
 
   /** Returns the summary of a fault-free run that ended at {@code end}, in virtual nanoseconds. */
@@ -102,8 +88,6 @@ public final class StreamingOperationStats implements Counter {
                 new Tally.Window(
                     counts.get(i).due(), latencyPerWindow[i], counts.get(i).completed()))
             .toList(),
-        List.of(),
-        slots,
         kinds.counts(),
         breakdown);
   }

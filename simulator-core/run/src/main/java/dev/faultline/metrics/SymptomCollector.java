@@ -9,7 +9,6 @@ import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.history.FaultTimes;
-import dev.faultline.history.Slots;
 import dev.faultline.history.Symptoms;
 import dev.faultline.trace.Candidacy;
 import dev.faultline.trace.DeadLetterFact;
@@ -52,6 +51,8 @@ public final class SymptomCollector implements LostWritesMetricCollector {
           Leadership.class,
           GroupElection.class,
           DeadLetterFact.class);
+
+  private static final int SLOTS_PER_WINDOW = 100;
 
   /** The request keys kept to find duplicates, if faults or message loss can delay one for long. */
   private static final int REMEMBERED_WITH_FAULTS = 1 << 18;
@@ -98,7 +99,7 @@ public final class SymptomCollector implements LostWritesMetricCollector {
       FaultTimes faults) {
     this.faults = faults;
     this.until = period.until();
-    this.slot = Slots.lengthIn(period);
+    this.slot = Math.ceilDiv(period.window(), SLOTS_PER_WINDOW);
     this.remembered = hasFaults ? REMEMBERED_WITH_FAULTS : REMEMBERED;
     this.detects = detects;
     this.lostWrites = lostWrites;

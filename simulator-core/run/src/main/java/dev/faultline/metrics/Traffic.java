@@ -10,7 +10,6 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.history.Readings;
-import dev.faultline.history.Slots;
 import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.ServiceLevels;
 import java.util.List;
@@ -69,7 +68,7 @@ public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTr
 
   /** Returns the outages and the losses per time bucket. */
   default Disruptions disruptions() {
-    return breakdown().disruptions();
+    return breakdown().computeDisruptions();
   }
 
   /** Returns the outages by subject, the dips, and the figures of any period. */
@@ -97,9 +96,6 @@ public sealed interface Traffic permits HistoryBasedTrafficStats, CounterBasedTr
   default boolean anySucceeded() {
     return breakdown().anyAnswered();
   }
-
-  /** Returns the outcomes over time, at a finer resolution than the windows. */
-  Slots slots();
 
   /** Returns how many operations scheduled after the warm-up never started. */
   default long neverStarted() {

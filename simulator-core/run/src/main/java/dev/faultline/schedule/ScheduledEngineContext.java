@@ -6,7 +6,6 @@ import dev.faultline.node.Context;
 import dev.faultline.node.World;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -58,11 +57,6 @@ final class ScheduledEngineContext<M> extends ScheduledContext<M> {
   @Override
   public Disk disk() {
     return engine.disk();
-  }
-
-  @Override
-  public Semantics semantics() {
-    return engine.semantics();
   }
 
   @Override

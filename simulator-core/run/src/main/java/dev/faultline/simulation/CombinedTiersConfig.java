@@ -10,8 +10,8 @@ public interface CombinedTiersConfig {
   record Combined(Record config, List<NodeId> nodes) {}
 
   /**
-   * Merges the tiers of a scenario as it is read, from semantics 7 on; empty for no change. A
-   * scenario that is valid only with separate tiers keeps them, which the system should warn of.
+   * Merges the tiers of a scenario as it is read; empty for no change. A scenario that is valid
+   * only with separate tiers keeps them, which the system should warn of.
    */
   Optional<Combined> combineTiers(List<NodeId> nodes);
 }

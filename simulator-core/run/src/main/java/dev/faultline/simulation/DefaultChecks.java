@@ -1,7 +1,5 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.SimulationCorrection.DEFAULT_CHECKS_INCLUDE_EVENTUAL;
-
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
 import dev.faultline.service.ConsistencyCheckLookup;
@@ -35,9 +33,7 @@ final class DefaultChecks {
     return checks;
   }
 
-  /** The final reads of {@code eventual} change the run, so earlier versions do not get them. */
   private static boolean allowsFinalReads(RunSettings settings) {
-    return settings.recovery() != Healing.NONE
-        && DEFAULT_CHECKS_INCLUDE_EVENTUAL.appliesIn(settings.semantics());
+    return settings.recovery() != Healing.NONE;
   }
 }

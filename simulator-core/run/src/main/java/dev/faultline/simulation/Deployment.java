@@ -9,7 +9,6 @@ import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,15 +147,6 @@ public interface Deployment<M> {
 
   /** Returns how, and how soon, the system makes progress after all faults have ended. */
   Recovery recovery();
-
-  /**
-   * Returns how, and how soon, the system must recover under a semantics version; runs call this
-   * overload. A system that has corrected its time bounds overrides it, so that stored runs keep
-   * the old ones.
-   */
-  default Recovery recovery(Semantics semantics) {
-    return recovery();
-  }
 
   /**
    * Returns the system's implementation of an optional interface, such as {@link ByzantineFaults}.

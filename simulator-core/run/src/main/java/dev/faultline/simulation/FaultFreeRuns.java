@@ -195,7 +195,7 @@ final class FaultFreeRuns {
   private void drain(Simulation run, Workload workload, long limit) {
     workload.endFaultPhase(run.metrics().faultPhaseEnd(run.cluster(), run.faults()));
     Ledger ledger = workload.ledger();
-    Recovery recovery = deployment.recovery(settings.semantics());
+    Recovery recovery = deployment.recovery();
     if (!run.faults().spans().isEmpty()) {
       run.faults().heal(recovery.core());
     }

@@ -11,11 +11,9 @@ import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
@@ -143,15 +141,6 @@ public interface ForwardingDeployment<M>
   @Override
   default Recovery recovery() {
     return delegate().recovery();
-  }
-
-  /**
-   * Returns the delegate's recovery, unless {@link #recovery()} is overridden to return another.
-   */
-  @Override
-  default Recovery recovery(Semantics semantics) {
-    Recovery own = recovery();
-    return Objects.equals(own, delegate().recovery()) ? delegate().recovery(semantics) : own;
   }
 
   @Override

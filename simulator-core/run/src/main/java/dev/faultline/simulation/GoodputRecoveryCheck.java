@@ -2,13 +2,11 @@ package dev.faultline.simulation;
 
 import static dev.faultline.simulation.GoodputSample.slots;
 import static dev.faultline.simulation.GoodputSample.time;
-import static dev.faultline.simulation.SimulationCorrection.GROWING_BACKLOG_ENDS_RECOVERY;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.Ledger;
 import dev.faultline.workload.WorkloadSettings;
@@ -85,15 +83,11 @@ final class GoodputRecoveryCheck {
    * {@link Recovery.Proof#GOODPUT}. Its time limit runs from the end of the last fault, which may
    * be long before the end of the fault phase.
    */
-  static void prepare(Deployment<?> system, Semantics semantics, Ledger ledger) {
+  static void prepare(Deployment<?> system, Ledger ledger) {
     // A contract violation is reported when the recovery phase repeats this call.
     Recovery recovery =
         new ContractViolations()
-            .call(
-                system,
-                "recovery",
-                () -> system.recovery(semantics),
-                GuardedDeployment.FALLBACK_RECOVERY);
+            .call(system, "recovery", () -> system.recovery(), GuardedDeployment.FALLBACK_RECOVERY);
     if (recovery.proof() == Recovery.Proof.GOODPUT) {
       ledger.follow(0);
     }
@@ -116,9 +110,7 @@ final class GoodputRecoveryCheck {
       return FaultFreeBaseline.undecided("no client is running, so goodput cannot be checked");
     }
     long bound = boundStart + slots(boundNanos);
-    if (GROWING_BACKLOG_ENDS_RECOVERY.appliesIn(simulation.settings().semantics())) {
-      collapse.watch(bound);
-    }
+    collapse.watch(bound);
     GoodputSample last =
         await(bound, window -> load.isClosedLoop() || baseline.servesNearlyAll(window.cohort()));
     if (!hasCollapsed() && !baseline.servesNearlyAll(last.cohort())) {

@@ -21,7 +21,6 @@ import dev.faultline.service.ServiceRegistry;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -273,7 +272,6 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
         .filter(each -> violations.returnsValue(each, "name", each::name))
         .filter(each -> violations.returnsValue(each, "observes", each::observes))
         .filter(each -> violations.returnsValue(each, "watches", each::watches))
-        .filter(each -> violations.returnsValue(each, "since", each::since))
         .filter(each -> violations.returnsValue(each, "seesCause", each::seesCause))
         .filter(each -> violations.returnsValue(each, "judgesRest", each::judgesRest))
         .filter(each -> violations.returnsValue(each, "mayBeIdle", each::mayBeIdle))
@@ -394,11 +392,6 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   @Override
   public Recovery recovery() {
     return violations.call(system, "recovery", system::recovery, FALLBACK_RECOVERY);
-  }
-
-  @Override
-  public Recovery recovery(Semantics semantics) {
-    return violations.call(system, "recovery", () -> system.recovery(semantics), FALLBACK_RECOVERY);
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.SimulationCorrection.OVERLOAD_CHECK_AWAITS_DELAYED_MESSAGES;
-
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.workload.Cohorts;
 import java.util.Optional;
@@ -37,10 +35,7 @@ final class OverloadCollapseDetector {
     this.run = run;
     this.baseline = baseline;
     this.interval = interval;
-    this.releasedAt =
-        OVERLOAD_CHECK_AWAITS_DELAYED_MESSAGES.appliesIn(simulation.settings().semantics())
-            ? simulation.network().lastArrivalInOrder()
-            : 0;
+    this.releasedAt = simulation.network().lastArrivalInOrder();
   }
 
   /** Returns the time slots between backlog samples: a multiple of the load's burst period. */

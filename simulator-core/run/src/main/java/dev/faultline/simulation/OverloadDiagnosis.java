@@ -1,8 +1,5 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.SimulationCorrection.LIVENESS_VIOLATION_NAMES_OVERLOAD;
-import static dev.faultline.simulation.SimulationCorrection.QUIESCENCE_VIOLATION_NAMES_BACKLOG;
-
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.node.Machine;
 import dev.faultline.values.Durations;
@@ -53,17 +50,13 @@ final class OverloadDiagnosis {
   /** Adds the evidence of overload, if there is any, to a violation's message. */
   static ViolationMessage addTo(
       ViolationMessage message, Simulation simulation, Optional<String> evidence) {
-    return LIVENESS_VIOLATION_NAMES_OVERLOAD.appliesIn(simulation.settings().semantics())
-        ? evidence.map(message::withOverload).orElse(message)
-        : message;
+    return evidence.map(message::withOverload).orElse(message);
   }
 
   /** Returns a suffix for a violation at quiescence that a server's backlog may explain. */
   static String suffixAtQuiescence(Simulation simulation) {
-    return QUIESCENCE_VIOLATION_NAMES_BACKLOG.appliesIn(simulation.settings().semantics())
-        ? backlog(simulation)
-            .map(words -> "; overload kept the system from coming to rest: " + words)
-            .orElse("")
-        : "";
+    return backlog(simulation)
+        .map(words -> "; overload kept the system from coming to rest: " + words)
+        .orElse("");
   }
 }

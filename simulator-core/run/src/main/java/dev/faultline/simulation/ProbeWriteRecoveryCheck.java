@@ -1,7 +1,5 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.SimulationCorrection.FAILED_PROBES_ARE_REPEATED_WITHOUT_FAULTS;
-
 import dev.faultline.check.Standstill;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
@@ -80,9 +78,6 @@ final class ProbeWriteRecoveryCheck {
 
   /** Returns whether probes fail even without faults and load, as they do with bad settings. */
   private boolean failsWithoutFaults(Recovery recovery, long bound) {
-    if (!FAILED_PROBES_ARE_REPEATED_WITHOUT_FAULTS.appliesIn(simulation.settings().semantics())) {
-      return false;
-    }
     Simulation fresh = simulation.faultFree().start();
     Workload workload = Objects.requireNonNull(fresh.workload());
     new ProbeWriteRecoveryCheck(fresh, List.of()).probe(workload, recovery, bound);

@@ -1,7 +1,5 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.SimulationCorrection.RECOVERY_AWAITS_REPLICATION;
-
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.InvariantRunner;
 import dev.faultline.check.Validation;
@@ -45,7 +43,7 @@ final class RecoveryPhase {
       checkerThrew(thrown, "at the start of the recovery phase");
       return checks;
     }
-    Recovery recovery = simulation.deployment().recovery(simulation.settings().semantics());
+    Recovery recovery = simulation.deployment().recovery();
     Optional<ConvergenceValidation> eventual =
         simulation.options().validations().stream()
             .filter(ConvergenceValidation.class::isInstance)
@@ -191,15 +189,13 @@ final class RecoveryPhase {
   }
 
   private void repeatWhileReplicating(Runnable wait) {
-    boolean repeats = RECOVERY_AWAITS_REPLICATION.appliesIn(simulation.settings().semantics());
     PendingReplication before;
     int waits = 0;
     do {
       before = PendingReplication.of(simulation);
       wait.run();
       waits++;
-    } while (repeats
-        && !simulation.isStopped()
+    } while (!simulation.isStopped()
         && PendingReplication.of(simulation).needsAnotherWait(before, waits == 1));
   }
 

@@ -1,8 +1,5 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.SimulationCorrection.RECOVERY_COVERS_CLIENT_DISKS;
-import static dev.faultline.simulation.SimulationCorrection.RECOVERY_KEEPS_FASTER_HARDWARE;
-
 import dev.faultline.network.BurstLoss;
 import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
@@ -26,8 +23,7 @@ record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
     RecoveryPhaseLatencies declared =
         new RecoveryPhaseLatencies(recovery.latency(), recovery.sync());
     RunSettings settings = simulation.settings();
-    if (!RECOVERY_KEEPS_FASTER_HARDWARE.appliesIn(settings.semantics())
-        || simulation.deployment().timeouts().stream().allMatch(declared::suits)) {
+    if (simulation.deployment().timeouts().stream().allMatch(declared::suits)) {
       return declared;
     }
     return new RecoveryPhaseLatencies(
@@ -55,12 +51,10 @@ record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
       machine.disk().syncsTake(syncs);
       machine.hasten();
     }
-    if (RECOVERY_COVERS_CLIENT_DISKS.appliesIn(simulation.settings().semantics())) {
-      simulation
-          .settings()
-          .clients()
-          .forEach(client -> simulation.cluster().get(client).disk().syncsTake(syncs));
-    }
+    simulation
+        .settings()
+        .clients()
+        .forEach(client -> simulation.cluster().get(client).disk().syncsTake(syncs));
   }
 
   private Noise noise() {

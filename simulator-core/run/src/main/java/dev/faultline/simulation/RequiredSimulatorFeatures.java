@@ -4,7 +4,6 @@ import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.TcpSettings;
-import dev.faultline.values.Semantics;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -13,13 +12,9 @@ public record RequiredSimulatorFeatures(
     boolean fifo, boolean tcp, boolean handlerFacts, boolean probesLikeLoad) {
 
   public static RequiredSimulatorFeatures of(Deployment<?> system) {
-    return of(system, Semantics.CURRENT);
-  }
-
-  public static RequiredSimulatorFeatures of(Deployment<?> system, Semantics semantics) {
     return new RequiredSimulatorFeatures(
         ask(system, "needsFifo", RunRequirements::needsFifo),
-        ask(system, "needsTcp", it -> it.needsTcp() && semantics.isAtLeast(it.needsTcpSince())),
+        ask(system, "needsTcp", RunRequirements::needsTcp),
         ask(system, "needsHandlerFacts", RunRequirements::needsHandlerFacts),
         ask(system, "needsProbesLikeLoad", RunRequirements::needsProbesLikeLoad));
   }

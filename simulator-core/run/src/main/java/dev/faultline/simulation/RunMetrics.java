@@ -124,7 +124,7 @@ final class RunMetrics {
                 offered.filter(DefaultTimeout::isLongRunning).isEmpty(),
                 settings.network().isLossy()),
             new OperationDictionary(offered.map(Service::kinds).orElse(List.of()), localities));
-    totals.useProgressBound(() -> system.recovery(settings.semantics()).bound().toNanos());
+    totals.useProgressBound(() -> system.recovery().bound().toNanos());
     this.stats =
         keepsHistory ? Optional.empty() : Optional.of(new StreamingOperationStats(period, totals));
     this.ledger =

@@ -1,7 +1,6 @@
 package dev.faultline.simulation;
 
 import dev.faultline.trace.HandlerStarted;
-import dev.faultline.values.Semantics;
 import org.apiguardian.api.API;
 
 /** A {@link Deployment} that needs more from a run than the scenario states. */
@@ -16,12 +15,6 @@ public interface RunRequirements {
   /** Returns whether nodes communicate only over TCP, which every run then uses. */
   default boolean needsTcp() {
     return false;
-  }
-
-  /** Returns the first version to which {@link #needsTcp} applies. */
-  @API(status = API.Status.INTERNAL)
-  default Semantics needsTcpSince() {
-    return Semantics.V1;
   }
 
   /**

@@ -14,7 +14,6 @@ import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordExtensions;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -53,7 +52,6 @@ import org.jspecify.annotations.Nullable;
  * @param bounds the event limits at which the run is aborted
  * @param warmUp latency, availability and the load of servers are measured from then on
  * @param history what is kept of the operations
- * @param semantics the version of simulated behaviour
  */
 @API(status = API.Status.STABLE)
 public record RunSettings(
@@ -75,8 +73,7 @@ public record RunSettings(
     Healing recovery,
     Bounds bounds,
     Duration warmUp,
-    Retention history,
-    Semantics semantics) {
+    Retention history) {
   public RunSettings {
     nodes = List.copyOf(nodes);
     spares = List.copyOf(spares);
@@ -106,8 +103,7 @@ public record RunSettings(
         Healing.ALL,
         Bounds.DEFAULT,
         Duration.ZERO,
-        Retention.FULL,
-        Semantics.CURRENT);
+        Retention.FULL);
   }
 
   /** Returns all servers: the members and then the spares. */
@@ -185,11 +181,6 @@ public record RunSettings(
   /** Returns a copy with this history retention. */
   public RunSettings with(Retention other) {
     return edited(draft -> draft.history = other);
-  }
-
-  /** Returns a copy with this semantics version. */
-  public RunSettings with(Semantics other) {
-    return edited(draft -> draft.semantics = other);
   }
 
   /** Returns a copy that starts measuring after this warm-up. */
@@ -310,8 +301,7 @@ public record RunSettings(
         draft.recovery,
         draft.bounds,
         draft.warmUp,
-        draft.history,
-        draft.semantics);
+        draft.history);
   }
 
   /** A mutable copy of the settings, in which a {@code with} method replaces one field. */
@@ -332,7 +322,6 @@ public record RunSettings(
     private Bounds bounds = bounds();
     private Duration warmUp = warmUp();
     private Retention history = history();
-    private Semantics semantics = semantics();
     private RecordExtensions extensions = extensions();
   }
 

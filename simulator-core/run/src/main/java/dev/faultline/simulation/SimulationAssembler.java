@@ -1,10 +1,5 @@
 package dev.faultline.simulation;
 
-import static dev.faultline.simulation.SimulationCorrection.CLIENT_CRASH_ENDS_OPERATIONS;
-import static dev.faultline.simulation.SimulationCorrection.ISOLATION_CUTS_OFF_CLIENTS;
-import static dev.faultline.simulation.SimulationCorrection.LEADER_TARGET_FOLLOWS_ROLES;
-import static dev.faultline.simulation.SimulationCorrection.SLOW_ASSUMES_A_SERVICE_TIME;
-
 import dev.faultline.check.FactObserver;
 import dev.faultline.check.HintedValidation;
 import dev.faultline.check.InvariantRunner;
@@ -124,8 +119,7 @@ final class SimulationAssembler {
         settings.extensions().get(Schedule.class).isEmpty()
             && settings.workload().filter(WorkloadSettings::allowsSeveralOpen).isPresent()
             && !GuardedDeployment.multiplexes(deployment);
-    RequiredSimulatorFeatures needs =
-        RequiredSimulatorFeatures.of(deployment, settings.semantics());
+    RequiredSimulatorFeatures needs = RequiredSimulatorFeatures.of(deployment);
     this.contract = new ContractChecker(deployment);
     this.recorder =
         new Recorder(
@@ -164,7 +158,6 @@ final class SimulationAssembler {
             settings.clock(),
             new Hooks(),
             contract.thread());
-    world.useSemantics(settings.semantics());
 
     this.resource =
         deployment.capability(RunResourceProvider.class).map(each -> each.open(settings, options));
@@ -203,15 +196,9 @@ final class SimulationAssembler {
         .forEach(traffic -> faults.watchTraffic((ContainerGroupReachability) traffic));
     contract.thread().setListener(new DeterminismViolations(world, invariantRunner));
     addServers(deployment, world);
-    if (ISOLATION_CUTS_OFF_CLIENTS.appliesIn(settings.semantics())) {
-      declareStandaloneServers();
-    }
-    if (LEADER_TARGET_FOLLOWS_ROLES.appliesIn(settings.semantics())) {
-      declareNonLeaders();
-    }
-    if (SLOW_ASSUMES_A_SERVICE_TIME.appliesIn(settings.semantics())) {
-      declareNominalServiceTimes();
-    }
+    declareStandaloneServers();
+    declareNonLeaders();
+    declareNominalServiceTimes();
     addAdministrator(deployment, world);
     addOnDemandNodes(deployment, world);
     orchestration.ifPresent(system -> addInfrastructure(deployment, system, world));
@@ -233,7 +220,7 @@ final class SimulationAssembler {
       new RecurringFaultGenerator(faults, engine, choices).plan(settings.rules());
     }
     if (workload != null && settings.recovery() != Healing.NONE) {
-      GoodputRecoveryCheck.prepare(deployment, settings.semantics(), workload.ledger());
+      GoodputRecoveryCheck.prepare(deployment, workload.ledger());
     }
     contract.checkSetUp(invariantRunner);
     if (!contract.setUpFailed()) {
@@ -414,7 +401,7 @@ final class SimulationAssembler {
       announce(new Crashed(), node);
       gauges.stopped(node, engine.now());
       network.stopped(node);
-      if (workload != null && CLIENT_CRASH_ENDS_OPERATIONS.appliesIn(settings.semantics())) {
+      if (workload != null) {
         workload.crashed(node);
       }
     }

@@ -5,7 +5,6 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.LostWrites;
 import dev.faultline.check.Sometimes;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -110,10 +109,5 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after)
   @Override
   public Recovery recovery() {
     return before.recovery().orLater(after.recovery());
-  }
-
-  @Override
-  public Recovery recovery(Semantics semantics) {
-    return before.recovery(semantics).orLater(after.recovery(semantics));
   }
 }

@@ -295,7 +295,7 @@ final class ClientDriver {
       Operation ended = expired.ended(new Outcome.Failed<>(Operation.WAITED_TOO_LONG));
       recorder.add(engine.now(), ended);
       if (lastFailureTime < first.time()) {
-        // The reason is set after hashing, to keep the fingerprints of older versions.
+        // The fingerprint has the general reason, and the history the specific one.
         ended = expired.ended(new Outcome.Failed<>(Operation.CLIENT_BUSY));
       }
       if (clientDied) {
@@ -562,7 +562,7 @@ final class ClientDriver {
         Math.max(
             oldest == null ? behind : engine.now() - oldest.invoked,
             last == null ? 0 : last.completed() - last.invoked());
-    // Before semantics 3 a queue outlives its client, which the recovery restarts at this moment.
+    // Operations queue while a client is down, and the recovery restarts it at this moment.
     boolean clientDied = !machine.isUp() || machine.startedAt() == ledger.until();
     for (Scheduled due : queue) {
       if (due.time() < ledger.until()) {

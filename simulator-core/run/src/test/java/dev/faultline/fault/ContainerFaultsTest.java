@@ -18,7 +18,6 @@ import dev.faultline.order.ClusterOperator;
 import dev.faultline.order.Release;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
@@ -184,20 +183,18 @@ class ContainerFaultsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "V7, n2 n3 / n1 api db, n2 n3 kube, n2 n3 kube",
-    "V7, n1 / n2 / n3, n3 kube, n3 kube",
-    "V7, n1 kube / n2 n3, n1 kube, n1 kube",
-    "V7, n2 n3 / n1 operator, n1, n2 n3 kube",
-    "V7, n2 n3 / n1 c1, n2 n3 kube, n1",
-    "V7, n1 / n2 n3 / kube, kube, n2 n3",
-    "V7, n1 n2 n3 / kube, n1 n2 n3 kube, n1 n2 n3 kube",
-    "V7, n1 / n2, n1 n2 n3 kube, n1 n2 n3 kube",
-    "V6, n1 / n2 n3, n1 n2 n3 kube, n1 n2 n3 kube"
+    "n2 n3 / n1 api db, n2 n3 kube, n2 n3 kube",
+    "n1 / n2 / n3, n3 kube, n3 kube",
+    "n1 kube / n2 n3, n1 kube, n1 kube",
+    "n2 n3 / n1 operator, n1, n2 n3 kube",
+    "n2 n3 / n1 c1, n2 n3 kube, n1",
+    "n1 / n2 n3 / kube, kube, n2 n3",
+    "n1 n2 n3 / kube, n1 n2 n3 kube, n1 n2 n3 kube",
+    "n1 / n2, n1 n2 n3 kube, n1 n2 n3 kube"
   })
   void ifGroupsDivideAllHostsTheControlPlaneAndTheClientsJoinOne(
-      Semantics semantics, String groups, String operatorReaches, String clientReaches) {
+      String groups, String operatorReaches, String clientReaches) {
     addControlPlane();
-    bed.world().useSemantics(semantics);
     bed.plan(fault("f", 0, groups(groups))).at(0);
 
     assertThat(bed.disconnected("n1", "n2", "kube")).isNotEmpty();

@@ -41,7 +41,8 @@ class TrafficTest {
           .list();
 
   static Stream<Traffic> both() {
-    StreamingOperationStats counter = new StreamingOperationStats(PERIOD, false);
+    StreamingOperationStats counter =
+        new StreamingOperationStats(PERIOD, new OperationStatsAccumulator(PERIOD));
     HISTORY.forEach(operation -> counter.ended(operation, true));
     return Stream.of(Optional.<Tally>empty(), Optional.of(counter.tally(UNTIL)))
         .map(tally -> new Readings(PERIOD, tally, List.of(), List.of(), false))

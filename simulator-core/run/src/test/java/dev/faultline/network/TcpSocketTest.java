@@ -24,7 +24,6 @@ import dev.faultline.fixtures.Stage;
 import dev.faultline.fixtures.Testbed;
 import dev.faultline.trace.Tape;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -101,10 +100,8 @@ class TcpSocketTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"V7, 301, 110ms", "V7, 300, 310ms", "V6, 301, 311ms"})
-  void aNewConnectionOvertakesWhatWouldDelayItByOver200Millis(
-      Semantics semantics, long delay, String arrival) {
-    bed.world().useSemantics(semantics);
+  @CsvSource({"301, 110ms", "300, 310ms"})
+  void aNewConnectionOvertakesWhatWouldDelayItByOver200Millis(long delay, String arrival) {
     bed.plan(delay(0, "n1", "n2", delay), delay(0, "n2", "n1", delay));
     bed.at(0).send("n1", "n2", "a").send("n2", "n1", "b");
     bed.at(100).send("n1", "n2", new Connect()).send("n2", "n1", "answer");
@@ -121,18 +118,15 @@ class TcpSocketTest {
     assertThat(bed.network().inTransit()).containsEntry(N2, 0L);
   }
 
-  @ParameterizedTest
-  @CsvSource({"V6, 3, 1030", "V5, 1, 60"})
-  void theDataOfAnEndedProcessStaysInTransitAfterItsSuccessorConnects(
-      Semantics semantics, long messages, long lastArrival) {
-    bed.world().useSemantics(semantics);
+  @Test
+  void theDataOfAnEndedProcessStaysInTransitAfterItsSuccessorConnects() {
     bed.plan(delay(20, "n1", "n2", 1000), fault("kill", 30, 10, new Effect.Kill(named("n1"))));
     bed.send("n1", "n2", "opens").at(20).send("n1", "n2", "late").at(50).send("n1", "n2", "new");
     bed.send("n3", "n1", "another connection");
 
     // The old socket holds one message and the FIN.
-    assertThat(bed.network().inTransit()).containsEntry(N2, messages);
-    assertThat(bed.network().lastArrivalInOrder()).isEqualTo(lastArrival * MILLI);
+    assertThat(bed.network().inTransit()).containsEntry(N2, 3L);
+    assertThat(bed.network().lastArrivalInOrder()).isEqualTo(1030L * MILLI);
   }
 
   @Test

@@ -13,7 +13,6 @@ import dev.faultline.history.Outcome;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +64,7 @@ class DefaultChecksTest {
   }
 
   @Test
-  void earlierVersionsGetNoFinalReads() {
+  void aPromiseOfEventualConsistencyIsChecked() {
     Stage system = new Stage().promising(ConsistencyModel.EVENTUAL);
     RunSettings settings =
         new Runs().workload(Runs.kv(2, Optional.empty())).recovering().settings();
@@ -73,9 +72,6 @@ class DefaultChecksTest {
     assertThat(DefaultChecks.validations(system, settings))
         .map(Validation::name)
         .contains("eventual");
-    assertThat(DefaultChecks.validations(system, settings.with(Semantics.V7)))
-        .map(Validation::name)
-        .doesNotContain("eventual");
   }
 
   @Test

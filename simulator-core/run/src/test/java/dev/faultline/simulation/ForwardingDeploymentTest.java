@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Violation;
 import dev.faultline.node.ThreadConfinementGuard;
-import dev.faultline.values.Semantics;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -133,21 +131,6 @@ class ForwardingDeploymentTest {
     Deployment<Object> system = new Weakening(guaranteeing(ConsistencyModel.LINEARIZABLE));
 
     assertThat(GuaranteedConsistencyModels.of(guarded(system), "kv").declared()).isEmpty();
-  }
-
-  @Test
-  void runsUseTheRecoveryThatAWrapperOverrides() {
-    record Slower(Deployment<Object> delegate) implements ForwardingDeployment<Object> {
-      @Override
-      public Recovery recovery() {
-        return delegate.recovery().delayedBy(Duration.ofMinutes(1));
-      }
-    }
-    Recovery usual = GuardedDeployment.FALLBACK_RECOVERY;
-    Deployment<Object> system = deployment((proxy, method, arguments) -> usual);
-
-    assertThat(new Slower(system).recovery(Semantics.CURRENT).bound())
-        .isEqualTo(usual.bound().plusMinutes(1));
   }
 
   @Test

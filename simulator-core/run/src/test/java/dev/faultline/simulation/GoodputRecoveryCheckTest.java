@@ -3,23 +3,18 @@ package dev.faultline.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.fixtures.Faults;
 import dev.faultline.fixtures.OneQueue;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.SingleKv;
-import dev.faultline.node.Context;
-import dev.faultline.node.Node;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
-import dev.faultline.values.Semantics;
 import dev.faultline.work.QueuePolicy;
 import dev.faultline.work.WorkerSettings;
 import dev.faultline.workload.Arrivals;
-import dev.faultline.workload.Client;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
@@ -91,68 +86,10 @@ class GoodputRecoveryCheckTest {
   }
 
   @Test
-  void theFirstSemanticsWaitForTheBacklogAndNameNoCause() {
+  void aBacklogThatKeepsGrowingIsReportedAsOverload() {
     RunSettings settings = stalled(40).settings();
-    RunResult result = retrying(ENDLESS).run(settings.with(Semantics.V1));
     RunResult latest = retrying(ENDLESS).run(settings);
-
-    assertThat(result.end()).isGreaterThan(10 * latest.end());
     assertThat(latest.violations()).singleElement().matches(Violation::isOfOverload);
-    assertThat(result.violations()).singleElement().matches(each -> !each.isOfOverload());
-  }
-
-  @Test
-  void theRecoveryForTheSemanticsOfTheRunDecidesWhenCountingStarts() {
-    RunSettings early =
-        new Runs()
-            .nodes(1)
-            .workload(OneQueue.load(200))
-            .recovering()
-            .fault(Faults.fault("stall", 500, 100, Faults.pause("n1")))
-            .settings();
-
-    RunResult versioned = new Simulation(new Versioned(strict(4)), early, Options.DEFAULT).run();
-
-    assertThat(versioned.end()).isEqualTo(strict(4).run(early).end());
-  }
-
-  /** A system that asks for goodput only in the overload that takes a semantics version. */
-  private record Versioned(OneQueue system) implements Deployment<OneQueue.Message> {
-    @Override
-    public boolean isLinearizable(String service) {
-      return system.isLinearizable(service);
-    }
-
-    @Override
-    public Node<OneQueue.Message> node(Context<OneQueue.Message> context) {
-      return system.node(context);
-    }
-
-    @Override
-    public Client<OneQueue.Message, ?, ?> client(
-        String service, Context<OneQueue.Message> context) {
-      return system.client(service, context);
-    }
-
-    @Override
-    public List<Invariant> invariants() {
-      return List.of();
-    }
-
-    @Override
-    public FaultBudget budget() {
-      return system.budget();
-    }
-
-    @Override
-    public Recovery recovery() {
-      return system.recovery().provenBy(Recovery.Proof.PROBES);
-    }
-
-    @Override
-    public Recovery recovery(Semantics semantics) {
-      return system.recovery();
-    }
   }
 
   @Test

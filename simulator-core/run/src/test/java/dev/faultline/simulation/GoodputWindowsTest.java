@@ -13,7 +13,6 @@ import dev.faultline.node.Context;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Arrivals;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,11 +34,6 @@ class GoodputWindowsTest {
     @Override
     public Recovery recovery() {
       return delegate.recovery().provenBy(proof);
-    }
-
-    @Override
-    public Recovery recovery(Semantics semantics) {
-      return recovery();
     }
   }
 

@@ -25,7 +25,6 @@ import dev.faultline.trace.Fact;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -264,13 +263,12 @@ class RestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1500, 0, V5, 1700", "3000, 0, V5, 3100", "0, 7, V5, 2400", "3000, 0, V4, 1700"})
-  void theWaitIsRepeatedWhileReplicationMakesProgress(
-      long doneMillis, long stuck, Semantics semantics, long endMillis) {
+  @CsvSource({"1500, 0, 1700", "3000, 0, 3100", "0, 7, 2400"})
+  void theWaitIsRepeatedWhileReplicationMakesProgress(long doneMillis, long stuck, long endMillis) {
     List<Simulation> started = new ArrayList<>();
     stage.judgedBy(
         new Lagging(() -> stuck + Math.max(0, doneMillis - started.getFirst().now().toMillis())));
-    started.add(new Simulation(stage, runs().settings().with(semantics), Options.DEFAULT));
+    started.add(new Simulation(stage, runs().settings(), Options.DEFAULT));
 
     assertThat(started.getFirst().run().end()).isEqualTo(endMillis * MILLI);
   }

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.paxos;
 
-import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.protocols.quorum.QuorumSystem;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -26,10 +25,6 @@ public record Roles(List<NodeId> proposers, QuorumSystem quorums, List<NodeId> l
     List<NodeId> acceptors = serversInRole("acceptors", config.acceptors(), servers);
     List<NodeId> learners = serversInRole("learners", config.learners(), servers);
     return new Roles(proposers, config.quorum().over(acceptors), learners);
-  }
-
-  public static Roles all(Quorum quorum, List<NodeId> servers) {
-    return new Roles(servers, quorum.over(servers), servers);
   }
 
   private static List<NodeId> serversInRole(String role, List<NodeId> named, List<NodeId> servers) {

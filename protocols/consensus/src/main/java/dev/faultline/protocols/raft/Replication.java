@@ -1,7 +1,5 @@
 package dev.faultline.protocols.raft;
 
-import static dev.faultline.protocols.raft.ConsensusCorrection.ENTRIES_PER_APPEND_CANNOT_OVERFLOW;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
@@ -78,10 +76,7 @@ final class Replication implements LeaderReads.Leadership {
     this.log = storage.log();
     this.state = state;
     this.interval = rules.heartbeat(config);
-    this.entriesPerAppend =
-        ENTRIES_PER_APPEND_CANNOT_OVERFLOW.appliesIn(context)
-            ? Math.min(config.entriesPerAppend(), MAX_ENTRIES)
-            : config.entriesPerAppend();
+    this.entriesPerAppend = Math.min(config.entriesPerAppend(), MAX_ENTRIES);
     this.snapshotChunk = config.snapshotChunk();
     this.removalTimeoutNanos = config.electionTimeout().max().toNanos();
     this.heartbeat = context.timer("heartbeat", this::onHeartbeatTimer);

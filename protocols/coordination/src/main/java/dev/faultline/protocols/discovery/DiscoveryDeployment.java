@@ -1,7 +1,5 @@
 package dev.faultline.protocols.discovery;
 
-import static dev.faultline.protocols.discovery.CoordinationCorrection.TTL_MUST_OUTLAST_A_LOOKUP;
-
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.coordination.Ensemble;
@@ -30,9 +28,7 @@ record DiscoveryDeployment(
    */
   @Override
   public List<Misfit> misfits(RunSettings run) {
-    if (!config.caches()
-        || run.clients().isEmpty()
-        || !TTL_MUST_OUTLAST_A_LOOKUP.appliesIn(run.semantics())) {
+    if (!config.caches() || run.clients().isEmpty()) {
       return List.of();
     }
     RoundTrips network = new RoundTrips(run.network(), run.placement());

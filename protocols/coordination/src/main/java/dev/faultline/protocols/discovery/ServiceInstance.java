@@ -56,7 +56,7 @@ final class ServiceInstance implements Node<DiscoveryMessage> {
   public void start() {
     connection.start();
     check(TimerPhase.firstDelay(context, interval));
-    firstInterval = TimerPhase.isDrawn(context);
+    firstInterval = true;
   }
 
   private void check(Duration untilNext) {

@@ -30,7 +30,6 @@ import dev.faultline.trace.SilentDetection;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeIdMap;
-import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
 import dev.faultline.work.QueuePolicy;
 import dev.faultline.work.WorkerSettings;
@@ -61,13 +60,13 @@ public final class Broker
   public Broker(Context<MqttMessage> context, MqttSetup setup) {
     this.context = context;
     this.setup = setup;
-    this.config = setup.config().broker(context.semantics());
+    this.config = setup.config().mosquitto();
     this.store = new SessionStore(context, setup.config(), config.persistence());
   }
 
   @Override
   public void start() {
-    context.report(new BrokerStarted(context.semantics()));
+    context.report(new BrokerStarted());
     isServing = store.recover(client -> peer(client).session().state);
     for (NodeId subscriber : setup.subscribers()) {
       Session session = peer(subscriber).session;
@@ -176,15 +175,9 @@ public final class Broker
 
     Session session() {
       if (session == null) {
-        Semantics semantics = context.semantics();
         session =
             new Session(
-                client,
-                store,
-                setup.rules(),
-                setup.config().brokerMaxInflight(semantics),
-                semantics,
-                Broker.this);
+                client, store, setup.rules(), setup.config().brokerMaxInflight(), Broker.this);
       }
       return session;
     }

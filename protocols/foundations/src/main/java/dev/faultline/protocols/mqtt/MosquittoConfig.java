@@ -54,10 +54,6 @@ public record MosquittoConfig(
   public static final MosquittoConfig DEFAULT =
       new MosquittoConfig(1000, Optional.empty(), Persistence.SYNC, 1800, false);
 
-  /** The broker before semantics 7, which ignores these settings. */
-  static final MosquittoConfig BEFORE_V7 =
-      new MosquittoConfig(0, Optional.empty(), Persistence.SYNC, 1800, false);
-
   /** When a node writes its persistent sessions to its disk. */
   public enum Persistence {
     @Spelled("false")

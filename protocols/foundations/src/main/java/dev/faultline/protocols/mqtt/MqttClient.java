@@ -1,8 +1,5 @@
 package dev.faultline.protocols.mqtt;
 
-import static dev.faultline.protocols.mqtt.FoundationsCorrection.CLIENT_RESENDS_AFTER_SESSION_LOSS;
-import static dev.faultline.protocols.mqtt.FoundationsCorrection.RECONNECTIONS_ARE_SPREAD;
-
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -66,8 +63,7 @@ abstract class MqttClient
     this.config = setup.config();
     this.broker = setup.broker();
     this.store = new SessionStore(context, config, Persistence.SYNC);
-    this.session =
-        new Session(broker, store, setup.rules(), config.maxInflight(), context.semantics(), this);
+    this.session = new Session(broker, store, setup.rules(), config.maxInflight(), this);
     this.reconnect = context.timer("reconnect", this::connect);
     this.connectTimeout = context.timer("connect timeout", () -> close(Cause.CONNECT_TIMEOUT));
     this.keepAlive = context.timer("keep-alive", this::checkKeepAlive);
@@ -158,7 +154,7 @@ abstract class MqttClient
    * ClientState} discards unacknowledged messages only with a clean session.
    */
   private void beginSession() {
-    if (!config.cleanSession() && CLIENT_RESENDS_AFTER_SESSION_LOSS.appliesIn(context)) {
+    if (!config.cleanSession()) {
       session.update(new Renewed());
     } else {
       session.state.inFlight.values().forEach(sent -> abandoned(sent.message()));
@@ -223,7 +219,6 @@ abstract class MqttClient
   private long schedulingDelayNanos(Cause cause) {
     boolean orderMatters =
         cause == Cause.RESET
-            && RECONNECTIONS_ARE_SPREAD.appliesIn(context)
             && (config.cleanSession() || config.mosquitto().persistence() != Persistence.SYNC);
     return orderMatters ? context.random().nextLong(RECONNECT_SPREAD_NANOS) : 0;
   }

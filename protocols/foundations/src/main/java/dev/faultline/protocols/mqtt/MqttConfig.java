@@ -1,8 +1,5 @@
 package dev.faultline.protocols.mqtt;
 
-import static dev.faultline.protocols.mqtt.FoundationsCorrection.BROKER_APPLIES_MOSQUITTO_SETTINGS;
-import static dev.faultline.protocols.mqtt.FoundationsCorrection.DISCONNECTED_QOS_0_PUBLISH_FAILS;
-
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.About;
@@ -14,7 +11,6 @@ import dev.faultline.values.NodeId;
 import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PlainUnit;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
@@ -151,27 +147,15 @@ public record MqttConfig(
         other);
   }
 
-  /** Returns the broker's settings that apply under a version. */
-  public MosquittoConfig broker(Semantics semantics) {
-    return BROKER_APPLIES_MOSQUITTO_SETTINGS.appliesIn(semantics)
-        ? mosquitto
-        : MosquittoConfig.BEFORE_V7;
-  }
-
   /** Returns how many messages the broker may have unacknowledged for one subscriber. */
-  public int brokerMaxInflight(Semantics semantics) {
-    int stated = broker(semantics).maxInflight().orElse(maxInflight);
+  public int brokerMaxInflight() {
+    int stated = mosquitto.maxInflight().orElse(maxInflight);
     return stated == 0 ? MAX_16_BITS : stated;
   }
 
   /** Paho's clients fail a publication at QoS 0 while they are disconnected. */
-  int maxPublishQueue(Semantics semantics) {
-    return publishQueue
-        .map(Capacity::most)
-        .orElse(
-            qos == 0 && DISCONNECTED_QOS_0_PUBLISH_FAILS.appliesIn(semantics)
-                ? 0
-                : Integer.MAX_VALUE);
+  int maxPublishQueue() {
+    return publishQueue.map(Capacity::most).orElse(qos == 0 ? 0 : Integer.MAX_VALUE);
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 
 /** What the nodes report. A {@code localNanos} is the reporter's monotonic time. */
@@ -99,7 +98,7 @@ public sealed interface MqttFact extends Fact {
   }
 
   /** Tells checks and figures which version's rules apply. */
-  record BrokerStarted(Semantics semantics) implements MqttFact, SilentFact {}
+  record BrokerStarted() implements MqttFact, SilentFact {}
 
   /** The broker's last save had a subscription, with these undelivered messages. */
   record SubscriptionRestored(NodeId subscriber, List<ApplicationMessage> messages)

@@ -36,7 +36,7 @@ public final class PublisherDevice extends MqttClient
 
   public PublisherDevice(Context<MqttMessage> context, MqttSetup setup) {
     super(context, setup);
-    this.maxQueue = config.maxPublishQueue(context.semantics());
+    this.maxQueue = config.maxPublishQueue();
     this.writes = new TimerQueue<>(context, "written", id -> end(id, OK));
   }
 

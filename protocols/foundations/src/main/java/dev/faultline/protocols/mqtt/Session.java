@@ -1,7 +1,5 @@
 package dev.faultline.protocols.mqtt;
 
-import static dev.faultline.protocols.mqtt.FoundationsCorrection.REUSED_IDENTIFIER_IS_A_NEW_MESSAGE;
-
 import dev.faultline.protocols.mqtt.Packet.DeliveryPacket;
 import dev.faultline.protocols.mqtt.Packet.PubAck;
 import dev.faultline.protocols.mqtt.Packet.PubComp;
@@ -16,7 +14,6 @@ import dev.faultline.protocols.mqtt.SessionState.InFlight;
 import dev.faultline.protocols.mqtt.SessionState.Queued;
 import dev.faultline.protocols.mqtt.SessionState.Released;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import org.jspecify.annotations.Nullable;
 
 /** One end of a session: the sender and the receiver of the delivery protocols (4.3, 4.4). */
@@ -36,21 +33,13 @@ final class Session {
   private final MqttRules rules;
   private final int maxInflight;
   private final Owner owner;
-  private final boolean detectsReusedIdentifiers;
   private @Nullable Connection connection;
 
-  Session(
-      NodeId peer,
-      SessionStore store,
-      MqttRules rules,
-      int maxInflight,
-      Semantics semantics,
-      Owner owner) {
+  Session(NodeId peer, SessionStore store, MqttRules rules, int maxInflight, Owner owner) {
     this.peer = peer;
     this.store = store;
     this.rules = rules;
     this.maxInflight = maxInflight;
-    this.detectsReusedIdentifiers = REUSED_IDENTIFIER_IS_A_NEW_MESSAGE.appliesIn(semantics);
     this.owner = owner;
   }
 
@@ -172,7 +161,7 @@ final class Session {
    */
   private boolean isRepeated(Publish publish) {
     ApplicationMessage stored = state.received.get(publish.packetId());
-    return stored != null && (!detectsReusedIdentifiers || stored.equals(publish.message()));
+    return stored != null && stored.equals(publish.message());
   }
 
   private void complete(int id) {

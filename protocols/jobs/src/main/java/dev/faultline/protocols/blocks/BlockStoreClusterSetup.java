@@ -1,7 +1,5 @@
 package dev.faultline.protocols.blocks;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.RACKS_ARE_THE_WIDEST_DOMAINS;
-
 import dev.faultline.network.Locality;
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
@@ -14,7 +12,6 @@ import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeIdMap;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -46,8 +43,7 @@ public final class BlockStoreClusterSetup {
   /** A cache of a pure function, so sharing it passes no information between nodes or runs. */
   private @Nullable CachedLayout cached;
 
-  private record CachedLayout(
-      Topology topology, Semantics semantics, InitialBlockPlacement layout) {}
+  private record CachedLayout(Topology topology, InitialBlockPlacement layout) {}
 
   /**
    * Creates a cluster. The blocks of the files, none of which is empty, are numbered from 0 in
@@ -148,19 +144,16 @@ public final class BlockStoreClusterSetup {
 
   /** Returns the layout on a node's topology. */
   public InitialBlockPlacement layout(Context<?> node) {
-    return layout(node.topology(), node.semantics());
+    return layout(node.topology());
   }
 
-  /** From semantics 6 on, HDFS's racks are the widest failure domains that separate data nodes. */
-  private InitialBlockPlacement layout(Topology topology, Semantics semantics) {
+  /** HDFS's racks are the widest failure domains that separate data nodes. */
+  private InitialBlockPlacement layout(Topology topology) {
     CachedLayout known = cached;
-    if (known == null || !known.topology().equals(topology) || known.semantics() != semantics) {
+    if (known == null || !known.topology().equals(topology)) {
       List<Locality> locations = dataNodes.stream().map(topology::locality).toList();
-      List<Locality> racks =
-          RACKS_ARE_THE_WIDEST_DOMAINS.appliesIn(semantics)
-              ? FailureDomains.asRacks(locations)
-              : locations;
-      known = new CachedLayout(topology, semantics, layout(racks));
+      List<Locality> racks = FailureDomains.asRacks(locations);
+      known = new CachedLayout(topology, layout(racks));
       cached = known;
     }
     return known.layout();
@@ -168,7 +161,7 @@ public final class BlockStoreClusterSetup {
 
   /** Returns the data nodes of each preloaded block. */
   public List<List<NodeId>> initialPlacement(Topology topology) {
-    InitialBlockPlacement layout = layout(topology, Semantics.CURRENT);
+    InitialBlockPlacement layout = layout(topology);
     return IntStream.range(0, preloadedBlocks())
         .mapToObj(block -> nodesAt(layout.holders(block)))
         .toList();

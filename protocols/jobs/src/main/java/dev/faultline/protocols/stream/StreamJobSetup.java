@@ -1,7 +1,5 @@
 package dev.faultline.protocols.stream;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.KEYS_BELONG_TO_KEY_GROUPS;
-
 import dev.faultline.protocols.stream.config.FlinkConfig;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.connector.EmbeddedKafkaCluster;
@@ -53,15 +51,10 @@ public record StreamJobSetup(
         config.flink().keyGroups());
   }
 
-  /** Returns the setup of a run. Before semantics 7, each subtask has one key group. */
+  /** Returns the setup of a run. */
   public StreamJobSetup forRun(RunSettings run) {
     return new StreamJobSetup(
-        config,
-        cluster.forRun(run),
-        jobManager,
-        taskManagers,
-        rules,
-        KEYS_BELONG_TO_KEY_GROUPS.appliesIn(run.semantics()) ? flink().keyGroups() : parallelism());
+        config, cluster.forRun(run), jobManager, taskManagers, rules, flink().keyGroups());
   }
 
   public FlinkConfig flink() {

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.detector;
 
-import static dev.faultline.protocols.detector.KitCorrection.PEERS_ARE_CHECKED_ON_REJOINING;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
@@ -81,9 +79,7 @@ public final class FailureDetector {
     joined = true;
     onJoined.run();
     // Check now: by the next tick, a crashed peer may be back and in a new transaction.
-    if (PEERS_ARE_CHECKED_ON_REJOINING.appliesIn(context)) {
-      suspectSilentPeers();
-    }
+    suspectSilentPeers();
   }
 
   private void tick(Duration untilNext) {

@@ -6,7 +6,6 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
 import dev.faultline.work.WorkerSettings;
 import dev.faultline.work.Workers;
@@ -74,11 +73,6 @@ public abstract class ForwardingContext<M> implements Context<M> {
   @Override
   public Disk disk() {
     return delegate.disk();
-  }
-
-  @Override
-  public Semantics semantics() {
-    return delegate.semantics();
   }
 
   @Override

@@ -118,9 +118,8 @@ record ProgramScenarioGenerator(
 
   private Scenario fresh(long seed) {
     Scenario drawn = pinned.asWritten(seed, beyondBudget).edited(this::fill);
-    return drawn.edited(draft ->
-        draft.network =
-            drawn.network().asRequiredBy(protocols.deploy(drawn.system()), drawn.semantics()));
+    return drawn.edited(
+        draft -> draft.network = drawn.network().asRequiredBy(protocols.deploy(drawn.system())));
   }
 
   private void fill(ScenarioDraft draft) {

@@ -70,20 +70,4 @@ public interface CurrentGuestProcess {
 
   /** Returns the process's substitute for the monitor of a shared object. */
   Object monitorOf(Object shared);
-
-  // Each of these tells whether a ProgramCorrection applies, which java.base cannot see.
-
-  boolean limitsAllocations();
-
-  boolean opensJdkPackages();
-
-  boolean hasFlightRecorderClasses();
-
-  boolean allocatesRealObjects();
-
-  boolean showsOriginalModifiers();
-
-  boolean simulatesBootstrapMethods();
-
-  boolean hidesSimulatorFrames();
 }

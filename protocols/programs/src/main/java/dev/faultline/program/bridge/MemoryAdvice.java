@@ -17,7 +17,7 @@ public final class MemoryAdvice {
 
   /** Called for an array whose elements take at least {@link #MIN_HEAP_BYTES}. */
   static void allocateHugeArray(long bytes) {
-    if (applies() && bytes >= InstrumentationHooks.guest.heapBytes()) {
+    if (InstrumentationHooks.isInGuest() && bytes >= InstrumentationHooks.guest.heapBytes()) {
       throw new OutOfMemoryError("Java heap space");
     }
   }
@@ -29,7 +29,7 @@ public final class MemoryAdvice {
 
   @BytecodeAdvice(before = "java.nio.ByteBuffer.allocateDirect")
   public static void allocateDirect(int capacity) {
-    if (applies() && capacity > InstrumentationHooks.guest.directBytes()) {
+    if (InstrumentationHooks.isInGuest() && capacity > InstrumentationHooks.guest.directBytes()) {
       throw new OutOfMemoryError(
           "Cannot reserve "
               .concat(Integer.toString(capacity))
@@ -58,9 +58,5 @@ public final class MemoryAdvice {
       return 1;
     }
     return element == long.class || element == double.class ? 3 : REFERENCE_SHIFT;
-  }
-
-  private static boolean applies() {
-    return InstrumentationHooks.isInGuest() && InstrumentationHooks.guest.limitsAllocations();
   }
 }

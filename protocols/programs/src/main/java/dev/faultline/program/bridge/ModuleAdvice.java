@@ -19,20 +19,9 @@ public final class ModuleAdvice {
   public static boolean isOpen(boolean isDeclared, Module module, String name, Module other) {
     return isDeclared
         || (InstrumentationHooks.isOnCarrier()
-            && InstrumentationHooks.guest.opensJdkPackages()
             && !other.isNamed()
             && other.getClassLoader() != null
             && ModuleLayer.boot().equals(module.getLayer())
             && module.getPackages().contains(name));
-  }
-
-  /** Before version 6, workers did not have the module {@code jdk.jfr}. */
-  @BytecodeAdvice(before = "java.lang.Class.forName")
-  public static void hideFlightRecorder(String name) throws ClassNotFoundException {
-    if (InstrumentationHooks.isInGuest()
-        && !InstrumentationHooks.guest.hasFlightRecorderClasses()
-        && name.startsWith("jdk.jfr.")) {
-      throw new ClassNotFoundException(name);
-    }
   }
 }

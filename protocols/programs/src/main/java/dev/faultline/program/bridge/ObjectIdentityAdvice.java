@@ -13,7 +13,7 @@ public final class ObjectIdentityAdvice {
 
   private ObjectIdentityAdvice() {}
 
-  /** What a guest gets from {@code new Object()} before semantics 6. */
+  /** What {@code new Object()} creates outside the carrier of a guest. */
   public static final class PlainObject {
     /** Where HotSpot has the identity hash code in the first word of an object. */
     private static final int HASH_SHIFT = 11;
@@ -22,8 +22,7 @@ public final class ObjectIdentityAdvice {
 
     /** Replaces the allocation in {@code new Object()}. */
     public static Object allocate() {
-      if (!InstrumentationHooks.isOnCarrier()
-          || !InstrumentationHooks.guest.allocatesRealObjects()) {
+      if (!InstrumentationHooks.isOnCarrier()) {
         return new PlainObject();
       }
       Object object = new Object();

@@ -59,7 +59,6 @@ public final class OriginalModifiers {
   /** Reflection would load the types of all fields, and initialize the class. */
   private static String members(Class<?> type) {
     if (!InstrumentationHooks.isOnCarrier()
-        || !InstrumentationHooks.guest.showsOriginalModifiers()
         || type.getModule().isNamed()
         || type.isHidden()
         || type.isArray()) {

@@ -71,10 +71,9 @@ public final class PerProcessLinkage {
     return ((CallSite) Objects.requireNonNull(result)).getTarget();
   }
 
-  /** Before semantics 6, a bootstrap method and what it initializes see the real machine. */
+  /** On a guest's carrier, a bootstrap method and what it initializes see the simulated machine. */
   private CallSite makeCallSite(@Nullable Object[] resolved) {
-    if (InstrumentationHooks.isOnCarrier()
-        && InstrumentationHooks.guest.simulatesBootstrapMethods()) {
+    if (InstrumentationHooks.isOnCarrier()) {
       return JdkInternals.makeCallSite(bootstrap, name, type, resolved, caller);
     }
     InstrumentationHooks.enterHost();

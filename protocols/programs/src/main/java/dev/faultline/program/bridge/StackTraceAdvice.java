@@ -14,7 +14,7 @@ public final class StackTraceAdvice {
   /** The frames are stored, because serialization reads the field. */
   @BytecodeAdvice(after = "java.lang.Throwable.getOurStackTrace")
   public static StackTraceElement[] ofThrowable(StackTraceElement[] frames, Throwable thrown) {
-    if (frames.length == 0 || !applies() || mayBeDefect(thrown, frames[0])) {
+    if (frames.length == 0 || !InstrumentationHooks.isInGuest() || mayBeDefect(thrown, frames[0])) {
       return frames;
     }
     StackTraceElement[] visible = visible(frames);
@@ -24,7 +24,7 @@ public final class StackTraceAdvice {
 
   @BytecodeAdvice(after = "java.lang.Thread.getStackTrace")
   public static StackTraceElement[] ofThread(StackTraceElement[] frames) {
-    return applies() ? visible(frames) : frames;
+    return InstrumentationHooks.isInGuest() ? visible(frames) : frames;
   }
 
   /** A stack walk skips the frames of reflection by default. */
@@ -32,7 +32,7 @@ public final class StackTraceAdvice {
   public static boolean isSkipped(boolean isReflection, Class<?> type) {
     ClassLoader loader = type.getClassLoader();
     return isReflection
-        || (applies()
+        || (InstrumentationHooks.isInGuest()
             && (isOfSimulator(loader == null ? null : loader.getName(), type.getName())
                 || type.getName().equals("java.lang.VirtualThread")));
   }
@@ -40,13 +40,9 @@ public final class StackTraceAdvice {
   /** {@code getMethodName} has advice of its own, but {@code toString} reads the field. */
   @BytecodeAdvice(before = "java.lang.StackTraceElement.computeFormat")
   public static void restoreName(StackTraceElement frame) {
-    if (applies() && INITIALIZER.equals(frame.getMethodName())) {
+    if (InstrumentationHooks.isInGuest() && INITIALIZER.equals(frame.getMethodName())) {
       JdkInternals.methodName(frame, INITIALIZER);
     }
-  }
-
-  private static boolean applies() {
-    return InstrumentationHooks.isInGuest() && InstrumentationHooks.guest.hidesSimulatorFrames();
   }
 
   /** Without its frames, a defect of the simulator could not be found. */

@@ -1,7 +1,5 @@
 package dev.faultline.program.kernel;
 
-import static dev.faultline.program.kernel.ProgramCorrection.SIMULATOR_FAILURES_ARE_UNSUPPORTED;
-
 import dev.faultline.program.bridge.InstrumentationHooks;
 import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.NoticeKind;
@@ -87,10 +85,8 @@ public final class FailureAttribution {
   }
 
   private void failIfExplained(String exceptions, String reason, String stack) {
-    if (SIMULATOR_FAILURES_ARE_UNSUPPORTED.appliesIn(kernel.semantics())) {
-      explain(exceptions)
-          .ifPresent(why -> kernel.fail(FailureKind.UNSUPPORTED, reason + "; " + why, stack));
-    }
+    explain(exceptions)
+        .ifPresent(why -> kernel.fail(FailureKind.UNSUPPORTED, reason + "; " + why, stack));
   }
 
   /** The program may recover from a logged exception, so it is only listed. */

@@ -5,7 +5,6 @@ import dev.faultline.program.wire.FailureKind;
 import dev.faultline.program.wire.ProcessOutputAction;
 import dev.faultline.program.wire.ProcessSpec;
 import dev.faultline.values.Hash;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +18,6 @@ public final class SimulatedKernel {
 
   private final ProcessSpec spec;
   private final long seed;
-  private final Semantics semantics;
   private final UnsimulatedCalls calls = new UnsimulatedCalls(this);
   private final FailureAttribution attribution = new FailureAttribution(this);
   private final ProcessTimers timers = new ProcessTimers();
@@ -30,8 +28,7 @@ public final class SimulatedKernel {
   private List<ProcessOutputAction> outputs = new ArrayList<>();
   private boolean isAlive = true;
 
-  public SimulatedKernel(ProcessSpec spec, long seed, Semantics semantics) {
-    this.semantics = semantics;
+  public SimulatedKernel(ProcessSpec spec, long seed) {
     this.spec = spec;
     this.seed = seed;
     this.scheduler = new GuestThreadScheduler(this);
@@ -40,10 +37,6 @@ public final class SimulatedKernel {
 
   public ProcessSpec spec() {
     return spec;
-  }
-
-  public Semantics semantics() {
-    return semantics;
   }
 
   public UnsimulatedCalls calls() {

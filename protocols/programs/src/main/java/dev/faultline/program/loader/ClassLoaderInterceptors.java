@@ -1,7 +1,5 @@
 package dev.faultline.program.loader;
 
-import static dev.faultline.program.kernel.ProgramCorrection.BYTE_BUDDY_KEEPS_PREEMPTION;
-
 import dev.faultline.program.bridge.InstrumentationHooks;
 import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
@@ -156,8 +154,7 @@ public final class ClassLoaderInterceptors {
    * that does not need it: its classes have no static initializers, and it loads and locks nothing.
    */
   private boolean mayPin(ClassLoader loader) {
-    return !BYTE_BUDDY_KEEPS_PREEMPTION.appliesIn(kernel.semantics())
-        || !loader.getClass().getName().endsWith(BYTE_BUDDY_DISPATCHERS);
+    return !loader.getClass().getName().endsWith(BYTE_BUDDY_DISPATCHERS);
   }
 
   private byte[] rewrite(byte[] original, Origin origin) {

@@ -1,7 +1,5 @@
 package dev.faultline.program.net;
 
-import static dev.faultline.program.kernel.ProgramCorrection.INTERFACES_SUPPORT_MULTICAST;
-
 import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.SimulatedKernel;
@@ -145,7 +143,7 @@ public final class DnsInterceptors {
 
   @InterceptsJdkMethod(INTERFACE + "supportsMulticast0")
   boolean supportsMulticast(String name) {
-    return INTERFACES_SUPPORT_MULTICAST.appliesIn(kernel.semantics()) && !isLoopback(name);
+    return !isLoopback(name);
   }
 
   @InterceptsJdkMethod(INTERFACE + "isP2P0")

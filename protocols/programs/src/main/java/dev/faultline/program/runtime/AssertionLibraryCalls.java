@@ -1,7 +1,5 @@
 package dev.faultline.program.runtime;
 
-import static dev.faultline.program.kernel.ProgramCorrection.ANTITHESIS_SDK_IS_SIMULATED;
-
 import dev.faultline.program.kernel.AssertionLibraries;
 import dev.faultline.program.kernel.SimulatedKernel;
 import dev.faultline.program.wire.AssertionKind;
@@ -38,10 +36,6 @@ public final class AssertionLibraryCalls {
 
   /** Returns the result, which is any object for a void method, or null to let the original run. */
   public @Nullable Object call(String owner, String method, @Nullable Object[] arguments) {
-    if (!owner.equals(AssertionLibraries.OWN_ASSERT)
-        && !ANTITHESIS_SDK_IS_SIMULATED.appliesIn(kernel.semantics())) {
-      return null;
-    }
     switch (method) {
       case "getRandom" -> {
         return kernel.random("antithesis").nextLong();

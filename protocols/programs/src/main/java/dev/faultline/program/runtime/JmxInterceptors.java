@@ -1,14 +1,11 @@
 package dev.faultline.program.runtime;
 
-import static dev.faultline.program.kernel.ProgramCorrection.JMX_HAS_PLATFORM_BEANS;
-
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
 import dev.faultline.program.kernel.DescriptorTable;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.PerProcessStatic;
 import dev.faultline.program.kernel.RealMachineAccess;
-import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.kernel.SimulatedKernel;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
@@ -45,20 +42,18 @@ public final class JmxInterceptors {
   @PerProcessStatic(FACTORY + "platformMBeanServer")
   MBeanServer server() throws JMException {
     MBeanServer server = MBeanServerFactory.createMBeanServer();
-    if (JMX_HAS_PLATFORM_BEANS.appliesIn(kernel.semantics())) {
-      for (PlatformManagedObject bean :
-          List.of(
-              ManagementFactory.getClassLoadingMXBean(),
-              ManagementFactory.getMemoryMXBean(),
-              ManagementFactory.getOperatingSystemMXBean(),
-              ManagementFactory.getRuntimeMXBean(),
-              ManagementFactory.getThreadMXBean())) {
-        server.registerMBean(
-            bean instanceof NotificationEmitter emitter
-                ? new StandardEmitterMBean(bean, null, true, emitter)
-                : new StandardMBean(bean, null, true),
-            bean.getObjectName());
-      }
+    for (PlatformManagedObject bean :
+        List.of(
+            ManagementFactory.getClassLoadingMXBean(),
+            ManagementFactory.getMemoryMXBean(),
+            ManagementFactory.getOperatingSystemMXBean(),
+            ManagementFactory.getRuntimeMXBean(),
+            ManagementFactory.getThreadMXBean())) {
+      server.registerMBean(
+          bean instanceof NotificationEmitter emitter
+              ? new StandardEmitterMBean(bean, null, true, emitter)
+              : new StandardMBean(bean, null, true),
+          bean.getObjectName());
     }
     return server;
   }
@@ -89,16 +84,13 @@ public final class JmxInterceptors {
     return List.of();
   }
 
-  /** Serves {@code getPlatformMXBeans}, which is unsupported before semantics 6. */
+  /** Serves {@code getPlatformMXBeans}. */
   @InterceptsJdkMethod({
     HELPER + "getGarbageCollectorMXBeans",
     HELPER + "getMemoryPoolMXBeans",
     HELPER + "getMemoryManagerMXBeans"
   })
   List<Object> noPlatformBeans() {
-    if (!JMX_HAS_PLATFORM_BEANS.appliesIn(kernel.semantics())) {
-      throw new RunOriginalMethodException();
-    }
     return List.of();
   }
 

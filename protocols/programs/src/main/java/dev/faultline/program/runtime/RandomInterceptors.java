@@ -1,7 +1,5 @@
 package dev.faultline.program.runtime;
 
-import static dev.faultline.program.kernel.ProgramCorrection.BYTE_BUDDY_NAMES_REPEAT;
-
 import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.PerProcessStatic;
 import dev.faultline.program.kernel.SimulatedKernel;
@@ -38,7 +36,7 @@ public final class RandomInterceptors {
    */
   @InterceptsJdkMethod("java.util.Random.seedUniquifier")
   long seedUniquifier() {
-    if (!BYTE_BUDDY_NAMES_REPEAT.appliesIn(kernel.semantics()) || !isCalledByByteBuddy()) {
+    if (!isCalledByByteBuddy()) {
       return seed();
     }
     SplittableRandom seeds =

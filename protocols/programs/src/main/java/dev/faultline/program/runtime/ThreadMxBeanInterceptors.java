@@ -1,7 +1,5 @@
 package dev.faultline.program.runtime;
 
-import static dev.faultline.program.kernel.ProgramCorrection.JMX_HAS_PLATFORM_BEANS;
-
 import dev.faultline.program.bridge.JdkInternals;
 import dev.faultline.program.bridge.ThreadAdvice;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
@@ -43,7 +41,7 @@ public final class ThreadMxBeanInterceptors {
 
   @InterceptsJdkMethod(THREADS + "getThreads")
   Thread[] threads() {
-    return showsThreads() ? ThreadAdvice.allThreads() : new Thread[0];
+    return ThreadAdvice.allThreads();
   }
 
   @InterceptsJdkMethod({
@@ -52,7 +50,7 @@ public final class ThreadMxBeanInterceptors {
     VM + "getTotalThreadCount"
   })
   long count() {
-    return showsThreads() ? threads().length : kernel.scheduler().threads().count();
+    return threads().length;
   }
 
   @InterceptsJdkMethod(VM + "getDaemonThreadCount")
@@ -60,18 +58,11 @@ public final class ThreadMxBeanInterceptors {
     return Stream.of(threads()).filter(Thread::isDaemon).count();
   }
 
-  private boolean showsThreads() {
-    return JMX_HAS_PLATFORM_BEANS.appliesIn(kernel.semantics());
-  }
-
   @InterceptsJdkMethod(THREADS + "dumpThreads0")
   @Nullable ThreadInfo[] dump(long @Nullable [] ids, boolean monitors, boolean locks, int maxDepth)
       throws Throwable {
-    return showsThreads()
-        ? describe(
-            ids != null ? ids : Stream.of(threads()).mapToLong(Thread::threadId).toArray(),
-            maxDepth)
-        : new ThreadInfo[0];
+    return describe(
+        ids != null ? ids : Stream.of(threads()).mapToLong(Thread::threadId).toArray(), maxDepth);
   }
 
   @InterceptsJdkMethod(THREADS + "getThreadInfo1")

@@ -47,7 +47,7 @@ public abstract class ServerProcess {
   protected ServerProcess(
       WorkerRequest request, ProcessInputEvent.Start start, ServerLaunch launch, Runnable heartbeat)
       throws IOException {
-    this.kernel = new SimulatedKernel(start.spec(), request.seed(), start.semantics());
+    this.kernel = new SimulatedKernel(start.spec(), request.seed());
     kernel.timers().advanceTo(request.nanoTime(), request.epochNanos());
     this.launch = launch;
     this.port = start.spec().realServer().orElseThrow().port();

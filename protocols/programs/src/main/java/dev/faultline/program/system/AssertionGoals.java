@@ -1,17 +1,13 @@
 package dev.faultline.program.system;
 
-import static dev.faultline.program.kernel.ProgramCorrection.ANTITHESIS_SDK_IS_SIMULATED;
-
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.program.wire.AssertionKind;
 import dev.faultline.program.wire.GuestAssertion;
 import dev.faultline.trace.CoverageGoalFact;
 import dev.faultline.trace.ScenarioDefinedFact;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,11 +22,6 @@ import java.util.stream.Stream;
  * @param ignored the setting {@code ignoredAssertions}
  */
 record AssertionGoals(List<GuestAssertion> catalog, List<String> ignored) {
-  static final DiagnosticType UNCHECKED =
-      new DiagnosticType(
-          "program/unchecked-assertions",
-          Diagnostic.Kind.WEAK_EVIDENCE,
-          "The program has assertions, but the scenario's `semantics` is too old to check those of Antithesis's SDK.");
 
   /** A {@code sometimes} was true, or a {@code reachable} was reached. */
   record AssertionReached(String name) implements ScenarioDefinedFact, CoverageGoalFact {
@@ -113,7 +104,7 @@ record AssertionGoals(List<GuestAssertion> catalog, List<String> ignored) {
     return catalog.stream().filter(assertion -> !assertion.matches(ignored));
   }
 
-  List<Diagnostic> diagnose(Semantics semantics) {
+  List<Diagnostic> diagnose() {
     List<Diagnostic> found = new ArrayList<>();
     for (String prefix : ignored) {
       if (catalog.stream().noneMatch(each -> each.matches(List.of(prefix)))) {
@@ -125,10 +116,6 @@ record AssertionGoals(List<GuestAssertion> catalog, List<String> ignored) {
                         + "'")
                 .withSubject("ignoredAssertions"));
       }
-    }
-    if (!ANTITHESIS_SDK_IS_SIMULATED.appliesIn(semantics) && !catalog.isEmpty()) {
-      found.add(
-          UNCHECKED.of("semantics is below 6, so assertions of Antithesis's SDK are not checked"));
     }
     return found;
   }

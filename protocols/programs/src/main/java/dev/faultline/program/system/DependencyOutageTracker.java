@@ -1,7 +1,5 @@
 package dev.faultline.program.system;
 
-import static dev.faultline.program.kernel.ProgramCorrection.EXIT_WITHOUT_DEPENDENCY_IS_RESTARTED;
-
 import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultHistory;
 import dev.faultline.fault.FaultSpan;
@@ -48,9 +46,7 @@ final class DependencyOutageTracker {
 
   /** Notes a step towards the exit. The first one counts, because shutdown hooks may take long. */
   void exiting() {
-    if (EXIT_WITHOUT_DEPENDENCY_IS_RESTARTED.appliesIn(context)) {
-      cause = cause.or(sequence::unreadyDependency).or(this::recentlyOut).or(this::outDuringStart);
-    }
+    cause = cause.or(sequence::unreadyDependency).or(this::recentlyOut).or(this::outDuringStart);
   }
 
   /** Returns the server whose outage explains the exit of the latest process, if any. */

@@ -1,7 +1,5 @@
 package dev.faultline.program.system;
 
-import static dev.faultline.program.kernel.ProgramCorrection.NODES_HAVE_A_HOSTS_FILE;
-
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.NamedDisk;
 import dev.faultline.disk.SimulatedDisk;
@@ -23,13 +21,11 @@ import java.util.stream.Stream;
 final class NodeFileStore {
   private final SimulatedDisk disk;
   private final String name;
-  private final boolean hasHostsFile;
   private FileVolume volume;
 
   NodeFileStore(Context<?> context) {
     this.disk = device(context.disk());
     this.name = context.self().name();
-    this.hasHostsFile = NODES_HAVE_A_HOSTS_FILE.appliesIn(context);
     this.volume = disk.volume(name, FileVolume.class, FileVolume::new);
   }
 
@@ -40,9 +36,7 @@ final class NodeFileStore {
 
   List<FileChange> open(ProcessSpec spec) {
     SortedMap<String, String> files = new TreeMap<>(spec.files());
-    if (hasHostsFile) {
-      files.putIfAbsent("/etc/hosts", hosts(spec));
-    }
+    files.putIfAbsent("/etc/hosts", hosts(spec));
     return volume.open(files, spec.writebackNanos());
   }
 

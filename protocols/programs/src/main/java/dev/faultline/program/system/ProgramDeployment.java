@@ -131,7 +131,7 @@ public record ProgramDeployment(
 
   @Override
   public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
-    return assertions().diagnose(run.semantics());
+    return assertions().diagnose();
   }
 
   @Override

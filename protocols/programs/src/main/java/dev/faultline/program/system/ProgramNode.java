@@ -1,7 +1,5 @@
 package dev.faultline.program.system;
 
-import static dev.faultline.program.kernel.ProgramCorrection.PAUSE_EXTENDS_DISK_ERROR_GRACE;
-
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -149,7 +147,7 @@ final class ProgramNode
     if (!launched.isClient() && sequence.runningStep().isEmpty()) {
       context.report(new ProcessStarted());
     }
-    handle(new ProcessInputEvent.Start(launched, files.open(launched), context.semantics()));
+    handle(new ProcessInputEvent.Start(launched, files.open(launched)));
   }
 
   @Override
@@ -361,16 +359,12 @@ final class ProgramNode
 
   @Override
   public void paused() {
-    if (PAUSE_EXTENDS_DISK_ERROR_GRACE.appliesIn(context)) {
-      runningTime.stop();
-    }
+    runningTime.stop();
   }
 
   @Override
   public void resumed() {
-    if (PAUSE_EXTENDS_DISK_ERROR_GRACE.appliesIn(context)) {
-      runningTime.resume();
-    }
+    runningTime.resume();
   }
 
   @Override

@@ -85,8 +85,7 @@ public final class ProgramProtocol implements Protocol<ProgramConfig>, ClassPath
     return List.of(
         NoticeCollector.NOT_FOUND,
         NoticeCollector.SIMPLIFIED_API,
-        NoticeCollector.SIMULATOR_EXCEPTION,
-        AssertionGoals.UNCHECKED);
+        NoticeCollector.SIMULATOR_EXCEPTION);
   }
 
   @Override

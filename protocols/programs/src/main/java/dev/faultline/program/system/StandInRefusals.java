@@ -1,7 +1,5 @@
 package dev.faultline.program.system;
 
-import static dev.faultline.program.kernel.ProgramCorrection.FAILURE_AFTER_REFUSAL_IS_UNDECIDED;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.RefusedRequests;
 import dev.faultline.node.RunScopedState;
@@ -77,9 +75,7 @@ final class StandInRefusals implements RefusedRequests {
           "to run the real server, replace main and args of its role with "
               + REAL_SERVERS.get(main);
     }
-    if (FAILURE_AFTER_REFUSAL_IS_UNDECIDED.appliesIn(context)) {
-      count(context, time);
-    }
+    count(context, time);
   }
 
   /** Notes why a process has failed. A stand-in dies of a statement that its scripts need. */

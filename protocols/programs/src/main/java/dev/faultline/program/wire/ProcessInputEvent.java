@@ -1,13 +1,11 @@
 package dev.faultline.program.wire;
 
-import dev.faultline.values.Semantics;
 import java.util.List;
 
 /** What happens to a process. */
 public sealed interface ProcessInputEvent {
 
-  record Start(ProcessSpec spec, List<FileChange> files, Semantics semantics)
-      implements ProcessInputEvent {}
+  record Start(ProcessSpec spec, List<FileChange> files) implements ProcessInputEvent {}
 
   /** The result of an {@link ProcessOutputAction.Sync}. */
   record Synced(long id, boolean isDurable) implements ProcessInputEvent {}

@@ -63,7 +63,7 @@ final class GuestProcess {
 
   GuestProcess(WorkerRequest start, ProcessInputEvent.Start input, ClassPath classPath) {
     ProcessSpec spec = input.spec();
-    this.kernel = new SimulatedKernel(spec, start.seed(), input.semantics());
+    this.kernel = new SimulatedKernel(spec, start.seed());
     kernel.timers().advanceTo(start.nanoTime(), start.epochNanos());
     this.classPath = classPath;
     this.loader = classPath.acquire(spec.entryPoint());

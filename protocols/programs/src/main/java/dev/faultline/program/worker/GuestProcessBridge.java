@@ -1,13 +1,5 @@
 package dev.faultline.program.worker;
 
-import static dev.faultline.program.kernel.ProgramCorrection.BOOTSTRAP_METHODS_ARE_SIMULATED;
-import static dev.faultline.program.kernel.ProgramCorrection.FLIGHT_RECORDER_CLASSES_EXIST;
-import static dev.faultline.program.kernel.ProgramCorrection.JDK_PACKAGES_ARE_OPEN;
-import static dev.faultline.program.kernel.ProgramCorrection.NEW_OBJECT_HAS_CLASS_OBJECT;
-import static dev.faultline.program.kernel.ProgramCorrection.OVERSIZED_ALLOCATIONS_FAIL;
-import static dev.faultline.program.kernel.ProgramCorrection.REFLECTION_SHOWS_ORIGINAL_MODIFIERS;
-import static dev.faultline.program.kernel.ProgramCorrection.STACK_TRACES_HIDE_THE_SIMULATOR;
-
 import dev.faultline.program.bridge.CurrentGuestProcess;
 import dev.faultline.program.bridge.InstrumentationHooks;
 import dev.faultline.program.bridge.JdkInternals;
@@ -49,13 +41,6 @@ final class GuestProcessBridge implements CurrentGuestProcess {
   private final IdentityHashMap<Object, Object> monitors = new IdentityHashMap<>();
   private final List<PerProcessLinkage> linkages = new ArrayList<>();
   private final AssertionLibraryCalls assertions;
-  private final boolean limitsAllocations;
-  private final boolean opensJdkPackages;
-  private final boolean hasFlightRecorderClasses;
-  private final boolean allocatesRealObjects;
-  private final boolean showsOriginalModifiers;
-  private final boolean simulatesBootstrapMethods;
-  private final boolean hidesSimulatorFrames;
   private long threadIds;
 
   GuestProcessBridge(
@@ -68,14 +53,7 @@ final class GuestProcessBridge implements CurrentGuestProcess {
     this.handlers = handlers;
     this.classes = classes;
     this.assertions = new AssertionLibraryCalls(kernel);
-    // The enum must be loaded before a guest runs, because loading a class calls this bridge.
-    this.limitsAllocations = OVERSIZED_ALLOCATIONS_FAIL.appliesIn(kernel.semantics());
-    this.opensJdkPackages = JDK_PACKAGES_ARE_OPEN.appliesIn(kernel.semantics());
-    this.hasFlightRecorderClasses = FLIGHT_RECORDER_CLASSES_EXIST.appliesIn(kernel.semantics());
-    this.allocatesRealObjects = NEW_OBJECT_HAS_CLASS_OBJECT.appliesIn(kernel.semantics());
-    this.showsOriginalModifiers = REFLECTION_SHOWS_ORIGINAL_MODIFIERS.appliesIn(kernel.semantics());
-    this.simulatesBootstrapMethods = BOOTSTRAP_METHODS_ARE_SIMULATED.appliesIn(kernel.semantics());
-    this.hidesSimulatorFrames = STACK_TRACES_HIDE_THE_SIMULATOR.appliesIn(kernel.semantics());
+
     this.statics = new PerProcessJdkStatics(handlers);
   }
 
@@ -87,41 +65,6 @@ final class GuestProcessBridge implements CurrentGuestProcess {
   @Override
   public long epochNanos() {
     return kernel.timers().epochNanos();
-  }
-
-  @Override
-  public boolean limitsAllocations() {
-    return limitsAllocations;
-  }
-
-  @Override
-  public boolean opensJdkPackages() {
-    return opensJdkPackages;
-  }
-
-  @Override
-  public boolean hasFlightRecorderClasses() {
-    return hasFlightRecorderClasses;
-  }
-
-  @Override
-  public boolean allocatesRealObjects() {
-    return allocatesRealObjects;
-  }
-
-  @Override
-  public boolean showsOriginalModifiers() {
-    return showsOriginalModifiers;
-  }
-
-  @Override
-  public boolean simulatesBootstrapMethods() {
-    return simulatesBootstrapMethods;
-  }
-
-  @Override
-  public boolean hidesSimulatorFrames() {
-    return hidesSimulatorFrames;
   }
 
   @Override

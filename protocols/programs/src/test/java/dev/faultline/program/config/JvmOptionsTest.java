@@ -28,14 +28,11 @@ class JvmOptionsTest {
   @Tag("system")
   void optionsApplyOnlyToTheRunsThatStateThem() {
     String options = "[--add-opens=java.base/java.nio=ALL-UNNAMED, -ea, '-Dname={{host}}']";
-    String withClosedPackages = "semantics=5";
-    assertThat(
-            ProgramRun.once(
-                    Reporter.class, withClosedPackages, "system.config.jvmOptions=" + options)
-                .log())
+
+    assertThat(ProgramRun.once(Reporter.class, "system.config.jvmOptions=" + options).log())
         .containsExactly("n1 true", "n1 true", "n1 n1");
-    assertThat(ProgramRun.once(Reporter.class, withClosedPackages).log())
-        .containsExactly("n1 false", "n1 false", "n1 null");
+    assertThat(ProgramRun.once(Reporter.class).log())
+        .containsExactly("n1 true", "n1 false", "n1 null");
   }
 
   @Test

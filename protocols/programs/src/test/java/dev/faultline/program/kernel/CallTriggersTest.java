@@ -173,8 +173,6 @@ class CallTriggersTest {
         "faults=[{at: 1s, for: 1s, disk: {target: n1, full: true}},"
             + " {at: 2s, for: 6s, pause: {target: n1}}]";
     ProgramRun.once(GivesUp.class, faults).withoutViolation();
-    assertThat(ProgramRun.once(GivesUp.class, faults, "semantics=5").violation().check())
-        .isEqualTo("program/exit");
   }
 
   /** Threads that contend for a lock and write, so that any change of their order shows. */

@@ -117,11 +117,6 @@ class RacesTest {
     assertThat(delayOfAMonitorsOwnerWithByteBuddy()).isPositive();
   }
 
-  @GuestTest({"system.config.preemption=100%", "system.config.preemptionDelay=1ms", "semantics=7"})
-  void beforeSemantics8ByteBuddyKeepsAMonitorsOwnerRunning() {
-    assertThat(delayOfAMonitorsOwnerWithByteBuddy()).isZero();
-  }
-
   private static long delayOfAMonitorsOwnerWithByteBuddy() {
     assertThat(TypeDescription.ForLoadedType.of(String.class).isRecord()).isFalse();
     synchronized (RacesTest.class) {

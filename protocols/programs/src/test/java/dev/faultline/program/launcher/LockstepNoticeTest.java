@@ -13,7 +13,6 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -91,8 +90,7 @@ class LockstepNoticeTest {
   /** Makes a request that no simulation of the run makes. */
   private void start(ProcessHost host, CallWatch watch) {
     ProcessInputEvent start =
-        new ProcessInputEvent.Start(
-            deployment.specs().of(NodeId.of("n1")), List.of(), Semantics.CURRENT);
+        new ProcessInputEvent.Start(deployment.specs().of(NodeId.of("n1")), List.of());
     try {
       host.call(new WorkerRequest(host.newProcess(), 0, 0, 0, false, watch, start));
     } finally {

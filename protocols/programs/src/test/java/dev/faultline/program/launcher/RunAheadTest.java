@@ -21,7 +21,6 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.CodeProfile;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -193,8 +192,7 @@ class RunAheadTest {
     PreparedRun run = scenario("duration=20h").prepare(PROTOCOLS);
     ProgramDeployment deployment =
         run.deployment().capability(ProgramDeployment.class).orElseThrow();
-    ProcessInputEvent start =
-        new ProcessInputEvent.Start(deployment.specs().of(SERVER), List.of(), Semantics.CURRENT);
+    ProcessInputEvent start = new ProcessInputEvent.Start(deployment.specs().of(SERVER), List.of());
     WorkerPool.Lease lease = WorkerPool.SHARED.acquire(List.of());
     long before = lease.worker.commandsSent();
     ProcessHost host = deployment.open(run.settings(), run.options());

@@ -227,14 +227,6 @@ class ClassReuseTest {
         () -> assertThat(get(callerOf("generator", "InGuest"))).isEqualTo("target"));
   }
 
-  @GuestTest({KILL, "semantics=5"})
-  void aClassThatIsGeneratedInAHostSectionEndsTheReuse() throws Exception {
-    assertThat(get(callerOf("generator", "InHost"))).isEqualTo("target");
-    if (incarnation() == 1) {
-      hang();
-    }
-  }
-
   @GuestTest
   void aClassThatReplacesOneOfTheClassPathIsInitializedOnce() throws Exception {
     try (InputStream file = ClassLoader.getSystemResourceAsStream(SELF + "$Patched.class")) {
@@ -308,12 +300,6 @@ class ClassReuseTest {
 
     assertThat(first).doesNotHaveDuplicates().startsWith(second.get(0), second.get(1));
     assertThat(first.get(2)).isNotEqualTo(second.get(2));
-  }
-
-  @Test
-  void byteBuddysNamesDependOnTheSeedBeforeSemantics8() {
-    assertThat(ProgramRun.once(DrawsNames.class, "seed=1", "semantics=7").log().getFirst())
-        .isNotEqualTo(ProgramRun.once(DrawsNames.class, "seed=2", "semantics=7").log().getFirst());
   }
 
   /** The second run has a new loader, so it shows that the first one's replay is invisible. */

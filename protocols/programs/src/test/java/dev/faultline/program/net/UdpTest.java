@@ -19,7 +19,6 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.InterfaceAddress;
 import java.net.MulticastSocket;
 import java.net.NetworkInterface;
 import java.net.PortUnreachableException;
@@ -179,13 +178,6 @@ class UdpTest {
     send(socket, "a", "255.255.255.255", 7);
     send(socket, "b", own.getInterfaceAddresses().getFirst().getBroadcast().getHostAddress(), 7);
     assertThat(drain(socket)).containsExactlyInAnyOrder("a", "n2a", "n3a", "b", "n2b", "n3b");
-  }
-
-  @GuestTest("semantics=5")
-  void earlierSemanticsKeepTheirInterfaces() throws Exception {
-    NetworkInterface own = NetworkInterface.getByName("eth0");
-    assertThat(own.supportsMulticast()).isFalse();
-    assertThat(own.getInterfaceAddresses()).map(InterfaceAddress::getBroadcast).containsOnlyNulls();
   }
 
   @GuestTest("system.config.unavailable=[java.net.DatagramSocket]")

@@ -13,7 +13,6 @@ import java.io.ObjectStreamClass;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.lang.invoke.MethodHandles;
-import java.lang.reflect.InaccessibleObjectException;
 import java.nio.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -154,14 +153,5 @@ class InvisibleRewritingTest {
     assertThat(Class.forName("jdk.internal.misc.VM").getMethod("isBooted").invoke(null))
         .isEqualTo(true);
     assertThat(Object.class.getModule().isOpen("java.nio")).isFalse();
-  }
-
-  @GuestTest("semantics=5")
-  void earlierSemanticsKeepWhatTheirRunsSaw() {
-    assertThat(new Object().getClass()).isNotSameAs(Object.class);
-    assertThatThrownBy(() -> Buffer.class.getDeclaredField("address").setAccessible(true))
-        .isInstanceOf(InaccessibleObjectException.class);
-    assertThatThrownBy(() -> Class.forName("jdk.jfr.Event"))
-        .isInstanceOf(ClassNotFoundException.class);
   }
 }

@@ -141,12 +141,6 @@ class DependencyOutagesTest {
         .hasSize(2);
   }
 
-  @Test
-  void aStoredRunKeepsItsViolation() {
-    assertThat(run("{at: 500ms, for: 5s, kill: {target: db}}", "semantics=7").violation().check())
-        .isEqualTo("program/exception");
-  }
-
   private static ProgramRun run(String fault, String... more) {
     return ProgramRun.once(Service.class, overrides(fault, more));
   }

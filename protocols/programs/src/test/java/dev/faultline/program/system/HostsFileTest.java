@@ -22,9 +22,4 @@ class HostsFileTest {
   void canBeReplaced() throws IOException {
     assertThat(Files.readAllLines(Path.of("/etc/hosts"))).containsExactly("10.0.0.1 database");
   }
-
-  @GuestTest("semantics=5")
-  void isAbsentUnderEarlierSemantics() {
-    assertThat(Files.exists(Path.of("/etc"))).isFalse();
-  }
 }

@@ -95,14 +95,6 @@ class StandInRefusalsTest {
   }
 
   @Test
-  void aStoredRunKeepsItsViolationAndItsLength() {
-    RunResult result = run("[1000]", FAILING_CHECK, "semantics=7");
-
-    assertThat(result.verdict()).isEqualTo(Verdict.VIOLATION);
-    assertThat(result.end()).isGreaterThan(180 * SECOND);
-  }
-
-  @Test
   void oneSuchSeedKeepsACampaignFromPassing() {
     Protocols protocols = Protocols.installed();
     String text =

@@ -16,8 +16,7 @@ public sealed interface ServicesMessage {
    *
    * @param edge an index of the call graph's edges
    * @param session identifies the sender's process
-   * @param sequence numbers the session's attempts from 1; before semantics 7, those to this
-   *     receiver
+   * @param sequence numbers the session's attempts from 1
    * @param timeoutNanos the propagated deadline, from now, or {@link #NO_DEADLINE}
    * @param trace 0 unless the request is sampled
    * @param isKeptAlive whether the caller keeps the connection for later requests

@@ -49,9 +49,7 @@ public final class CacheServer implements Node<CacheMessage> {
     this.context = context;
     this.setup = setup;
     this.config = setup.config();
-    this.warmKeys =
-        new PrewarmedKeys(
-            setup, context.self(), isRestart ? 0 : config.warmKeys(), context.semantics());
+    this.warmKeys = new PrewarmedKeys(setup, context.self(), isRestart ? 0 : config.warmKeys());
     this.startNanos = context.nanoTime();
   }
 

@@ -1,9 +1,6 @@
 package dev.faultline.protocols.cache;
 
-import static dev.faultline.protocols.storage.StorageCorrection.PREWARMING_IS_DEFERRED;
-
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,12 +26,11 @@ final class PrewarmedKeys {
   /** The deferred keys that have been used; never iterated. */
   private final Set<String> used = new HashSet<>();
 
-  PrewarmedKeys(CacheSetup setup, NodeId node, int count, Semantics semantics) {
+  PrewarmedKeys(CacheSetup setup, NodeId node, int count) {
     this.setup = setup;
     this.node = node;
     this.count = count;
-    boolean canDefer =
-        PREWARMING_IS_DEFERRED.appliesIn(semantics) && setup.config().capacity().isUnlimited();
+    boolean canDefer = setup.config().capacity().isUnlimited();
     this.eager = canDefer ? Math.min(count, EAGER) : count;
   }
 

@@ -9,7 +9,6 @@ import dev.faultline.protocols.leaderless.data.Version;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 
 /** The details that checks and meters need. An {@code id} names one attempt of a coordinator. */
@@ -99,8 +98,7 @@ public sealed interface AuditFact extends SilentFact {
   record DiskLost() implements AuditFact {}
 
   /** A server has started with this state. */
-  record Recovered(
-      int generation, RingState ring, List<KeyedRow> rows, List<Hint> hints, Semantics semantics)
+  record Recovered(int generation, RingState ring, List<KeyedRow> rows, List<Hint> hints)
       implements AuditFact {
     public Recovered {
       rows = List.copyOf(rows);

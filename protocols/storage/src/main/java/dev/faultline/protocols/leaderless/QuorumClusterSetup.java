@@ -6,7 +6,6 @@ import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 
 /**
@@ -20,8 +19,8 @@ public record QuorumClusterSetup(
     members = List.copyOf(members);
   }
 
-  public TokenRing initialRing(Topology topology, Semantics semantics) {
-    return new TokenRing(RingState.initial(members, topology), config, semantics);
+  public TokenRing initialRing(Topology topology) {
+    return new TokenRing(RingState.initial(members, topology), config);
   }
 
   public Row merge(Row one, Row other) {

@@ -2,7 +2,6 @@ package dev.faultline.protocols.primarybackup;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.node.TimerPhase;
 import dev.faultline.protocols.detector.Suspicion;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
@@ -97,7 +96,7 @@ final class FailoverMonitor implements Role<PrimaryBackupMessage> {
       } else {
         suspicion.heard(context.nanoTime());
       }
-      firstInterval = first && TimerPhase.isDrawn(context);
+      firstInterval = first;
       resetSuspicion();
       persist(Math.max(kept.granted(), roster.epoch()), kept.roster().orNewer(roster));
       respondWhenDurable(primary, new Noted(roster.epoch(), roster.version(), heartbeat.sent()));

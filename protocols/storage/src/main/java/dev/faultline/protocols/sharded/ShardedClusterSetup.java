@@ -1,7 +1,5 @@
 package dev.faultline.protocols.sharded;
 
-import static dev.faultline.protocols.storage.StorageCorrection.SHARD_REPLICAS_ARE_SPREAD;
-
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.logs.InnerLog;
@@ -131,13 +129,6 @@ public final class ShardedClusterSetup {
     return cell.value().isPresent() ? valueBytes() : 0;
   }
 
-  /** Returns the topology by which a node places shards. */
-  public static Topology topology(Context<?> node) {
-    return SHARD_REPLICAS_ARE_SPREAD.appliesIn(node)
-        ? node.topology()
-        : new ZoneOnlyTopology(node.topology());
-  }
-
   public List<Shard> initialShards(Topology topology) {
     return layout(topology).shards();
   }
@@ -185,7 +176,7 @@ public final class ShardedClusterSetup {
   }
 
   public ServerStarted started(Context<?> server) {
-    Topology topology = topology(server);
+    Topology topology = server.topology();
     return new ServerStarted(initialShards(topology), topology.locality(server.self()));
   }
 }

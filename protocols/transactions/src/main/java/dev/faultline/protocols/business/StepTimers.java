@@ -1,11 +1,7 @@
 package dev.faultline.protocols.business;
 
-import static dev.faultline.protocols.orders.TransactionsCorrection.STEPS_FOLLOW_MACHINE_SPEED;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.client.TimerQueue;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -24,9 +20,6 @@ public final class StepTimers<K> {
 
   private final Context<?> context;
   private final Consumer<K> onFinished;
-
-  /** Runs the steps by the node's clock; null if they follow the machine's speed. */
-  private final @Nullable TimerQueue<K> byClock;
 
   /** Never iterated. */
   private final Map<K, Slot> running = new HashMap<>();
@@ -48,28 +41,19 @@ public final class StepTimers<K> {
   public StepTimers(Context<?> context, Consumer<K> onFinished) {
     this.context = context;
     this.onFinished = onFinished;
-    this.byClock =
-        STEPS_FOLLOW_MACHINE_SPEED.appliesIn(context)
-            ? null
-            : new TimerQueue<>(context, NAME, onFinished);
   }
 
   /** Starts an execution of a step that has a duration, or starts it again. */
   public void start(K execution, Step step) {
     long nanos = step.duration().orElseThrow().sample(context.random().nextLong());
-    if (byClock != null) {
-      byClock.set(execution, Duration.ofNanos(nanos));
-      return;
-    }
+
     Slot slot = running.computeIfAbsent(execution, any -> idle.isEmpty() ? new Slot() : idle.pop());
     slot.execution = execution;
     slot.timer.restart(nanos);
   }
 
   public void cancel(K execution) {
-    if (byClock != null) {
-      byClock.cancel(execution);
-    }
+
     Slot slot = running.remove(execution);
     if (slot != null) {
       slot.timer.cancel();

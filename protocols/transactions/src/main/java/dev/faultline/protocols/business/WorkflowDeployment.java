@@ -1,7 +1,5 @@
 package dev.faultline.protocols.business;
 
-import static dev.faultline.protocols.orders.TransactionsCorrection.RECOVERY_ALLOWS_FOR_SLOW_STEPS;
-
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.diagnostic.DiagnosticCollector;
@@ -20,7 +18,6 @@ import dev.faultline.simulation.Timeout;
 import dev.faultline.stateview.Shapes;
 import dev.faultline.stateview.StateView;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -139,32 +136,20 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
     return true;
   }
 
-  @Override
-  public final Recovery recovery() {
-    return recovery(Semantics.CURRENT);
-  }
-
-  @Override
-  public abstract Recovery recovery(Semantics semantics);
-
   /** Returns the longest timeout of any step; {@code within} can exceed the default. */
-  protected final Duration longestStep(Semantics semantics) {
-    return RECOVERY_ALLOWS_FOR_SLOW_STEPS.appliesIn(semantics)
-        ? plan.steps().stream()
-            .map(step -> plan.limit(step, config.patience()))
-            .reduce(config.patience(), BinaryOperator.maxBy(Comparator.<Duration>naturalOrder()))
-        : config.patience();
+  protected final Duration longestStep() {
+    return plan.steps().stream()
+        .map(step -> plan.limit(step, config.patience()))
+        .reduce(config.patience(), BinaryOperator.maxBy(Comparator.<Duration>naturalOrder()));
   }
 
   /**
    * Returns how long an order with failing compensations can delay the others. It uses up all its
    * attempts, and a server whose retries all fail makes only one per maximum backoff.
    */
-  protected final Duration failingToUndo(int attempts, Semantics semantics) {
+  protected final Duration failingToUndo(int attempts) {
     long failing = plan.steps().stream().filter(step -> step.sticks().isPresent()).count();
-    return RECOVERY_ALLOWS_FOR_SLOW_STEPS.appliesIn(semantics)
-        ? config.retry().max().multipliedBy(failing * attempts)
-        : Duration.ZERO;
+    return config.retry().max().multipliedBy(failing * attempts);
   }
 
   /**

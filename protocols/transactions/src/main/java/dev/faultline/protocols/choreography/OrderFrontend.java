@@ -1,7 +1,5 @@
 package dev.faultline.protocols.choreography;
 
-import static dev.faultline.protocols.orders.TransactionsCorrection.TIMEOUTS_ARE_REPORTED;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
@@ -151,7 +149,7 @@ final class OrderFrontend {
    * time out only while no refusal is known.
    */
   private OrdersResult failure(OrderState state, String step) {
-    return state.late().isPresent() && TIMEOUTS_ARE_REPORTED.appliesIn(context)
+    return state.late().isPresent()
         ? new OrdersResult.TimedOut(step)
         : new OrdersResult.Refused(step);
   }

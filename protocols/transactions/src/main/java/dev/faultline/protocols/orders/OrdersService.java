@@ -1,20 +1,13 @@
 package dev.faultline.protocols.orders;
 
-import static dev.faultline.protocols.orders.TransactionsCorrection.DEFAULT_MIX_HAS_ONLY_ORDERS;
-
 import dev.faultline.check.Model;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.service.Service;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** The service {@code orders}: a shop in which each order has steps at several services. */
 public final class OrdersService implements Service {
@@ -33,10 +26,6 @@ public final class OrdersService implements Service {
               choose -> new Order(choose.key(), choose.otherKey())),
           Kind.writing("resume", Resume.class, Share.NONE, choose -> new Resume(choose.key())));
 
-  private static final SortedMap<String, Share> MIX_OF_V1 =
-      Collections.unmodifiableSortedMap(
-          new TreeMap<>(Map.of("order", new Share(0.98), "resume", new Share(0.02))));
-
   @Override
   public String name() {
     return NAME;
@@ -50,11 +39,6 @@ public final class OrdersService implements Service {
   @Override
   public List<Kind> kinds() {
     return KINDS;
-  }
-
-  @Override
-  public SortedMap<String, Share> defaultMix(Semantics semantics) {
-    return DEFAULT_MIX_HAS_ONLY_ORDERS.appliesIn(semantics) ? defaultMix() : MIX_OF_V1;
   }
 
   @Override

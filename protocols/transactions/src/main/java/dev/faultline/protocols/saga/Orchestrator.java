@@ -1,8 +1,5 @@
 package dev.faultline.protocols.saga;
 
-import static dev.faultline.protocols.orders.TransactionsCorrection.TIMED_OUT_PIVOT_IS_NOT_RESENT;
-import static dev.faultline.protocols.orders.TransactionsCorrection.TIMEOUTS_ARE_REPORTED;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
@@ -138,7 +135,7 @@ final class Orchestrator implements Role<SagaMessage> {
       end(saga, new OrdersResult.Completed());
     } else if (saga.isForward()) {
       for (Step step : plan.ready(saga.done())) {
-        if (!step.hasIdempotencyKey() && SagaConfig.isProbed(step, context.semantics())) {
+        if (!step.hasIdempotencyKey() && SagaConfig.isProbed(step)) {
           attempts.put(
               new Call.Execute(saga.id(), step.name()),
               Math.toIntExact(log.incarnation() * ATTEMPTS_PER_INCARNATION));
@@ -315,7 +312,7 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   private void recordTimeout(Saga saga, String step) {
-    if (TIMEOUTS_ARE_REPORTED.appliesIn(context) && !saga.isTimedOut(step)) {
+    if (!saga.isTimedOut(step)) {
       log.append(new Change.TimedOut(saga.id(), step));
     }
   }
@@ -328,12 +325,8 @@ final class Orchestrator implements Role<SagaMessage> {
     Runnable ask =
         () ->
             context.send(serverOf(pivot), new Refuse(saga.id(), log.oldest(), saga.order(), pivot));
-    if (TIMEOUTS_ARE_REPORTED.appliesIn(context)) {
-      recordTimeout(saga, pivot);
-      log.wal().whenDurable(ask);
-    } else {
-      ask.run();
-    }
+    recordTimeout(saga, pivot);
+    log.wal().whenDurable(ask);
   }
 
   private void refused(Txid id, String step) {
@@ -466,9 +459,7 @@ final class Orchestrator implements Role<SagaMessage> {
 
   /** A pivot that has timed out is not sent again, or it would race with its own refusal. */
   private boolean isGivenUp(Saga saga, String step) {
-    return saga.isTimedOut(step)
-        && plan.isPivot(plan.step(step))
-        && TIMED_OUT_PIVOT_IS_NOT_RESENT.appliesIn(context);
+    return saga.isTimedOut(step) && plan.isPivot(plan.step(step));
   }
 
   private Request requestOrProbe(Call call, Saga saga, Step step) {
@@ -481,7 +472,7 @@ final class Orchestrator implements Role<SagaMessage> {
 
   /** Begins an attempt at a step, unless the previous one may still be running. */
   private boolean beginsAttempt(Call call, Step step) {
-    if (!SagaConfig.isProbed(step, context.semantics())) {
+    if (!SagaConfig.isProbed(step)) {
       return true;
     }
     long now = context.nanoTime();

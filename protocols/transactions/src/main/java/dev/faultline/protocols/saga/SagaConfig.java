@@ -1,7 +1,5 @@
 package dev.faultline.protocols.saga;
 
-import static dev.faultline.protocols.orders.TransactionsCorrection.RUNNING_STEPS_ARE_NOT_RESENT;
-
 import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
@@ -13,7 +11,6 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Shared;
 import java.time.Duration;
 import java.util.List;
@@ -69,14 +66,13 @@ public record SagaConfig(
    * Returns whether the orchestrator probes a step that has no response, instead of sending it
    * again. For an idempotent step that takes no time, the request is as good as a probe.
    */
-  public static boolean isProbed(Step step, Semantics semantics) {
-    return RUNNING_STEPS_ARE_NOT_RESENT.appliesIn(semantics)
-        && (step.duration().isPresent() || !step.hasIdempotencyKey());
+  public static boolean isProbed(Step step) {
+    return step.duration().isPresent() || !step.hasIdempotencyKey();
   }
 
   /** Returns whether the orchestrator probes any step. */
-  public boolean hasProbedSteps(Semantics semantics) {
-    return steps.stream().anyMatch(step -> isProbed(step, semantics));
+  public boolean hasProbedSteps() {
+    return steps.stream().anyMatch(step -> isProbed(step));
   }
 
   /** Returns the defaults for a network with this round-trip time. */

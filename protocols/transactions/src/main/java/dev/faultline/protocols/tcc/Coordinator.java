@@ -1,7 +1,5 @@
 package dev.faultline.protocols.tcc;
 
-import static dev.faultline.protocols.orders.TransactionsCorrection.TIMEOUTS_ARE_REPORTED;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
@@ -229,9 +227,7 @@ final class Coordinator implements Role<TccMessage> {
   }
 
   private OrdersResult timedOut(String step) {
-    return TIMEOUTS_ARE_REPORTED.appliesIn(context)
-        ? new OrdersResult.TimedOut(step)
-        : new OrdersResult.Refused(step);
+    return new OrdersResult.TimedOut(step);
   }
 
   private void cancel(Txid id, OrdersResult failure) {

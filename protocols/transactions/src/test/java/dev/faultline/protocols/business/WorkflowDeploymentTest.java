@@ -16,7 +16,6 @@ import dev.faultline.simulation.Timeout;
 import dev.faultline.testkit.scenario.InlineTestScenario;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
@@ -123,7 +122,7 @@ class WorkflowDeploymentTest {
   }
 
   @Test
-  void sinceTheSecondSemanticsTheRecoveryAllowsForLongTimeoutsAndFailingCompensations() {
+  void theRecoveryAllowsForLongTimeoutsAndFailingCompensations() {
     List<Step> steps = TestWorkflows.with("open", "within", Duration.ofSeconds(5));
     steps =
         TestWorkflows.with(
@@ -132,7 +131,6 @@ class WorkflowDeploymentTest {
 
     assertThat(saga(steps).recovery().bound().minus(usual.bound())).hasSeconds(2 * (5 - 1));
     assertThat(saga(steps).recovery().turn()).as("2 steps, 3 attempts, 400 ms").hasMillis(2_400);
-    assertThat(saga(steps).recovery(Semantics.V1)).isEqualTo(usual);
   }
 
   @ParameterizedTest

@@ -131,7 +131,7 @@ public final class FuzzCampaign {
   }
 
   private FuzzResult runPhases(Supplier<Merged> searchPhase) {
-    Optional<OwnSeedRun> own = OwnSeedRun.of(plan);
+    Optional<OwnSeedRun> own = OwnSeedRun.of(plan, listener::isCancelled);
     if (own.filter(OwnSeedRun::endsCampaign).isPresent()) {
       return endWith(own.get().result());
     }

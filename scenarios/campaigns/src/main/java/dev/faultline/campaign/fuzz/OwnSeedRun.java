@@ -3,6 +3,7 @@ package dev.faultline.campaign.fuzz;
 import dev.faultline.campaign.Campaign;
 import dev.faultline.campaign.CampaignResult;
 import dev.faultline.campaign.CampaignSettings;
+import dev.faultline.campaign.OlderFailures;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.StoredScenarios;
 import dev.faultline.campaign.run.SeedRun;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * The run that a stored scenario describes. It precedes the seeds of a campaign, whichever they are
@@ -23,11 +25,13 @@ import java.util.OptionalLong;
  */
 public record OwnSeedRun(CampaignResult result, List<String> doubts) {
   /** Runs the plan's scenario unchanged, if it {@linkplain StoredScenarios describes one run}. */
-  public static Optional<OwnSeedRun> of(FuzzPlan plan) {
-    Scenario scenario = plan.scenario();
-    if (!StoredScenarios.describesOneRun(scenario)) {
+  public static Optional<OwnSeedRun> of(FuzzPlan plan, BooleanSupplier isCancelled) {
+    if (!StoredScenarios.describesOneRun(plan.scenario())) {
       return Optional.empty();
     }
+    Scenario scenario =
+        OlderFailures.withFailingSeed(
+            plan.scenario(), plan.protocols(), plan.settings().patience(), isCancelled);
     CampaignSettings settings =
         new CampaignSettings(
             new Seeds(scenario.seed(), 1),

@@ -3,12 +3,15 @@ package dev.faultline.campaign.fuzz;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.CampaignThreadPool;
 import dev.faultline.campaign.Hang;
+import dev.faultline.campaign.OlderFailures;
 import dev.faultline.campaign.UndecidedSeed;
 import dev.faultline.campaign.WatchdogFuture;
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Violation;
+import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
@@ -42,9 +45,7 @@ final class RegressionCorpusRunner {
         CampaignThreadPool retests = new CampaignThreadPool(1)) {
       List<WatchdogFuture<SeedRun>> futures = new ArrayList<>();
       for (Path file : files) {
-        futures.add(
-            pool.submit(simulationListener ->
-                runner.withListener(simulationListener).run(loader.load(file, List.of()))));
+        futures.add(pool.submit(watchdog -> run(loader.load(file, List.of()), watchdog)));
       }
       for (int i = 0; i < files.size(); i++) {
         Path file = files.get(i);
@@ -66,6 +67,11 @@ final class RegressionCorpusRunner {
     }
   }
 
+  private SeedRun run(Scenario stored, SimulationStartListener watchdog) {
+    SeedRunner watched = runner.withListener(watchdog);
+    return watched.run(OlderFailures.withFailingSeed(stored, watched));
+  }
+
   /** Returns the run which shows that the campaign's settings correct a failure, if one does. */
   private Optional<SeedRun> retest(
       Path file,
@@ -73,8 +79,7 @@ final class RegressionCorpusRunner {
       CampaignThreadPool pool,
       CampaignSettings settings) {
     for (FixedSettings.Applied current : alternatives) {
-      WatchdogFuture<SeedRun> future =
-          pool.submit(each -> runner.withListener(each).run(current.scenario()));
+      WatchdogFuture<SeedRun> future = pool.submit(each -> run(current.scenario(), each));
       if (!(await(future, pool, settings, listener::isCancelled)
               instanceof WatchdogFuture.End.Done<SeedRun>(SeedRun run))
           || run.failed()) {

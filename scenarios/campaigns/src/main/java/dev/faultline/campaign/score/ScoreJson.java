@@ -22,11 +22,6 @@ public final class ScoreJson {
     this.score = score;
   }
 
-  /** Returns the score as a JSON object, without the section on the default campaign. */
-  public static String of(Score score, String version, String command, String machine) {
-    return of(Optional.empty(), score, version, command, machine);
-  }
-
   /**
    * Returns the score as one JSON object, with a newline at the end.
    *

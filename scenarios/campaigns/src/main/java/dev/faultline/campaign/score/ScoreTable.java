@@ -22,11 +22,6 @@ public final class ScoreTable {
     this.plan = score.plan();
   }
 
-  /** Returns the score as Markdown tables, without the section on the default campaign. */
-  public static String of(Score score, String version, String command, String machine) {
-    return of("", score, version, command, machine);
-  }
-
   /**
    * Returns the score as Markdown tables.
    *

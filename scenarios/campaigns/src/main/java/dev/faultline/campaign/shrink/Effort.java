@@ -18,11 +18,6 @@ public record Effort(long runs, Duration time) {
     }
   }
 
-  /** An alias of {@link #time}, which is CPU time despite this name. */
-  public Duration wall() {
-    return time;
-  }
-
   public Effort withRuns(long other) {
     return new Effort(other, time);
   }

@@ -21,6 +21,7 @@ import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Hash;
+import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -320,6 +321,7 @@ public final class Shrinker {
   /** The file tests one failure, so a diagnostic must not keep it red after the fix. */
   private static Scenario marked(Scenario smallest, Found found) {
     return smallest.edited(draft -> {
+      draft.semantics = Semantics.CURRENT;
       draft.found = Optional.of(found);
       draft.extensions = DiagnosticPolicy.withoutErrors(draft.extensions);
     });

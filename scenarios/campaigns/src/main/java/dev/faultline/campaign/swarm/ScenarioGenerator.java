@@ -270,10 +270,7 @@ public final class ScenarioGenerator {
       boolean slowest = fuzz.latency().isEmpty() && own.at("slowest").chance(0.5);
       NetworkSection drawn =
           world
-              .network(
-                  draft.system.servers(),
-                  RequiredSimulatorFeatures.of(deployment, draft.semantics).tcp(),
-                  own)
+              .network(draft.system.servers(), RequiredSimulatorFeatures.of(deployment).tcp(), own)
               .withTopologyOf(base.network());
       if (mayDrawRegions() && !regions(draft.system).isEmpty()) {
         drawn =

@@ -130,7 +130,7 @@ public record WorkloadGenerator(FuzzSection fuzz, DefaultFuzzRanges usual) {
   private static Optional<Map<String, Share>> statedMix(Service service, Scenario base) {
     return base.workload()
         .map(WorkloadSettings::mix)
-        .filter(mix -> !mix.equals(service.defaultMix(base.semantics())));
+        .filter(mix -> !mix.equals(service.defaultMix()));
   }
 
   /**

@@ -60,12 +60,6 @@ public final class Bisection {
     this.interruption = interruption;
   }
 
-  /** Creates a bisection that cannot be interrupted. */
-  public Bisection(
-      WorkTree tree, Trial trial, Function<String, List<String>> step, Consumer<String> progress) {
-    this(tree, trial, step, progress, () -> false);
-  }
-
   /** Returns the progress line for the commit checked out in the working directory. */
   public static String told(Outcome outcome) throws IOException {
     return PREFIX + line(new Git(Path.of("").toAbsolutePath()), "HEAD", outcome);

@@ -18,7 +18,6 @@ import dev.faultline.trace.Emitted;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.IgnoredInStateHash;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -289,11 +288,6 @@ public final class ModelNode extends ScheduledContext<Object> {
   @Override
   public Disk disk() {
     return disk;
-  }
-
-  @Override
-  public Semantics semantics() {
-    return system.settings().semantics();
   }
 
   @Override

@@ -10,7 +10,6 @@ import dev.faultline.schedule.Action;
 import dev.faultline.schedule.HandlerInputs;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.work.Jobs;
 import dev.faultline.work.WorkerSettings;
 import dev.faultline.work.Workers;
@@ -162,11 +161,6 @@ final class RecordingContext<M> implements Context<M> {
   @Override
   public Disk disk() {
     return engine.disk();
-  }
-
-  @Override
-  public Semantics semantics() {
-    return engine.semantics();
   }
 
   @Override

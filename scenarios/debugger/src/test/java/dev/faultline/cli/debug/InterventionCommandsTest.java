@@ -160,22 +160,22 @@ class InterventionCommandsTest {
         Talk.about(
             """
             name: connected
-            semantics: 1 # heartbeats at round times, so that one is in flight at 1001ms
             duration: 2s
             system: { protocol: three-phase-commit, nodes: 3 }
             network: { links: [{ from: n1, to: n3, latency: 5ms }], fifo: true }
             operations:
               - { at: 1s, client: c1, update: { write: [k1, k2], value: v1 } }
+              - { at: 1s, client: c2, update: { write: [k3, k4, k5, k6], value: v2 } }
             """);
     assertThat(connected.answerTo("goto 1001ms", "inflight"))
-        .containsSubsequence("123  Heartbeat n1 → n3", "129  Prepare n1 → n3");
-    assertThat(connected.answerTo("goto 1001ms", "deliver 129"))
-        .startsWith("no fault can do that to message 129 alone");
-    assertThat(connected.answerTo("goto 1001ms", "deliver 129", "inflight"))
+        .containsSubsequence("130  Prepare n1 → n3", "132  Prepare n1 → n3");
+    assertThat(connected.answerTo("goto 1001ms", "deliver 132"))
+        .startsWith("no fault can do that to message 132 alone");
+    assertThat(connected.answerTo("goto 1001ms", "deliver 132", "inflight"))
         .isEqualTo(connected.answerTo("goto 1001ms", "inflight"));
-    assertThat(connected.answerTo("goto 1001ms", "drop 129", "inflight"))
-        .contains("123  Heartbeat n1 → n3")
-        .doesNotContain("129");
+    assertThat(connected.answerTo("goto 1001ms", "drop 132", "inflight"))
+        .contains("130  Prepare n1 → n3")
+        .doesNotContain("132");
   }
 
   @Test

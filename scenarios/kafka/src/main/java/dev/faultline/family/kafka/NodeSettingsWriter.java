@@ -13,7 +13,6 @@ import dev.faultline.random.RandomValues;
 import dev.faultline.random.Sampler;
 import dev.faultline.simulation.FinalChecker;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -141,8 +140,7 @@ final class NodeSettingsWriter {
 
   /** As in the model, a group is new only if it states a reset and none of its members starts. */
   private boolean startsAtOffsetZero(ResolvedConsumerGroup group) {
-    return !group.consumer().resetsAbsentOffsets(Semantics.CURRENT)
-        || !downAtStart.containsAll(group.members());
+    return !group.consumer().resetsAbsentOffsets() || !downAtStart.containsAll(group.members());
   }
 
   private Map<String, String> client(NodeId node) {

@@ -24,7 +24,6 @@ import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -82,10 +81,7 @@ public final class RealKafkaScenario {
   }
 
   private static Optional<String> unsupported(Scenario scenario) {
-    if (!scenario.semantics().isAtLeast(Semantics.V7)) {
-      return Optional.of(
-          "expected semantics 7 or later; add --set semantics=" + Semantics.CURRENT.number());
-    }
+
     if (scenario.system().flaw().isPresent()) {
       return Optional.of("only the model has flaws; remove system.flaw");
     }

@@ -87,15 +87,6 @@ public enum FaultKind {
   }
 
   /**
-   * Returns the codec for fault effects, with one key for each kind.
-   *
-   * @param messages the names of the protocol's messages; empty to accept any
-   */
-  public static OneOfCodec<Effect> codecs(List<String> messages, Codecs codecs) {
-    return codecs(messages, List.of(), codecs);
-  }
-
-  /**
    * Like {@link #codecs(List, Codecs)}, with the names of the protocol's lies; empty to accept any.
    */
   public static OneOfCodec<Effect> codecs(

@@ -12,7 +12,6 @@ import dev.faultline.values.KeyedByReference;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.values.RecordShape;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import dev.faultline.values.Shorthand;
 import dev.faultline.workload.Arrivals;
@@ -107,31 +106,17 @@ public final class Codecs {
   private final Path folder;
   private final Codec<Distribution> distribution;
   private final Roster roster;
-  private final Semantics semantics;
 
   /** Creates the codecs for one scenario, whose data files are relative to {@code folder}. */
   public Codecs(Path folder, Roster roster) {
-    this(folder, roster, Semantics.CURRENT);
-  }
 
-  private Codecs(Path folder, Roster roster, Semantics semantics) {
     this.folder = folder;
-    this.semantics = semantics;
     this.distribution = DistributionCodec.of(folder, this);
     this.roster = roster;
   }
 
   public Codecs with(Roster others) {
-    return new Codecs(folder, others, semantics);
-  }
-
-  /** Returns codecs that read settings files as this version does. */
-  public Codecs with(Semantics version) {
-    return new Codecs(folder, roster, version);
-  }
-
-  Semantics semantics() {
-    return semantics;
+    return new Codecs(folder, others);
   }
 
   public Codec<Distribution> distribution() {
@@ -148,11 +133,6 @@ public final class Codecs {
 
   public Codec<NodeId> client() {
     return new NodeCodec(List.of(), roster.clients());
-  }
-
-  /** Returns the codec for a server, a range like {@code n1..n3}, a group, or a list of these. */
-  public Codec<List<NodeId>> servers() {
-    return nodeList(serverRange());
   }
 
   /** Returns the codec for an entry of a server list: a name, a range or a group. */

@@ -11,7 +11,6 @@ import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.PropertyKeyCatalog.FileOption;
 import dev.faultline.values.PropertySection;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.SettingsFileException;
 import dev.faultline.values.SettingsRequest;
 import dev.faultline.values.TranslatedSettings;
@@ -33,11 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param own the keys of the record
  */
 record PropertySectionReader(
-    List<String> own,
-    AcceptedConfigKeys declared,
-    PropertyKeyCatalog catalog,
-    Path folder,
-    Semantics semantics) {
+    List<String> own, AcceptedConfigKeys declared, PropertyKeyCatalog catalog, Path folder) {
   /** A value with other characters, such as a URL, may contain a password. */
   private static final Pattern PRINTABLE_VALUE = Pattern.compile("[\\w.,+ -]{1,80}");
 
@@ -270,7 +265,7 @@ record PropertySectionReader(
   private Entry entry(Setting line) {
     String text =
         Optional.ofNullable(declared.components().get(line.key()))
-            .flatMap(setting -> catalog.syntaxInFile(RecordCodec.valueClass(setting), semantics))
+            .flatMap(setting -> catalog.syntaxInFile(RecordCodec.valueClass(setting)))
             .flatMap(syntax -> syntax.translate(line.value()))
             .orElse(line.value());
     return new Entry(line.key(), new Scalar(text, Kind.TEXT, place(line)), place(line));

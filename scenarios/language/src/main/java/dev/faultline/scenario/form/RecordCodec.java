@@ -202,11 +202,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
         ? RecordShape.defaults(type)
             .map(usual ->
                 new PropertySectionReader(
-                    names(),
-                    declared(),
-                    ((PropertySection) usual).catalog(),
-                    codecs.folder(),
-                    codecs.semantics()))
+                    names(), declared(), ((PropertySection) usual).catalog(), codecs.folder()))
         : Optional.empty();
   }
 

@@ -24,7 +24,6 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,8 +140,7 @@ class FaultBudgetPrecheckTest {
             Healing.ALL,
             RunSettings.Bounds.DEFAULT,
             Duration.ZERO,
-            Retention.FULL,
-            Semantics.CURRENT);
+            Retention.FULL);
     return FaultBudgetPrecheck.warnings(
         settings,
         "raft",

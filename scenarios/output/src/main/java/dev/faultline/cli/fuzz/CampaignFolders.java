@@ -23,25 +23,7 @@ public final class CampaignFolders implements AutoCloseable {
 
   private CampaignFolders() {}
 
-  /** Like {@link #open(Path, Collection, OutputFiles)}, for code that is no command. */
-  public static CampaignFolders open(Path out, Collection<String> scenarios) throws IOException {
-    return open(out, scenarios, OutputFiles.withNotesOnStandardError());
-  }
-
-  /**
-   * Creates the named scenarios' campaign folders below {@code out} if necessary, and locks them.
-   *
-   * @throws IOException when one is locked or cannot be written; all locks are then released
-   */
-  public static CampaignFolders open(Path out, Collection<String> scenarios, OutputFiles files)
-      throws IOException {
-    return open(scenarios, scenario -> CampaignFolder.open(out, scenario, files));
-  }
-
-  /**
-   * Like {@link #open(Path, Collection, OutputFiles)}, but never opens the folder of another
-   * scenario with the same name.
-   */
+  /** Opens and locks the folder of each scenario, and never that of another with the same name. */
   public static CampaignFolders open(
       Path out, Map<String, CampaignSource> sourcesByName, OutputFiles files) throws IOException {
     return open(
@@ -69,7 +51,7 @@ public final class CampaignFolders implements AutoCloseable {
   public static CampaignFolders temporary(Collection<String> scenarios, OutputFiles files)
       throws IOException {
     Path root = Files.createTempDirectory("faultline-fuzz-");
-    CampaignFolders taken = open(root, scenarios, files);
+    CampaignFolders taken = open(scenarios, scenario -> CampaignFolder.open(root, scenario, files));
     taken.temporaryRoot = Optional.of(root);
     return taken;
   }

@@ -43,10 +43,6 @@ public final class CampaignSummary {
     this.rows = new Rows(ink);
   }
 
-  public static String of(CampaignReport report, Ink ink) {
-    return of(report, CorpusAdvice.NONE, Optional.empty(), ink);
-  }
-
   public static String of(
       CampaignReport report, CorpusAdvice advice, Optional<Path> page, Ink ink) {
     CampaignSummary summary = new CampaignSummary(report, advice, page, ink);

@@ -95,11 +95,6 @@ public final class FuzzFailureFormatter {
     return hang.describe(limit);
   }
 
-  /** Lists the first seeds of a group and counts the rest. */
-  public static String seeds(FailureGroup group) {
-    return seeds(group.seeds(), group.count());
-  }
-
   /** Lists the given seeds and counts the rest. */
   public static String seeds(List<Long> first, long count) {
     String shown =

@@ -56,6 +56,11 @@ public final class RecordedRun {
         : replayed;
   }
 
+  /** Returns the verdict in the result beside a recording, if there is one. */
+  public static Optional<String> storedVerdict(Path scenario) {
+    return ResultJson.readVerdict(scenario.resolveSibling(RunFolder.RESULT));
+  }
+
   /** The lines of a file that a run wrote in ASCII. */
   static List<String> lines(Path file) throws IOException {
     try {

@@ -35,6 +35,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The result of a run as one JSON object: what {@code run --json} prints and {@code result.json}
@@ -58,17 +59,21 @@ public final class ResultJson {
     return JsonHelpers.document(json -> new ResultJson(run, json).write(version, replay));
   }
 
-  /** Reads why a stored run as a whole was undecided; none if the file is missing or unusable. */
+  /** Reads why a stored run as a whole was undecided. */
   static List<String> readUndecided(Path result) {
+    return read(result).path(UNDECIDED).valueStream().map(JsonNode::asString).toList();
+  }
+
+  static Optional<String> readVerdict(Path result) {
+    return read(result).path("verdict").stringValueOpt();
+  }
+
+  /** A recording also replays without its result, so a missing or unusable one has no fields. */
+  private static JsonNode read(Path result) {
     try {
-      return JsonMapper.shared()
-          .readTree(result)
-          .path(UNDECIDED)
-          .valueStream()
-          .map(JsonNode::asString)
-          .toList();
+      return JsonMapper.shared().readTree(result);
     } catch (JacksonException unusable) {
-      return List.of();
+      return MissingNode.getInstance();
     }
   }
 

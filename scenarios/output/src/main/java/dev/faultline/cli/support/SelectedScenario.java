@@ -1,5 +1,6 @@
 package dev.faultline.cli.support;
 
+import dev.faultline.campaign.OlderFailures;
 import dev.faultline.campaign.swarm.BaseScenarioSeedSelector;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.diagnostic.CommonDiagnostics;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The scenario that a command's options select, with its file and the available protocols. */
@@ -80,6 +82,18 @@ public final class SelectedScenario {
     return options.swarm()
         ? new Swarm(protocols).withHangTimeout(hangTimeout).scenario(seeded, seeded.seed())
         : seeded;
+  }
+
+  /** Returns the options with the seed that reproduces an older failure, if its own does not. */
+  public Optional<ScenarioOptions> withFailingSeed(CliEnvironment environment) {
+    return options.seed().isPresent() || drawn
+        ? Optional.empty()
+        : Optional.of(
+                OlderFailures.withFailingSeed(
+                        scenario, protocols, hangTimeout, environment::isCancelled)
+                    .seed())
+            .filter(seed -> seed != scenario.seed())
+            .map(options::withSeed);
   }
 
   /** Returns the scenario that the options select apart from {@code --set}. */

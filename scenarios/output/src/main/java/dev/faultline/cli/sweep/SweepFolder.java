@@ -36,11 +36,6 @@ public final class SweepFolder implements SweepStore {
   private final SweepRunJournal loads;
   private final SweepRunJournal flows;
 
-  /** Names the folder after the varied settings, so that added values or seeds reuse its runs. */
-  public SweepFolder(Path out, Sweep sweep) {
-    this(out, sweep, OutputFiles.withNotesOnStandardError());
-  }
-
   /** Like {@link #SweepFolder(Path, Sweep)}, as a part of a command's output. */
   public SweepFolder(Path out, Sweep sweep, OutputFiles files) {
     this(files.avoidingInputs(path(out, sweep), input -> input.endsWith("sweep.csv")), files);

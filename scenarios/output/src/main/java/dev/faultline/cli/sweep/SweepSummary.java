@@ -18,11 +18,6 @@ public final class SweepSummary {
 
   private SweepSummary() {}
 
-  /** Returns the summary, to which the caller can add rows. */
-  public static Rows of(SweepReport report, Ink ink) {
-    return of(report, ink, false);
-  }
-
   /** Returns the summary; with {@code failsOnMiss}, a missed threshold counts as a failure. */
   public static Rows of(SweepReport report, Ink ink, boolean failsOnMiss) {
     SweepResult result = report.result();

@@ -53,11 +53,6 @@ public final class ExplanationFormatter {
         });
   }
 
-  /** Returns the explanation, or the list of faults if nothing went wrong. */
-  public static String of(Story story, RunResult result, Ink ink) {
-    return of(story, result, NodeNames.NONE, ink);
-  }
-
   /** Returns the explanation, using the nodes' display names. */
   public static String of(Story story, RunResult result, NodeNames names, Ink ink) {
     ExplanationFormatter text = new ExplanationFormatter(story.named(names), ink);

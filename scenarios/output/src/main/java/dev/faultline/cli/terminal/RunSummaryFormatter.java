@@ -1,5 +1,6 @@
 package dev.faultline.cli.terminal;
 
+import dev.faultline.campaign.OlderFailures;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.terminal.RunSummaryPlugin.Position;
@@ -156,10 +157,11 @@ public final class RunSummaryFormatter {
     return Optional.of(run.scenario().semantics())
         .filter(version -> version != Semantics.CURRENT)
         .map(version ->
-            version.number()
-                + ", as in an earlier version; --set semantics="
-                + Semantics.CURRENT.number()
-                + " has the current behaviour");
+            "simulated behaviour has changed since this file's version "
+                + version.number()
+                + (OlderFailures.includes(run.scenario())
+                    ? ", so " + OlderFailures.SEEDS + " seeds from its own on must pass"
+                    : ", so figures can differ"));
   }
 
   private void familyRows(Position position) {

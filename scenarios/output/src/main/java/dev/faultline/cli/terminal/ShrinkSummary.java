@@ -69,11 +69,6 @@ public final class ShrinkSummary {
     return rows.toString();
   }
 
-  /** Returns the summary without a command to resume. */
-  public static String of(Minimal minimal, Path file, String replay, Ink ink) {
-    return of(minimal, file, replay, Optional.empty(), false, ink);
-  }
-
   private static void cutShort(Rows rows, Minimal minimal, boolean interrupted) {
     if (minimal.isCutShort()) {
       rows.row("cut short", interrupted ? "interrupted" : limit(minimal.end()));

@@ -1,12 +1,9 @@
 package dev.faultline.protocols.balancer.health;
 
-import static dev.faultline.protocols.balancer.health.BalancingCorrection.PROBE_INTERVAL_FOLLOWS_THE_PROBE;
-
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -52,28 +49,23 @@ public record CheckSettings(
     this(interval, timeout, unhealthyThreshold, healthyThreshold, /* fixedRate= */ false);
   }
 
-  /** Returns whether probes are sent at a fixed rate, as they always are before semantics 4. */
-  boolean hasFixedRate(Semantics semantics) {
-    return fixedRate || !PROBE_INTERVAL_FOLLOWS_THE_PROBE.appliesIn(semantics);
-  }
-
   /** Returns the probe timeout, which defaults to half the interval. */
   public Duration patience() {
     return timeout.orElseGet(() -> interval.dividedBy(2));
   }
 
   /** Returns the maximum time until a silent host is marked unhealthy. */
-  Duration timeToDetect(Semantics semantics) {
-    return longestPeriod(semantics).multipliedBy(unhealthyThreshold).plus(patience());
+  Duration timeToDetect() {
+    return longestPeriod().multipliedBy(unhealthyThreshold).plus(patience());
   }
 
   /** Returns the maximum time until a host that responds again is marked healthy. */
-  Duration timeToReturn(Semantics semantics) {
-    return longestPeriod(semantics).multipliedBy(healthyThreshold).plus(patience());
+  Duration timeToReturnWithSlowProbes() {
+    return longestPeriod().multipliedBy(healthyThreshold).plus(patience());
   }
 
-  private Duration longestPeriod(Semantics semantics) {
-    return hasFixedRate(semantics) ? interval : interval.plus(patience());
+  private Duration longestPeriod() {
+    return fixedRate ? interval : interval.plus(patience());
   }
 
   /** Returns the maximum time until a host is marked healthy if it answers probes instantly. */

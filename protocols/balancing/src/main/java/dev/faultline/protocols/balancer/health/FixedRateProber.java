@@ -45,15 +45,9 @@ final class FixedRateProber implements HealthProber {
     // A random first round ensures that replies to an earlier incarnation are ignored.
     round = context.random().nextInt(Integer.MAX_VALUE);
     probe();
-    if (TimerPhase.isDrawn(context)) {
-      isFirstRound = true;
-      interval.restart(TimerPhase.firstDelay(context, settings.interval()));
-      return;
-    }
-    // Jitter keeps nodes that start together from probing in lockstep.
-    long intervalNanos = settings.interval().toNanos();
-    long minNanos = Math.min(settings.patience().toNanos(), intervalNanos);
-    interval.restart(context.random().nextLong(minNanos, intervalNanos + 1));
+    isFirstRound = true;
+    interval.restart(TimerPhase.firstDelay(context, settings.interval()));
+    return;
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.balancer.health;
 
-import static dev.faultline.protocols.balancer.health.BalancingCorrection.BALANCERS_PROBE_EACH_OTHER;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.calls.RetryPolicy.Failure;
 import dev.faultline.protocols.balancer.health.HealthFact.PickedWhileOut;
@@ -41,10 +39,7 @@ final class HealthAwareHostSet implements HostSet {
     PeerBalancers callers = new PeerBalancers(context, cluster, () -> changed = true);
     this.router = new HostSubsetSelector(context, cluster, hosts, health, callers);
     HealthChecker.Group own = new HealthChecker.Group(hosts, health);
-    List<HealthChecker.Group> probed =
-        BALANCERS_PROBE_EACH_OTHER.appliesIn(context)
-            ? List.of(own, callers.peers())
-            : List.of(own);
+    List<HealthChecker.Group> probed = List.of(own, callers.peers());
     HealthSettings settings = cluster.health();
     this.checker = settings.check().map(config -> new HealthChecker(context, config, probed));
     this.outliers = settings.outliers().map(config -> outlierDetector(config, hosts));

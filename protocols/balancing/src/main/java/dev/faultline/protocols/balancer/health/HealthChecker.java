@@ -46,7 +46,7 @@ final class HealthChecker {
     List<NodeId> hosts = List.copyOf(checked.keySet());
     Consumer<NodeId> timedOut = host -> onProbeFailed(of(host));
     this.prober =
-        settings.hasFixedRate(context.semantics())
+        settings.fixedRate()
             ? new FixedRateProber(context, settings, hosts, timedOut)
             : new FixedDelayProber(context, settings, hosts, timedOut);
   }

@@ -6,7 +6,6 @@ import dev.faultline.node.Timer;
 import dev.faultline.protocols.balancer.health.HealthMessage.OrderDone;
 import dev.faultline.protocols.balancer.health.HealthMessage.SetDraining;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 
 /**
  * The draining state of a host, which survives restarts. A draining host fails its health checks
@@ -56,9 +55,8 @@ final class HostDrainState {
 
   /** Returns whether every caller has had time to detect the new draining state by probing. */
   private boolean hasPropagated() {
-    Semantics semantics = context.semantics();
     return context.nanoTime() - sinceNanos
-        >= (isDraining() ? check.timeToDetect(semantics) : check.timeToReturn(semantics)).toNanos();
+        >= (isDraining() ? check.timeToDetect() : check.timeToReturnWithSlowProbes()).toNanos();
   }
 
   private void apply(SetDraining order) {

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.balancer.health;
 
-import static dev.faultline.protocols.balancer.health.BalancingCorrection.SLOW_START_HAS_A_QUOTA;
-
 import dev.faultline.network.Topology;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.health.HealthFact.Panic;
@@ -201,7 +199,7 @@ final class HostSubsetSelector {
       previousMin = min;
     }
     // Key-based policies have no quota, because a key must keep its host.
-    boolean hasQuota = !cluster.byKey() && SLOW_START_HAS_A_QUOTA.appliesIn(context);
+    boolean hasQuota = !cluster.byKey();
     return new Pool(
         level, hosts, offers, hasQuota ? SlowStartQuota.shares(hosts, factor) : List.of());
   }

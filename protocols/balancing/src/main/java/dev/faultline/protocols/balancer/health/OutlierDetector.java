@@ -1,7 +1,5 @@
 package dev.faultline.protocols.balancer.health;
 
-import static dev.faultline.protocols.balancer.health.BalancingCorrection.MAX_FAILS_EJECTION_ENDS_ON_TIME;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.node.TimerPhase;
@@ -144,7 +142,7 @@ public final class OutlierDetector {
       eject(monitor, "consecutive gateway errors", now);
     } else if (monitor.failed >= settings.maxFails().most()) {
       eject(monitor, "too many failures", now);
-      if (monitor.isEjected && MAX_FAILS_EJECTION_ENDS_ON_TIME.appliesIn(context)) {
+      if (monitor.isEjected) {
         readmissions.set(monitor, Duration.ofNanos(monitor.readmitAtNanos - now));
       }
     }

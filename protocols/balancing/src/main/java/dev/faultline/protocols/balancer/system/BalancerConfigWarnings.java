@@ -1,7 +1,5 @@
 package dev.faultline.protocols.balancer.system;
 
-import static dev.faultline.protocols.balancer.health.BalancingCorrection.PROBE_INTERVAL_FOLLOWS_THE_PROBE;
-
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Locality;
 import dev.faultline.network.Placement;
@@ -42,7 +40,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
     CallSettings balancers = route.config().balancerCalls();
     return Stream.of(
             route.health().check().map(CheckSettings::patience).flatMap(this::checkProbeTimeout),
-            route.health().check().flatMap(this::checkLegacyTiming),
+
             // A balancer with an attempt timeout responds early enough for its client to retry.
             checkRetries("clients", route.config().clientCalls())
                 .filter(any -> balancers.attemptTimeout().isEmpty()),
@@ -94,15 +92,6 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
                     + " of "
                     + all
                     + ", so its servers get more than their share; spread the clients evenly, or turn it off"));
-  }
-
-  private Optional<Misfit> checkLegacyTiming(CheckSettings check) {
-    return PROBE_INTERVAL_FOLLOWS_THE_PROBE.appliesIn(run.semantics())
-            || check.patience().compareTo(check.interval()) <= 0
-        ? Optional.empty()
-        : Optional.of(
-            probeTimeoutError(
-                "expected at most 'interval', because the scenario's 'semantics' is below 4"));
   }
 
   private Optional<Misfit> checkProbeTimeout(Duration timeout) {

@@ -168,17 +168,15 @@ class HealthStoriesTest {
         .isGreaterThan(0.05);
   }
 
-  @ParameterizedTest
-  @CsvSource({"3, 0", "4, 0.333"})
-  void balancersThatFindAnotherDeadTakeOverItsZone(int semantics, double share) {
+  @Test
+  void balancersThatFindAnotherDeadTakeOverItsZone() {
     RunResult result =
         run(
             "zone-dies-at-peak",
-            "semantics=" + semantics,
             "duration=10s",
             "measure.from=3s",
             "faults=[{ at: 1s, crash: { target: b1 } }]");
-    assertThat(shareOfFirst(4, result)).isCloseTo(share, within(0.03));
+    assertThat(shareOfFirst(4, result)).isCloseTo(0.333, within(0.03));
   }
 
   @Test

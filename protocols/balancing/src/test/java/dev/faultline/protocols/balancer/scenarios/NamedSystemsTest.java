@@ -40,14 +40,9 @@ class NamedSystemsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "4, 1s, false, 5, 6",
-    "4, 3s, false, 11, 12",
-    "4, 1s, true, 3, 4",
-    "3, 1s, false, 3, 4"
-  })
+  @CsvSource({"1s, false, 5, 6", "3s, false, 11, 12", "1s, true, 3, 4"})
   void theIntervalOfProbesBeginsWhenOneHasEnded(
-      int semantics, String timeout, boolean fixedRate, double best, double worst) {
+      String timeout, boolean fixedRate, double best, double worst) {
     String check =
         "health.check={ interval: 1s, timeout: %s, unhealthyThreshold: 3, fixedRate: %s }"
             .formatted(timeout, fixedRate);
@@ -58,7 +53,6 @@ class NamedSystemsTest {
                   simulation(
                       "calm",
                       "seed=" + seed,
-                      "semantics=" + semantics,
                       "workload.rate=1/s",
                       CONFIG + check,
                       "faults=[{ at: 3s, crash: { target: s1 } }]");

@@ -30,8 +30,7 @@ public abstract class ConsensusInvariant extends NamedInvariant {
 
   /**
    * An invariant that detects a bug's root cause before its consequences show. Unlike a {@link
-   * dev.faultline.check.RootCauseInvariant}, it is on in all semantics versions and must observe
-   * facts.
+   * dev.faultline.check.RootCauseInvariant}, it must observe facts.
    */
   public abstract static class RootCause extends ConsensusInvariant {
     protected RootCause(

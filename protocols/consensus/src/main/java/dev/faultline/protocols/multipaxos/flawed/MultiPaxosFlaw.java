@@ -3,7 +3,6 @@ package dev.faultline.protocols.multipaxos.flawed;
 import dev.faultline.protocols.multipaxos.MultiPaxosRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
-import java.util.Arrays;
 
 /** The known Multi-Paxos bugs that a scenario can inject, by ID. */
 public enum MultiPaxosFlaw implements KnownFlaw<MultiPaxosRules> {
@@ -20,20 +19,6 @@ public enum MultiPaxosFlaw implements KnownFlaw<MultiPaxosRules> {
   MultiPaxosFlaw(String about, String source) {
     this.about = about;
     this.source = source;
-  }
-
-  /**
-   * Returns the flaw with this ID.
-   *
-   * @throws IllegalArgumentException when there is none
-   */
-  public static MultiPaxosFlaw of(String id) {
-    return Arrays.stream(values())
-        .filter(flaw -> flaw.name().equals(id))
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "multi-paxos has no flaw '" + id + "', only " + Arrays.toString(values())));
   }
 
   @Override

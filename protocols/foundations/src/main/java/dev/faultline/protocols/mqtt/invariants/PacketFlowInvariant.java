@@ -23,7 +23,6 @@ import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Wiped;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -125,8 +124,8 @@ public final class PacketFlowInvariant extends NamedInvariant {
   }
 
   private void onBrokerLifecycle(Fact fact) {
-    if (fact instanceof BrokerStarted(Semantics semantics)) {
-      brokerMaxInflight = setup.config().brokerMaxInflight(semantics);
+    if (fact instanceof BrokerStarted()) {
+      brokerMaxInflight = setup.config().brokerMaxInflight();
     }
     sessionLosses += sessionLoss.isLoss(fact) ? 1 : 0;
   }

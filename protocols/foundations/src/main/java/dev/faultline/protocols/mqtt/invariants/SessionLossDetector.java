@@ -1,7 +1,5 @@
 package dev.faultline.protocols.mqtt.invariants;
 
-import static dev.faultline.protocols.mqtt.FoundationsCorrection.BROKER_MAY_LOSE_UNSTORED_SESSIONS;
-
 import dev.faultline.protocols.mqtt.MosquittoConfig.Persistence;
 import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.protocols.mqtt.MqttFact.BrokerStarted;
@@ -9,11 +7,10 @@ import dev.faultline.protocols.mqtt.MqttFact.SavedAtShutdown;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Wiped;
-import dev.faultline.values.Semantics;
 
 /**
  * Tells from the broker's facts when it loses sessions, which section 4.1 allows: with its disk, or
- * with a process that has not stored them. Before semantics 7 no loss is allowed.
+ * with a process that has not stored them.
  */
 final class SessionLossDetector {
   private final MqttConfig config;
@@ -26,9 +23,9 @@ final class SessionLossDetector {
 
   /** Takes a fact of the broker, and returns whether it is such a loss. */
   boolean isLoss(Fact fact) {
-    if (fact instanceof BrokerStarted(Semantics semantics)) {
-      allowsLoss = BROKER_MAY_LOSE_UNSTORED_SESSIONS.appliesIn(semantics) && !config.cleanSession();
-      isStored = config.broker(semantics).persistence() == Persistence.SYNC;
+    if (fact instanceof BrokerStarted()) {
+      allowsLoss = !config.cleanSession();
+      isStored = config.mosquitto().persistence() == Persistence.SYNC;
     } else if (fact instanceof SavedAtShutdown) {
       isStored = true;
     }

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.mqtt.system;
 
-import static dev.faultline.protocols.mqtt.FoundationsCorrection.BROKER_APPLIES_MOSQUITTO_SETTINGS;
 import static dev.faultline.protocols.mqtt.MqttDiagnostics.CLIENT_SESSION;
 import static dev.faultline.protocols.mqtt.MqttDiagnostics.OPEN_FILES;
 import static dev.faultline.protocols.mqtt.MqttDiagnostics.QOS2_LATENCY;
@@ -50,9 +49,7 @@ final class MqttConfigWarnings {
                 resends && (config.qos() == 1 || config.deliveryQos() == 1),
                 "a hop at QoS 1 and cleanSession: false",
                 "Q02"),
-            BROKER_APPLIES_MOSQUITTO_SETTINGS.appliesIn(run.semantics())
-                ? inactiveAtBroker(config)
-                : InactiveSetting.unless(false, "semantics: 7", BROKER))
+            inactiveAtBroker(config))
         .flatMap(Function.identity())
         .toList();
   }
@@ -92,9 +89,7 @@ final class MqttConfigWarnings {
               "it is false here, but true by default in Paho's and Mosquitto's clients, which then lose messages when a connection breaks; state the value that yours use",
               false));
     }
-    if (BROKER_APPLIES_MOSQUITTO_SETTINGS.appliesIn(run.semantics())
-        && config.mosquitto().persistence() == Persistence.SYNC
-        && mayRestartBroker(run)) {
+    if (config.mosquitto().persistence() == Persistence.SYNC && mayRestartBroker(run)) {
       misfits.add(
           new Misfit(
               PERSISTENCE,

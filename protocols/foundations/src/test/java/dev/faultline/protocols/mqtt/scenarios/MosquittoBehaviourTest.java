@@ -63,10 +63,9 @@ class MosquittoBehaviourTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5, 7, 15", "20, 7, 0", "0, 7, 0", "5, 6, 0"})
-  void aFullQueueDropsAcknowledgedMessages(int limit, int semantics, int dropped) {
-    RunResult result =
-        run("max_queued_messages: " + limit, SUBSCRIBER_AWAY, "semantics=" + semantics);
+  @CsvSource({"5, 15", "20, 0", "0, 0"})
+  void aFullQueueDropsAcknowledgedMessages(int limit, int dropped) {
+    RunResult result = run("max_queued_messages: " + limit, SUBSCRIBER_AWAY);
     assertThat(figure(result, "dropped")).isEqualTo(dropped);
     assertThat(figure(result, "lost")).isEqualTo(dropped);
     assertThat(figure(result, "delivered")).isEqualTo(20 - dropped);

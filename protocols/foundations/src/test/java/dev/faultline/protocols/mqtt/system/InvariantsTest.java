@@ -34,7 +34,6 @@ import dev.faultline.trace.Emitted;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Wiped;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -117,12 +116,11 @@ class InvariantsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"V6, false, 1", "V7, false, 0", "V7, true, 1"})
-  void aLostSessionExcusesOnlyWhatTheBrokerDidNotRestore(
-      Semantics semantics, boolean restores, int violations) {
+  @CsvSource({"false, 0", "true, 1"})
+  void aLostSessionExcusesOnlyWhatTheBrokerDidNotRestore(boolean restores, int violations) {
     Run run =
         new Run("no-loss", 1)
-            .at(BROKER, new BrokerStarted(semantics))
+            .at(BROKER, new BrokerStarted())
             .at(DEVICE, new PublishCompleted(A))
             .at(
                 BROKER,
@@ -135,7 +133,7 @@ class InvariantsTest {
   @Test
   void aNewSubscriptionCoversWhatIsSentAfterALostSession() {
     new Run("no-loss", 1)
-        .at(BROKER, new BrokerStarted(Semantics.V7), new Crashed(), new Wiped())
+        .at(BROKER, new BrokerStarted(), new Crashed(), new Wiped())
         .at(BROKER, new PacketSent(SUBSCRIBER, new SubAck()))
         .at(DEVICE, sent(new Publish(A, 1, 1, false)), new PublishCompleted(A))
         .finds("never got a");

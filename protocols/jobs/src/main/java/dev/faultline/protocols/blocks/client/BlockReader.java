@@ -1,7 +1,5 @@
 package dev.faultline.protocols.blocks.client;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.READS_RETRY_AS_IN_HDFS;
-
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.BlockRead;
 import dev.faultline.protocols.blocks.LocatedBlock;
@@ -20,13 +18,9 @@ import java.util.function.Consumer;
  */
 final class BlockReader extends SequentialAsyncSteps {
 
-  /** The number of retries before semantics 7. */
-  private static final int FORMER_RETRIES = 3;
-
   private final ClientContext client;
   private final int id;
   private final Consumer<Optional<Block>> done;
-  private final boolean followsHdfs;
 
   /** The data nodes that have failed this block or an earlier one of the file; never iterated. */
   private final Set<NodeId> deadNodes;
@@ -43,7 +37,6 @@ final class BlockReader extends SequentialAsyncSteps {
     this.id = id;
     this.done = done;
     this.deadNodes = deadNodes;
-    this.followsHdfs = READS_RETRY_AS_IN_HDFS.appliesIn(client.node());
   }
 
   BlockReader readFrom(Block block, List<NodeId> locations) {
@@ -53,7 +46,7 @@ final class BlockReader extends SequentialAsyncSteps {
     }
     NodeId source = locations.getFirst();
     List<NodeId> others = locations.subList(1, locations.size());
-    if (followsHdfs && deadNodes.contains(source)) {
+    if (deadNodes.contains(source)) {
       return readFrom(block, others);
     }
     await(
@@ -77,23 +70,18 @@ final class BlockReader extends SequentialAsyncSteps {
   private void onNoLocationLeft() {
     if (hasRetriesLeft()) {
       client.delays().set(afterWait, retryDelay());
-    } else if (followsHdfs) {
+    } else {
       // Without retries, this may still be the handler that started the read.
       client.delays().set(afterWait, Duration.ZERO);
-    } else {
-      done.accept(Optional.empty());
     }
   }
 
   private boolean hasRetriesLeft() {
-    return failures < (followsHdfs ? client.cluster().hdfs().readRetries() : FORMER_RETRIES);
+    return failures < client.cluster().hdfs().readRetries();
   }
 
   /** {@code DFSInputStream.refetchLocations}: by default 0 to 3 s, 3 to 9 s and 6 to 15 s. */
   private Duration retryDelay() {
-    if (!followsHdfs) {
-      return client.cluster().config().rpcRetry().multipliedBy(failures);
-    }
     double windows = failures + (failures + 1) * client.node().random().nextDouble();
     return Duration.ofNanos(
         (long) (windows * (double) client.cluster().hdfs().readRetryWindow().toNanos()));

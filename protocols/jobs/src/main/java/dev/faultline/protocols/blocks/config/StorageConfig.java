@@ -1,8 +1,5 @@
 package dev.faultline.protocols.blocks.config;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.READS_RETRY_AS_IN_HDFS;
-import static dev.faultline.protocols.jobs.JobsCorrection.STALE_NODES_ARE_USED_IF_MANY;
-
 import dev.faultline.network.Bandwidth;
 import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.simulation.InactiveSetting;
@@ -11,7 +8,6 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -107,18 +103,11 @@ public record StorageConfig(
   }
 
   /** Returns the settings that the others leave without effect. */
-  public Stream<InactiveSetting> inactiveSettings(Semantics semantics) {
+  public Stream<InactiveSetting> inactiveSettings() {
     return Stream.of(
             InactiveSetting.unless(
-                READS_RETRY_AS_IN_HDFS.appliesIn(semantics),
-                "semantics: 7",
-                "hdfs." + HdfsConfig.READ_RETRIES,
-                "hdfs." + HdfsConfig.READ_RETRY_WINDOW),
-            InactiveSetting.unless(
-                hdfs.avoidStaleForWrites() && STALE_NODES_ARE_USED_IF_MANY.appliesIn(semantics),
-                STALE_NODES_ARE_USED_IF_MANY.appliesIn(semantics)
-                    ? "dfs.namenode.avoid.write.stale.datanode"
-                    : "semantics: 7",
+                hdfs.avoidStaleForWrites(),
+                "dfs.namenode.avoid.write.stale.datanode",
                 "hdfs." + HdfsConfig.STALE_RATIO),
             InactiveSetting.unless(
                 placement == PlacementPolicyKind.COPYSETS, "placement: copysets", "scatterWidth"),

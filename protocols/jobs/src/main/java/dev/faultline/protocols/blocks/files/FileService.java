@@ -1,12 +1,9 @@
 package dev.faultline.protocols.blocks.files;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.FILES_HAVE_A_LONG_TIMEOUT;
-
 import dev.faultline.check.Model;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.service.Service.Kind;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
@@ -76,10 +73,5 @@ public final class FileService implements Service, DefaultTimeout {
   @Override
   public Duration defaultTimeout() {
     return Duration.ofMinutes(3);
-  }
-
-  @Override
-  public Semantics defaultTimeoutSince() {
-    return FILES_HAVE_A_LONG_TIMEOUT.since();
   }
 }

@@ -1,8 +1,5 @@
 package dev.faultline.protocols.blocks.namenode;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.NO_EXPIRY_IN_SAFE_MODE_OR_AFTER_PAUSE;
-import static dev.faultline.protocols.jobs.JobsCorrection.STALE_NODES_ARE_USED_IF_MANY;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.blocks.BlockFact.NodeExpired;
 import dev.faultline.protocols.blocks.BlockFact.NodeKeptLive;
@@ -93,8 +90,7 @@ final class DataNodeManager {
           checkDueAt = now + cluster.hdfs().heartbeatCheckPeriod().toNanos();
           // HDFS's HeartbeatManager checks nothing while the name node starts, or after a long
           // pause.
-          if (!(isInSafeMode.getAsBoolean() || wasPaused)
-              || !NO_EXPIRY_IN_SAFE_MODE_OR_AFTER_PAUSE.appliesIn(context)) {
+          if (!(isInSafeMode.getAsBoolean() || wasPaused)) {
             expireSilentNodes();
           }
         });
@@ -107,8 +103,7 @@ final class DataNodeManager {
   /** HDFS's {@code DatanodeManager}: with too many stale nodes, the rest would get all writes. */
   boolean avoidsStaleForWrites() {
     return cluster.hdfs().avoidStaleForWrites()
-        && (staleCount <= liveCount * cluster.hdfs().staleWriteRatio().value()
-            || !STALE_NODES_ARE_USED_IF_MANY.appliesIn(context));
+        && staleCount <= liveCount * cluster.hdfs().staleWriteRatio().value();
   }
 
   boolean isLive(int node) {

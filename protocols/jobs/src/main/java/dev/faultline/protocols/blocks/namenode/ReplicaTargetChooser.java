@@ -1,7 +1,5 @@
 package dev.faultline.protocols.blocks.namenode;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.ONE_RACK_TAKES_LIMITED_REPLICAS;
-
 import dev.faultline.protocols.blocks.BlockFact.TargetsChosen;
 import dev.faultline.protocols.blocks.placement.DataNodeSets;
 import dev.faultline.protocols.blocks.placement.PlacementPolicy;
@@ -76,8 +74,7 @@ record ReplicaTargetChooser(NameNodeState state) {
     if (targets.length == 0
         || racks.rackCount() == 1
         || racks.countInRackOf(targets[0], targets) < targets.length
-        || racks.countInRackOf(targets[0], existing) < existing.length
-        || !ONE_RACK_TAKES_LIMITED_REPLICAS.appliesIn(state.context())) {
+        || racks.countInRackOf(targets[0], existing) < existing.length) {
       return targets.length;
     }
     // A rack counts until all its nodes are declared dead.

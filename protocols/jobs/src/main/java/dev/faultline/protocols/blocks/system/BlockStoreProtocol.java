@@ -98,7 +98,7 @@ public final class BlockStoreProtocol extends DeclaredProtocol<BlockStoreConfig>
   public List<InactiveSetting> inactiveSettings(BlockStoreConfig config, RunSettings run) {
     boolean appends = performs(run, "append");
     return Stream.of(
-            config.storage().inactiveSettings(run.semantics()),
+            config.storage().inactiveSettings(),
             InactiveSetting.unless(
                 config.storage().placement() == PlacementPolicyKind.COPYSETS,
                 "placement: copysets",

@@ -14,7 +14,6 @@ import dev.faultline.values.Durations;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
@@ -96,13 +95,13 @@ public record MapReduceConfig(
   }
 
   /** Returns the settings that have no effect on a job. */
-  public List<InactiveSetting> inactiveSettings(JobPlan plan, Semantics semantics) {
+  public List<InactiveSetting> inactiveSettings(JobPlan plan) {
     boolean shuffles =
         plan.stages().stream().anyMatch(stage -> stage.dependency() == StageDependency.SHUFFLE);
     return Stream.of(
             job.inactive(),
             speculation.inactive(),
-            storage.inactiveSettings(semantics),
+            storage.inactiveSettings(),
             InactiveSetting.unless(
                 shuffles,
                 "a job with a shuffle",

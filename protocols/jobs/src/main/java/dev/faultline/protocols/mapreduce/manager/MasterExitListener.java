@@ -1,11 +1,7 @@
 package dev.faultline.protocols.mapreduce.manager;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.MASTER_EXIT_IS_NOTICED;
-
 import dev.faultline.node.ConnectionListener;
-import dev.faultline.node.Context;
 import dev.faultline.node.Node;
-import dev.faultline.protocols.mapreduce.MapReduceClusterSetup;
 import dev.faultline.protocols.mapreduce.MapReduceMessage;
 import dev.faultline.protocols.mapreduce.MapReduceMessage.LaunchMaster;
 import dev.faultline.protocols.mapreduce.MasterId;
@@ -17,13 +13,6 @@ import dev.faultline.values.NodeId;
  */
 public record MasterExitListener(ResourceManager manager)
     implements Node<MapReduceMessage>, ConnectionListener<MapReduceMessage> {
-
-  /** Creates the resource manager. A listener gets more events, so earlier semantics have none. */
-  public static Node<MapReduceMessage> resourceManager(
-      Context<MapReduceMessage> context, MapReduceClusterSetup cluster) {
-    ResourceManager manager = new ResourceManager(context, cluster);
-    return MASTER_EXIT_IS_NOTICED.appliesIn(context) ? new MasterExitListener(manager) : manager;
-  }
 
   @Override
   public void start() {

@@ -39,6 +39,7 @@ import dev.faultline.protocols.mapreduce.config.HadoopConfig;
 import dev.faultline.protocols.mapreduce.config.MapReduceServerRoles;
 import dev.faultline.protocols.mapreduce.invariants.MapReduceInvariants;
 import dev.faultline.protocols.mapreduce.manager.MasterExitListener;
+import dev.faultline.protocols.mapreduce.manager.ResourceManager;
 import dev.faultline.protocols.mapreduce.master.JobMasterHost;
 import dev.faultline.protocols.mapreduce.metrics.HadoopDifferenceCollector;
 import dev.faultline.protocols.mapreduce.metrics.JobMetricCollector;
@@ -142,7 +143,7 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
             MapReduceServerRoles.RESOURCE_MANAGERS.name(),
             List.of(cluster.resourceManager()),
             0,
-            context -> MasterExitListener.resourceManager(context, cluster))
+            context -> new MasterExitListener(new ResourceManager(context, cluster)))
         .role(
             BlockStoreServerRoles.NAME_NODES.name(),
             storage.nameNodes(),

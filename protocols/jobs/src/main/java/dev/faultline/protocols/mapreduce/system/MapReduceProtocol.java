@@ -123,7 +123,7 @@ public final class MapReduceProtocol extends DeclaredProtocol<MapReduceConfig>
     boolean shuffles =
         plan.stages().stream().anyMatch(stage -> stage.dependency() == StageDependency.SHUFFLE);
     return Stream.of(
-            config.inactiveSettings(plan, run.semantics()).stream(),
+            config.inactiveSettings(plan).stream(),
             InactiveSetting.unless(
                 config.hadoop().masterAttempts() > 1, "mapreduce.am.max-attempts above 1", "J01"),
             InactiveSetting.unless(

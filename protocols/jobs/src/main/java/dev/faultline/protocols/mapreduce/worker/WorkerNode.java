@@ -1,7 +1,5 @@
 package dev.faultline.protocols.mapreduce.worker;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.STOPPED_WORKER_UNREGISTERS;
-
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -64,7 +62,7 @@ public final class WorkerNode
   /** A node manager unregisters when it is stopped, so that nobody waits for its expiry. */
   @Override
   public void stop(Shutdown shutdown) {
-    if (session != null && STOPPED_WORKER_UNREGISTERS.appliesIn(context)) {
+    if (session != null) {
       session.unregister();
     }
     shutdown.exit();

@@ -1,11 +1,8 @@
 package dev.faultline.protocols.stream.config;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.FLINK_FILE_SIZES_ARE_BINARY;
-
 import dev.faultline.values.DataSize;
 import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.RealSystemValueSyntax;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.SettingsRequest;
 import dev.faultline.values.TranslatedSettings;
 import java.time.Duration;
@@ -65,10 +62,8 @@ final class FlinkOptionCatalog implements PropertyKeyCatalog {
   }
 
   @Override
-  public Optional<RealSystemValueSyntax> syntaxInFile(Class<?> type, Semantics semantics) {
-    return type == DataSize.class && FLINK_FILE_SIZES_ARE_BINARY.appliesIn(semantics)
-        ? Optional.of(SIZE_IN_FILE)
-        : Optional.empty();
+  public Optional<RealSystemValueSyntax> syntaxInFile(Class<?> type) {
+    return type == DataSize.class ? Optional.of(SIZE_IN_FILE) : Optional.empty();
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.stream.connector;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.FULL_SINK_BUFFER_BLOCKS_THE_TASK;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -51,10 +49,7 @@ public abstract sealed class KafkaSink extends KafkaClient
     this.output = cluster.output();
     this.sender = new Sender(context, cluster.setup(), cluster.sinkProducer());
     this.deliveryTimeoutNanos = cluster.sinkProducer().deliveryTimeout().toNanos();
-    this.bufferCapacity =
-        FULL_SINK_BUFFER_BLOCKS_THE_TASK.appliesIn(context)
-            ? cluster.config().recordsInProducerBuffer()
-            : Long.MAX_VALUE;
+    this.bufferCapacity = cluster.config().recordsInProducerBuffer();
   }
 
   /** Creates the configured sink. If a write fails, it closes itself and runs {@code onFailure}. */

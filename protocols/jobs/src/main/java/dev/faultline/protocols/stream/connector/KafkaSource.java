@@ -1,7 +1,5 @@
 package dev.faultline.protocols.stream.connector;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.SOURCE_POSITION_TIMES_OUT;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.client.MetadataCache;
 import dev.faultline.protocols.kafka.config.ConsumerConfig;
@@ -54,8 +52,7 @@ public final class KafkaSource extends KafkaClient {
       fetcher.seek(input.get(each.partition()), each.offset());
     }
     reroute();
-    if (SOURCE_POSITION_TIMES_OUT.appliesIn(context)
-        && start.stream().anyMatch(each -> each.offset() == 0)) {
+    if (start.stream().anyMatch(each -> each.offset() == 0)) {
       // A fetch stands for ListOffsets, and a broker holds it while the partition is empty.
       context
           .timer("position timeout", () -> checkPositions(onFailure))

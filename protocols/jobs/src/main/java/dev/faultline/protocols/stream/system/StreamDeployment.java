@@ -1,8 +1,5 @@
 package dev.faultline.protocols.stream.system;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.KEYS_BELONG_TO_KEY_GROUPS;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.KAFKA_ALWAYS_USES_TCP;
-
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCollector;
@@ -42,7 +39,6 @@ import dev.faultline.simulation.RunRequirements;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,11 +148,6 @@ final class StreamDeployment
   }
 
   @Override
-  public Semantics needsTcpSince() {
-    return KAFKA_ALWAYS_USES_TCP.since();
-  }
-
-  @Override
   public boolean detectsFailures() {
     return true;
   }
@@ -204,12 +195,6 @@ final class StreamDeployment
 
   private Optional<Misfit> keyGroupsMisfit(RunSettings run) {
     String setting = "flink.pipeline.max-parallelism";
-    if (!KEYS_BELONG_TO_KEY_GROUPS.appliesIn(run.semantics())) {
-      return setup
-          .flink()
-          .maxParallelism()
-          .map(stated -> new Misfit(setting, "not simulated before semantics 7", false));
-    }
     int groups = setup.flink().keyGroups();
     return groups >= setup.parallelism() && groups <= MAX_KEY_GROUPS
         ? Optional.empty()

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.stream.system;
 
-import static dev.faultline.protocols.jobs.JobsCorrection.SOURCE_POSITION_TIMES_OUT;
-
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.diagnostic.ModelScope;
@@ -95,10 +93,6 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig>
     FlinkConfig flink = config.flink();
     return Stream.of(
             config.connector().inactiveSettings().stream(),
-            InactiveSetting.unless(
-                SOURCE_POSITION_TIMES_OUT.appliesIn(run.semantics()),
-                "semantics: 7",
-                "consumer.default.api.timeout.ms"),
             InactiveSetting.unless(
                 flink.checkpointInterval().isPresent(),
                 "execution.checkpointing.interval",

@@ -51,9 +51,8 @@ class HdfsBehaviourTest {
       delimiter = '|',
       textBlock =
           """
-          8s  | semantics=7                                                | false
-          8s  | semantics=6                                                | true
-          35s | semantics=7                                                | true
+          8s  | seed=1                                                     | false
+          35s | seed=1                                                     | true
           8s  | system.config.hdfs.dfs.client.retry.window.base=100        | true
           8s  | system.config.hdfs.dfs.client.max.block.acquire.failures=0 | true
           35s | system.config.hdfs.dfs.client.max.block.acquire.failures=6 | false
@@ -77,26 +76,22 @@ class HdfsBehaviourTest {
         .isBetween(16.0, 20.0);
   }
 
-  @ParameterizedTest
-  @CsvSource({"7, 0", "6, 1"})
-  void aReaderWaitsOnceForADeadNodeInAFile(int semantics, int timedOut) {
+  @Test
+  void aReaderWaitsOnceForADeadNodeInAFile() {
     RunResult result =
         run(
-            "semantics=" + semantics,
             "system.config.fileSize=30MiB",
             HDFS + "dfs.client.socket-timeout=5s",
             "workload={ clients: 1, timeout: 9s }",
             "operations=[{ at: 0s, client: c1, write: { key: k, value: v } }, { at: 10s, client: c1, read: { key: k } }]",
             "faults=[{ at: 9s, crash: { target: n1 } }]");
-    assertThat(unsuccessful(result)).isEqualTo(timedOut);
+    assertThat(unsuccessful(result)).isZero();
   }
 
-  @ParameterizedTest
-  @CsvSource({"7, 1", "6, 0"})
-  void noRackTakesAllReplicasUntilTheOthersAreDeclaredDead(int semantics, int degraded) {
+  @Test
+  void noRackTakesAllReplicasUntilTheOthersAreDeclaredDead() {
     RunResult result =
         run(
-            "semantics=" + semantics,
             "system.nodes.datanodes=4",
             "network.racks={ r1: [n1, n2, n3], r2: [n4] }",
             HDFS + "dfs.namenode.heartbeat.recheck-interval=1s",
@@ -105,7 +100,7 @@ class HdfsBehaviourTest {
             HDFS + "dfs.client.socket-timeout=2s",
             "faults=[{ at: 1s, crash: { target: n4 } }]");
     assertThat(unsuccessful(result)).isZero();
-    assertThat(figure(result, "degradedWrites")).isEqualTo(degraded);
+    assertThat(figure(result, "degradedWrites")).isEqualTo(1);
   }
 
   @ParameterizedTest
@@ -128,17 +123,15 @@ class HdfsBehaviourTest {
     assertThat(unsuccessful(result) > 0).isEqualTo(waits);
   }
 
-  @ParameterizedTest
-  @CsvSource({"7, 50, 60", "6, 29, 35"})
-  void noNodeIsDeclaredDeadInSafeMode(int semantics, double least, double most) {
+  @Test
+  void noNodeIsDeclaredDeadInSafeMode() {
     RunResult result =
         run(
-            "semantics=" + semantics,
             "system.nodes.namenodes=1",
             HDFS + "dfs.namenode.heartbeat.recheck-interval=1s",
             HDFS + "dfs.namenode.safemode.extension=60s",
             "faults=[{ at: 1s, for: 1s, kill: { target: m1 } }, { at: 8s, crash: { target: n1 } }]");
-    assertThat(figure(result, "detectionTime") / 1e9).isBetween(least, most);
+    assertThat(figure(result, "detectionTime") / 1e9).isBetween(50.0, 60.0);
   }
 
   @ParameterizedTest
@@ -291,16 +284,14 @@ class HdfsBehaviourTest {
         .isEqualTo(isNamed);
   }
 
-  @ParameterizedTest
-  @CsvSource({"7, false", "6, true"})
-  void aNameNodeDeclaresNoNodeDeadAfterItsOwnPause(int semantics, boolean declaresDead) {
+  @Test
+  void aNameNodeDeclaresNoNodeDeadAfterItsOwnPause() {
     RunResult result =
         run(
-            "semantics=" + semantics,
             "system.nodes.namenodes=1",
             HDFS + "dfs.namenode.heartbeat.recheck-interval=1s",
             "faults=[{ at: 5s, for: 40s, pause: { target: m1 } }]");
-    assertThat(figure(result, "underReplicatedBlocks") > 0).isEqualTo(declaresDead);
+    assertThat(figure(result, "underReplicatedBlocks") > 0).isFalse();
   }
 
   @ParameterizedTest

@@ -74,21 +74,18 @@ class HadoopBehaviourTest {
 
   @ParameterizedTest
   @CsvSource({
-    "kill, leader, 7, true",
-    "stop, leader, 7, true",
-    "crash, leader, 7, false",
-    "kill, leader, 6, false",
-    "stop, n1, 7, true",
-    "kill, n1, 7, false",
-    "stop, n1, 6, false"
+    "kill, leader, true",
+    "stop, leader, true",
+    "crash, leader, false",
+    "stop, n1, true",
+    "kill, n1, false"
   })
   void nobodyWaitsForTheExpiryOfAProcessWhoseExitIsReported(
-      String fault, String target, int semantics, boolean finishes) {
+      String fault, String target, boolean finishes) {
     RunResult result =
         Scenarios.runWithoutViolations(
             Scenarios.parse(
                 SCENARIO,
-                "semantics=" + semantics,
                 "recovery=false",
                 "system.config.hadoop={}",
                 "system.config.speculation.policy=none",

@@ -31,12 +31,11 @@ class FlinkBehaviourTest {
       """;
 
   @ParameterizedTest
-  @CsvSource({"4, 7, 0.5", "6, 7, 0.33", "4, 6, 0.33"})
-  void aSubtaskGetsTheShareOfItsKeyGroups(int groups, int semantics, double share) {
+  @CsvSource({"4, 0.5", "6, 0.33"})
+  void aSubtaskGetsTheShareOfItsKeyGroups(int groups, double share) {
     List<RecordProcessed> records =
         JobRun.run(
                 "calm",
-                "semantics=" + semantics,
                 "duration=3s",
                 "workload={ clients: 1, rate: 300/s, keys: { count: 1000 } }",
                 CONFIG + "idleness=1s",
@@ -48,15 +47,13 @@ class FlinkBehaviourTest {
   }
 
   @Test
-  void fewerKeyGroupsThanSubtasksAreRefusedFromSemanticsSeven() {
+  void fewerKeyGroupsThanSubtasksAreRefused() {
     assertThatThrownBy(() -> JobRun.load("calm", MAX_PARALLELISM + 1))
         .hasMessageContaining("max-parallelism: expected parallelism.default (2) to 32768, got 1");
     assertThatThrownBy(() -> JobRun.load("calm", MAX_PARALLELISM + 0))
         .hasMessageContaining("got 0");
     assertThat(Scenarios.settingWarnings(JobRun.load("calm", MAX_PARALLELISM + -1)))
         .noneMatch(warning -> warning.contains("max-parallelism"));
-    assertThat(Scenarios.settingWarnings(JobRun.load("calm", MAX_PARALLELISM + 1, "semantics=6")))
-        .anyMatch(warning -> warning.contains("not simulated before semantics 7"));
   }
 
   @Test
@@ -133,17 +130,11 @@ class FlinkBehaviourTest {
 
   /** The task manager restarts while the only replica of the input is down. */
   @ParameterizedTest
-  @CsvSource({
-    "7, none, 40s, true",
-    "7, none, 15s, false",
-    "7, 2s, 40s, false",
-    "6, none, 40s, false"
-  })
+  @CsvSource({"none, 40s, true", "none, 15s, false", "2s, 40s, false"})
   void aSourceWithoutAStoredOffsetFailsIfItsPartitionIsOffline(
-      int semantics, String interval, String down, boolean fails) {
+      String interval, String down, boolean fails) {
     List<String> notes =
         notes(
-            "semantics=" + semantics,
             "duration=50s",
             CONFIG + "consumer.default.api.timeout.ms=25s",
             CONFIG

@@ -168,12 +168,11 @@ class FlinkFilesAndDefaultsTest {
                 .config());
   }
 
-  @ParameterizedTest
-  @CsvSource({"6, 1000000", "7, 1048576"})
-  void aMegabyteInAFileIsBinaryFromSemanticsSeven(int semantics, long bytes) throws IOException {
-    Scenario scenario = load("taskmanager.memory.segment-size: 1MB", "semantics=" + semantics);
+  @Test
+  void aMegabyteInAFileIsBinary() throws IOException {
+    Scenario scenario = load("taskmanager.memory.segment-size: 1MB");
     assertThat(((StreamConfig) scenario.system().config()).flink().segmentSize().bytes())
-        .isEqualTo(bytes);
+        .isEqualTo(1048576L);
   }
 
   @ParameterizedTest

@@ -41,10 +41,9 @@ class StreamBacklogTest {
   }
 
   /** Each record has 100 results, and the sink writes one in each round trip. */
-  private static JobRun withSlowSink(int semantics) {
+  private static JobRun withSlowSink() {
     return JobRun.run(
         "calm",
-        "semantics=" + semantics,
         "duration=6s",
         "workload={ clients: 1, rate: 20/s, keys: { count: 1000 } }",
         CONFIG + "window={ size: 1s, slide: 10ms }",
@@ -58,11 +57,10 @@ class StreamBacklogTest {
 
   @Test
   void aFullProducerBufferCausesBackPressureAndNoFailure() {
-    JobRun blocked = withSlowSink(7);
+    JobRun blocked = withSlowSink();
     assertThat(blocked.figure("backPressure")).isGreaterThan(0.1);
     assertThat(blocked.figure("restarts")).isZero();
     assertThat(blocked.result().verdict()).isEqualTo(Verdict.PASS);
-    assertThat(withSlowSink(6).figure("backPressure")).isZero();
   }
 
   @Test

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.broker;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_FOLLOWS_BEFORE_REGISTRATION;
-
 import dev.faultline.disk.Cell;
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.Stored;
@@ -132,14 +130,10 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
     } else {
       boolean isBlank = cell.read() instanceof Stored.Empty;
       replicas.reportRecovery(isBlank);
-      lifecycle.startUnregistered(cleanEpoch, isBlank && followsBeforeRegistration());
-      mustClearShutdown = followsBeforeRegistration() && (isBlank || cleanEpoch != NO_EPOCH);
+      lifecycle.startUnregistered(cleanEpoch, isBlank);
+      mustClearShutdown = isBlank || cleanEpoch != NO_EPOCH;
       controller.fetchMetadata();
     }
-  }
-
-  private boolean followsBeforeRegistration() {
-    return BROKER_FOLLOWS_BEFORE_REGISTRATION.appliesIn(context);
   }
 
   /**
@@ -176,7 +170,7 @@ public final class BrokerNode implements Node<KafkaMessage>, ConnectionListener<
       if (image.broker(context.self()).isActive()) {
         server.listen();
       }
-    } else if (!lifecycle.isRegistered() && followsBeforeRegistration()) {
+    } else if (!lifecycle.isRegistered()) {
       replicas.applyUnregistered(image);
     }
   }

@@ -1,8 +1,5 @@
 package dev.faultline.protocols.kafka.broker;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_LIMITS_BATCH_SIZE;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECORDS_HAVE_PRODUCER_TIMESTAMPS;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.config.Acks;
@@ -30,8 +27,6 @@ import java.util.function.Consumer;
 final class ProduceHandler {
   private final KafkaClusterSetup setup;
   private final InstantSource clock;
-  private final boolean usesProducerTimestamps;
-  private final boolean limitsBatchSize;
   private final ReplicaManager replicas;
   private final TransactionParticipant transactions;
   private final OneShotTimeoutPool timeouts;
@@ -43,8 +38,6 @@ final class ProduceHandler {
       TransactionParticipant transactions) {
     this.setup = setup;
     this.clock = context.clock();
-    this.usesProducerTimestamps = RECORDS_HAVE_PRODUCER_TIMESTAMPS.appliesIn(context);
-    this.limitsBatchSize = BROKER_LIMITS_BATCH_SIZE.appliesIn(context);
     this.replicas = replicas;
     this.transactions = transactions;
     this.timeouts = new OneShotTimeoutPool(context, "produce timeout");
@@ -104,8 +97,8 @@ final class ProduceHandler {
       }
       RecordLimits limits = setup.layout().topic(leader.partition()).limits();
       long now = clock.millis();
-      long created = usesProducerTimestamps ? request.batches().get(index).timestampMillis() : now;
-      if (limitsBatchSize && batch.size() > limits.maxRecords(setup.config().recordBytes())) {
+      long created = request.batches().get(index).timestampMillis();
+      if (batch.size() > limits.maxRecords(setup.config().recordBytes())) {
         fail(index, ErrorCode.MESSAGE_TOO_LARGE);
       } else if (!limits.acceptsTimestamp(created, now)) {
         fail(index, ErrorCode.INVALID_TIMESTAMP);

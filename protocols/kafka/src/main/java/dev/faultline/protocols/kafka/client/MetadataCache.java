@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.client;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.CLIENTS_CHOOSE_THE_LEAST_LOADED_BROKER;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -45,7 +43,6 @@ public final class MetadataCache {
   private final Timer refresh;
   private final Runnable listener;
   private final PartitionState[] partitions;
-  private final boolean choosesAsKafka;
   private MetadataImage latest;
   private boolean bootstrapped;
   private boolean updating;
@@ -71,7 +68,6 @@ public final class MetadataCache {
     this.partitions = setup.layout().initialImage().partitions().toArray(PartitionState[]::new);
     this.refresh = context.timer("metadata refresh", this::fetch);
     this.notBefore = context.nanoTime();
-    this.choosesAsKafka = CLIENTS_CHOOSE_THE_LEAST_LOADED_BROKER.appliesIn(context);
     this.latest = layout.initialImage();
   }
 
@@ -129,7 +125,7 @@ public final class MetadataCache {
   /** {@code DefaultMetadataUpdater.maybeUpdate}: any connection that opens first will do. */
   private void request() {
     ClientConnection connection = network.to(leastLoaded());
-    if (connection.isReady() || !choosesAsKafka) {
+    if (connection.isReady()) {
       connection.send(
           new Metadata(),
           config.requestTimeout(),
@@ -166,12 +162,12 @@ public final class MetadataCache {
    * Metadata does not list fenced brokers, so a client reaches them only by bootstrapping again.
    */
   private boolean isUnknown(NodeId broker) {
-    return choosesAsKafka && latest.broker(broker).isFenced();
+    return latest.broker(broker).isFenced();
   }
 
   private Rank rank(NodeId broker) {
     ClientConnection connection = network.to(broker);
-    if (!choosesAsKafka || connection.isBootstrap() || isUnknown(broker)) {
+    if (connection.isBootstrap() || isUnknown(broker)) {
       return Rank.UNCONNECTED;
     }
     if (connection.isReady()) {

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.config;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.STATED_OFFSET_RESET_APPLIES;
-
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Inline;
@@ -9,7 +7,6 @@ import dev.faultline.values.NotSimulated;
 import dev.faultline.values.PropertyKeyCatalog;
 import dev.faultline.values.PropertySection;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Spelled;
 import java.time.Duration;
 import java.util.List;
@@ -215,8 +212,8 @@ public record ConsumerConfig(
    * Returns whether the reset applies to a group that starts late or has lost its offsets.
    * Otherwise it is assumed to have committed offset 0.
    */
-  public boolean resetsAbsentOffsets(Semantics semantics) {
-    return statedOffsetReset.isPresent() && STATED_OFFSET_RESET_APPLIES.appliesIn(semantics);
+  public boolean resetsAbsentOffsets() {
+    return statedOffsetReset.isPresent();
   }
 
   public boolean readsCommitted() {

@@ -1,18 +1,7 @@
 package dev.faultline.protocols.kafka.config;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.ASSIGNMENTS_KEEP_AN_INTERVAL;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_DEPENDS_ON_ITS_DISK;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_LIMITS_BATCH_SIZE;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.CONNECTION_SETUP_BACKS_OFF;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.COORDINATOR_WRITES_TIME_OUT;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.PRODUCER_LIMITS_REQUEST_SIZE;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECORDS_HAVE_PRODUCER_TIMESTAMPS;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.REPLICAS_FOLLOW_BROKER_RACK;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.SENDS_BLOCK_UP_TO_MAX_BLOCK;
 import static dev.faultline.simulation.Misfit.warningIf;
-import static dev.faultline.simulation.SimulationCorrection.TIERS_CAN_BE_COMBINED;
 
-import dev.faultline.node.Correction;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
@@ -31,25 +20,6 @@ public final class KafkaConfigWarnings {
   public static List<InactiveSetting> inactiveSettings(KafkaConfig config, RunSettings run) {
     List<ResolvedConsumerGroup> groups = ResolvedClusterConfig.of(config, run.nodes()).groups();
     return Stream.of(
-            inactiveBefore(TIERS_CAN_BE_COMBINED, run, "broker.process.roles"),
-            inactiveBefore(REPLICAS_FOLLOW_BROKER_RACK, run, "broker.broker.rack"),
-            inactiveBefore(COORDINATOR_WRITES_TIME_OUT, run, "broker.offsets.commit.timeout.ms"),
-            inactiveBefore(
-                ASSIGNMENTS_KEEP_AN_INTERVAL, run, "broker.group.consumer.assignment.interval.ms"),
-            inactiveBefore(BROKER_LIMITS_BATCH_SIZE, run, "broker.message.max.bytes"),
-            inactiveBefore(RECORDS_HAVE_PRODUCER_TIMESTAMPS, run, "broker.log.message"),
-            inactiveBefore(
-                CONNECTION_SETUP_BACKS_OFF,
-                run,
-                "producer.socket.connection.setup.timeout.max.ms",
-                "consumer.socket.connection.setup.timeout.max.ms"),
-            inactiveBefore(
-                SENDS_BLOCK_UP_TO_MAX_BLOCK,
-                run,
-                "producer.buffer.memory",
-                "producer.max.block.ms"),
-            inactiveBefore(PRODUCER_LIMITS_REQUEST_SIZE, run, "producer.max.request.size"),
-            inactiveBefore(BROKER_DEPENDS_ON_ITS_DISK, run, "appendTime"),
             InactiveSetting.unless(
                 config.broker().hasCombinedRoles(),
                 "broker.process.roles: broker,controller",
@@ -106,12 +76,6 @@ public final class KafkaConfigWarnings {
         .toList();
   }
 
-  private static Stream<InactiveSetting> inactiveBefore(
-      Correction correction, RunSettings run, String... names) {
-    return InactiveSetting.unless(
-        correction.appliesIn(run.semantics()), "semantics: " + correction.since().number(), names);
-  }
-
   /** Nearly every file for one broker or for three has these values, whatever its clients do. */
   private static boolean hasStockTransactionLog(BrokerConfig broker) {
     int replicas = broker.transactionStateLogReplicationFactor();
@@ -127,15 +91,9 @@ public final class KafkaConfigWarnings {
             timeouts(config),
             racks(config, run),
             plan.groups().stream().flatMap(KafkaConfigWarnings::ackMode),
-            PRODUCER_LIMITS_REQUEST_SIZE.appliesIn(run.semantics())
-                ? recordSize(plan)
-                : Stream.<Misfit>empty(),
-            TIERS_CAN_BE_COMBINED.appliesIn(run.semantics())
-                ? combinedRoles(plan)
-                : Stream.<Misfit>empty(),
-            CONNECTION_SETUP_BACKS_OFF.appliesIn(run.semantics())
-                ? setupTimeouts(plan)
-                : Stream.<Misfit>empty(),
+            recordSize(plan),
+            combinedRoles(plan),
+            setupTimeouts(plan),
             warningIf(
                 plan.groups().stream()
                     .anyMatch(group ->

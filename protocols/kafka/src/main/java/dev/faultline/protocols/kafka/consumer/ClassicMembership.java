@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.consumer;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.NO_COMMIT_WHILE_JOINING;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.client.CoordinatorClient;
@@ -138,7 +136,7 @@ final class ClassicMembership extends GroupMembership {
    */
   @Override
   boolean mayCommit() {
-    return !awaitsAssignment || !NO_COMMIT_WHILE_JOINING.appliesIn(context);
+    return !awaitsAssignment;
   }
 
   /** KIP-345: a static member keeps its partitions until its session expires. */

@@ -1,8 +1,5 @@
 package dev.faultline.protocols.kafka.consumer;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.COORDINATOR_TRAFFIC_IS_SEPARATE;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.DISCONNECT_REFRESHES_CONSUMER_METADATA;
-
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -85,12 +82,9 @@ public final class ConsumerNode
     NetworkClient network = newNetwork(this::connectionChanged);
     this.metadata = new MetadataCache(context, setup, config, network, this::metadataUpdated);
     // As in Kafka, losing the coordinator neither ends a fetch nor reveals a new leader.
-    boolean isApart = COORDINATOR_TRAFFIC_IS_SEPARATE.appliesIn(context);
-    NetworkClient toCoordinator = isApart ? newNetwork((peer, isReady) -> {}) : network;
+    NetworkClient toCoordinator = newNetwork((peer, isReady) -> {});
     this.coordinatorLookup =
-        isApart
-            ? new MetadataCache(context, setup, config, network, this::coordinatorLookedUp)
-            : metadata;
+        new MetadataCache(context, setup, config, network, this::coordinatorLookedUp);
     this.coordinator =
         new CoordinatorClient(
             context,
@@ -130,7 +124,7 @@ public final class ConsumerNode
 
   /** {@code DefaultMetadataUpdater.handleServerDisconnect}. */
   private void connectionChanged(NodeId broker, boolean isReady) {
-    if (!isReady && DISCONNECT_REFRESHES_CONSUMER_METADATA.appliesIn(context)) {
+    if (!isReady) {
       metadata.requestUpdate();
     }
   }

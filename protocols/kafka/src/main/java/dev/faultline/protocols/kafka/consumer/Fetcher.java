@@ -1,8 +1,5 @@
 package dev.faultline.protocols.kafka.consumer;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.COMMITS_CARRY_THE_LEADER_EPOCH;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.CONSUMER_IGNORES_DEPOSED_LEADERS;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaFact.PositionReset;
@@ -13,7 +10,6 @@ import dev.faultline.protocols.kafka.config.ConsumerConfig;
 import dev.faultline.protocols.kafka.config.OffsetReset;
 import dev.faultline.protocols.kafka.log.LogEntry;
 import dev.faultline.protocols.kafka.log.LogPosition;
-import dev.faultline.protocols.kafka.log.LogRecord.CommittedOffset;
 import dev.faultline.protocols.kafka.log.LogRecord.GroupOffset;
 import dev.faultline.protocols.kafka.log.LogRecord.OffsetAndEpoch;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
@@ -208,9 +204,7 @@ public final class Fetcher {
   }
 
   private GroupOffset position(Cursor cursor) {
-    return COMMITS_CARRY_THE_LEADER_EPOCH.appliesIn(context)
-        ? new OffsetAndEpoch(cursor.partition, cursor.position, cursor.epoch)
-        : new CommittedOffset(cursor.partition, cursor.position);
+    return new OffsetAndEpoch(cursor.partition, cursor.position, cursor.epoch);
   }
 
   /** Returns up to {@code max.poll.records} records, and fetches ahead where none are left. */
@@ -322,8 +316,7 @@ public final class Fetcher {
   /** KIP-320: a leader that is older than the position's epoch says nothing about a truncation. */
   private boolean isFromDeposedLeader(FetchResult result) {
     return result instanceof Diverged
-        && result.request().currentLeaderEpoch() < result.request().from().epoch()
-        && CONSUMER_IGNORES_DEPOSED_LEADERS.appliesIn(context);
+        && result.request().currentLeaderEpoch() < result.request().from().epoch();
   }
 
   private void apply(FetchResult result) {

@@ -1,8 +1,5 @@
 package dev.faultline.protocols.kafka.controller;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.CONTROLLER_RESIGNS_ON_STOP;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.SINGLE_CONTROLLER_LEADS_AT_ONCE;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
@@ -104,8 +101,7 @@ public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
   public void start() {
     server.listen();
     log.start();
-    if (setup.plan().controllers().size() == 1
-        && SINGLE_CONTROLLER_LEADS_AT_ONCE.appliesIn(context)) {
+    if (setup.plan().controllers().size() == 1) {
       // KafkaRaftClient.initialize: the only voter has nobody to wait for.
       InnerLog.campaign(log, context.self());
     }
@@ -142,7 +138,7 @@ public final class ControllerNode implements Node<KafkaMessage>, LeaderProgram {
   /** KIP-595: a leader resigns, so that its successor need not wait for an election timeout. */
   @Override
   public void stop(Shutdown shutdown) {
-    if (leads && successor != null && CONTROLLER_RESIGNS_ON_STOP.appliesIn(context)) {
+    if (leads && successor != null) {
       stopping = shutdown;
       context.timer("handover timeout", shutdown::exit).restart(HANDOVER_TIMEOUT);
       InnerLog.transferLeadership(log, context.self(), successor);

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.group;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.STALE_HEARTBEAT_IS_ILLEGAL;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -156,7 +154,7 @@ final class ClassicGroup extends Group {
       return ErrorCode.UNKNOWN_MEMBER_ID;
     }
     // GroupMetadataManager.validateClassicGroupHeartbeat, which precedes the session's renewal.
-    if (sender.epoch() != generation && STALE_HEARTBEAT_IS_ILLEGAL.appliesIn(context)) {
+    if (sender.epoch() != generation) {
       return ErrorCode.ILLEGAL_GENERATION;
     }
     if (!joined.containsKey(member.id())) {

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.group;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.ASSIGNMENTS_KEEP_AN_INTERVAL;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.client.TimerQueue;
@@ -59,7 +57,7 @@ final class ConsumerGroup extends Group {
   }
 
   private boolean delaysAssignments() {
-    return assignmentInterval.isPositive() && ASSIGNMENTS_KEEP_AN_INTERVAL.appliesIn(context);
+    return assignmentInterval.isPositive();
   }
 
   void heartbeat(NodeId from, ConsumerGroupHeartbeat request, Consumer<Response> respond) {

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.group;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.COORDINATOR_WRITES_TIME_OUT;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.replica.PartitionLeader;
@@ -59,7 +57,7 @@ final class DeferredResponseQueue {
         offset,
         error ->
             deferred.send(error == ErrorCode.NONE ? response : StatusResponse.NOT_COORDINATOR));
-    if (!deferred.isSent && COORDINATOR_WRITES_TIME_OUT.appliesIn(context)) {
+    if (!deferred.isSent) {
       waiting.addLast(deferred);
       if (!timer.isRunning()) {
         timer.restart(timeout);

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.group;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.GROUP_RESPONSES_AWAIT_EARLIER_WRITES;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -159,10 +157,6 @@ abstract sealed class Group permits ClassicGroup, ConsumerGroup {
   final void sendAssignment(GroupMember member, Consumer<Response> respond) {
     renewSession(member.id());
     Response response = new AssignmentResponse(member.epoch(), member.assigned());
-    if (GROUP_RESPONSES_AWAIT_EARLIER_WRITES.appliesIn(context)) {
-      store.respondAfterOffsets(response, respond);
-    } else {
-      store.respondAfterMetadata(response, respond);
-    }
+    store.respondAfterOffsets(response, respond);
   }
 }

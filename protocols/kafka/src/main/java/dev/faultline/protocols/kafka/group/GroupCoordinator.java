@@ -1,9 +1,5 @@
 package dev.faultline.protocols.kafka.group;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.GROUP_RESPONSES_AWAIT_EARLIER_WRITES;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.STATED_OFFSET_RESET_APPLIES;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.UNDER_MIN_ISR_COMMIT_LOSES_COORDINATOR;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.KafkaFact.OffsetZeroAssumed;
@@ -118,11 +114,7 @@ public final class GroupCoordinator {
   /** {@code GroupCoordinatorService} schedules a heartbeat as a write, behind the earlier ones. */
   private void heartbeat(MemberEpoch member, Consumer<Response> respond) {
     Response response = new StatusResponse(((ClassicGroup) group).heartbeat(member));
-    if (GROUP_RESPONSES_AWAIT_EARLIER_WRITES.appliesIn(context)) {
-      store.respondAfterOffsets(response, respond);
-    } else {
-      respond.accept(response);
-    }
+    store.respondAfterOffsets(response, respond);
   }
 
   /**
@@ -135,8 +127,7 @@ public final class GroupCoordinator {
 
   /** A later coordinator finds them in the log, unless they were lost like any other offsets. */
   private void storeAssumedOffsets() {
-    if (STATED_OFFSET_RESET_APPLIES.appliesIn(context)
-        && group.plan.consumer().autoOffsetReset() == OffsetReset.LATEST) {
+    if (group.plan.consumer().autoOffsetReset() == OffsetReset.LATEST) {
       store.write(
           ProducerEpoch.NONE,
           layout.partitions(group.plan.topic().name()).stream()
@@ -150,7 +141,7 @@ public final class GroupCoordinator {
     boolean wasAdded = layout.replicas(partition).isEmpty();
     ConsumerConfig consumer = group.plan.consumer();
     boolean assumesZero =
-        !consumer.resetsAbsentOffsets(context.semantics())
+        !consumer.resetsAbsentOffsets()
             || (existedBefore && consumer.autoOffsetReset() == OffsetReset.LATEST);
     if (wasAdded || !assumesZero) {
       return GroupOffset.NONE;
@@ -167,10 +158,7 @@ public final class GroupCoordinator {
       respond.accept(new StatusResponse(error));
     } else if (leader.isUnderMinIsr()) {
       // CoordinatorOperationExceptionHelper: the client then looks for its coordinator again.
-      respond.accept(
-          UNDER_MIN_ISR_COMMIT_LOSES_COORDINATOR.appliesIn(context)
-              ? StatusResponse.NOT_COORDINATOR
-              : new StatusResponse(ErrorCode.NOT_ENOUGH_REPLICAS));
+      respond.accept(StatusResponse.NOT_COORDINATOR);
     } else {
       store.write(producer, commit.offsets());
       store.respondAfterOffsets(StatusResponse.OK, respond);

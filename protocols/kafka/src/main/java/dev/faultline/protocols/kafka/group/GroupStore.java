@@ -32,7 +32,6 @@ final class GroupStore {
   private final Map<TopicPartition, Versioned> offsets = new HashMap<>();
   private final Map<Long, List<Versioned>> pendingByProducer = new LinkedHashMap<>();
   private GroupMetadata metadata = new GroupMetadata(0, List.of());
-  private long metadataEnd;
   private long replayed;
 
   GroupStore(PartitionLeader leader, DeferredResponseQueue responses) {
@@ -53,7 +52,7 @@ final class GroupStore {
     long producer = entry.batch().producer().id();
     if (record instanceof GroupMetadata stored) {
       metadata = stored;
-      metadataEnd = entry.endOffset();
+
     } else if (record instanceof GroupOffset offset && entry.batch().transactional()) {
       pendingByProducer
           .computeIfAbsent(producer, first -> new ArrayList<>())
@@ -112,11 +111,6 @@ final class GroupStore {
   /** Responds once the whole log is committed. */
   void respondAfterOffsets(Response response, Consumer<Response> respond) {
     responses.add(leader.log().endOffset(), response, respond);
-  }
-
-  /** Responds once the members are committed, so that no successor reuses their generation. */
-  void respondAfterMetadata(Response response, Consumer<Response> respond) {
-    responses.add(metadataEnd, response, respond);
   }
 
   /** Runs an action when this broker stops being the coordinator. */

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.invariants;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.EVICTION_LOOPS_ARE_CHECKED;
-
 import dev.faultline.check.Invariant;
 import dev.faultline.check.PropertyStatus;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -148,9 +146,7 @@ public final class KafkaInvariants extends PropertyChecker {
     resumesAtCommittedOffset
         .onlyIf(!groups.isEmpty())
         .status(waiver(PartialCheckReasons::ofGroupState));
-    noEvictionLoop.onlyIf(
-        EVICTION_LOOPS_ARE_CHECKED.appliesIn(setup.layout().environment().semantics())
-            && groups.stream().anyMatch(ConfiguredGuarantees::outlastsPollInterval));
+    noEvictionLoop.onlyIf(groups.stream().anyMatch(ConfiguredGuarantees::outlastsPollInterval));
     catchesUp.status(waiver(PartialCheckReasons::ofCatchingUp));
   }
 

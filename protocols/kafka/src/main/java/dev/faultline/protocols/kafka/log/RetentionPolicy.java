@@ -1,13 +1,10 @@
 package dev.faultline.protocols.kafka.log;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECORDS_HAVE_PRODUCER_TIMESTAMPS;
-
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
-import dev.faultline.values.Semantics;
 import java.util.List;
 
 /** Decides how much of a log has expired. Like Kafka, it deletes only whole segments. */
-public record RetentionPolicy(ResolvedTopicConfig topic, int recordBytes, Semantics semantics) {
+public record RetentionPolicy(ResolvedTopicConfig topic, int recordBytes) {
   /** Returns the new log start offset, which never passes the high watermark. */
   public long startOffset(PartitionLog log, long current, long highWatermark, long nowMillis) {
     long start = current;
@@ -26,9 +23,7 @@ public record RetentionPolicy(ResolvedTopicConfig topic, int recordBytes, Semant
 
   /** Producers' clocks differ, so the last record need not have the largest timestamp. */
   private long timestampOf(List<LogEntry> segment) {
-    return RECORDS_HAVE_PRODUCER_TIMESTAMPS.appliesIn(semantics)
-        ? segment.stream().mapToLong(LogEntry::timeMillis).max().orElseThrow()
-        : segment.getLast().timeMillis();
+    return segment.stream().mapToLong(LogEntry::timeMillis).max().orElseThrow();
   }
 
   private List<LogEntry> segmentFrom(PartitionLog log, long start) {

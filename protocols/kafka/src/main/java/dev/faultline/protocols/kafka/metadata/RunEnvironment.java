@@ -1,7 +1,6 @@
 package dev.faultline.protocols.kafka.metadata;
 
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Map;
 
@@ -14,14 +13,13 @@ import java.util.Map;
  * @param hasAdminCommands whether replicas can move, and partitions be created
  */
 public record RunEnvironment(
-    Semantics semantics,
     List<NodeId> spares,
     Map<NodeId, String> racks,
     Map<String, Integer> finalPartitions,
     boolean hasAdminCommands) {
   /** Before a run is known: a flat network without spares, on which commands may be given. */
   public static final RunEnvironment UNKNOWN =
-      new RunEnvironment(Semantics.CURRENT, List.of(), Map.of(), Map.of(), true);
+      new RunEnvironment(List.of(), Map.of(), Map.of(), true);
 
   public RunEnvironment {
     spares = List.copyOf(spares);

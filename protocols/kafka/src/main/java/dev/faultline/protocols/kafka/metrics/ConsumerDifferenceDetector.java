@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.STATED_OFFSET_RESET_APPLIES;
-
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.kafka.KafkaFact.Assigned;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
@@ -88,8 +86,7 @@ final class ConsumerDifferenceDetector {
     if (consumer.autoOffsetReset() == OffsetReset.EARLIEST) {
       return;
     }
-    boolean isCurrent = STATED_OFFSET_RESET_APPLIES.appliesIn(layout.environment().semantics());
-    String semantics = isCurrent ? "" : ", with semantics: 7";
+
     if (!assumed.existedBefore()) {
       report.accept(
           KafkaDiagnostics.INITIAL_OFFSET
@@ -99,15 +96,13 @@ final class ConsumerDifferenceDetector {
                       + " began "
                       + assumed.partition()
                       + " at offset 0, as if it had committed that")
-              .withRemedy(
-                  "to see what Kafka's default skips, state auto.offset.reset=latest" + semantics));
+              .withRemedy("to see what Kafka's default skips, state auto.offset.reset=latest"));
     } else if (consumer.statedOffsetReset().isPresent()) {
       report.accept(
           KafkaDiagnostics.INITIAL_OFFSET
               .of("group " + assumed.group() + " began at offset 0, like one that existed before")
               .withRemedy(
-                  "to see what Kafka's auto.offset.reset=latest skips in a new group, kill its consumers at 0s for 5s or more"
-                      + semantics));
+                  "to see what Kafka's auto.offset.reset=latest skips in a new group, kill its consumers at 0s for 5s or more"));
     }
   }
 

@@ -299,8 +299,7 @@ public final class KafkaMetricCollector implements LostWritesMetricCollector {
    * Returns whether the coordinator assumes that the group had committed offset 0 before the run.
    */
   private boolean startsAtZero(ResolvedConsumerGroup group, TopicPartition partition) {
-    return !group.consumer().resetsAbsentOffsets(layout.environment().semantics())
-        && !layout.replicas(partition).isEmpty();
+    return !group.consumer().resetsAbsentOffsets() && !layout.replicas(partition).isEmpty();
   }
 
   /** A broker checks the retention of all its logs together, so they peak at the same time. */

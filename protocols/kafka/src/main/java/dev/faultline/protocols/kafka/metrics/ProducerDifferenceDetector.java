@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.metrics;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.UNACKNOWLEDGED_WRITES_NEVER_TIME_OUT;
-
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.protocols.kafka.KafkaFact.BatchCut;
 import dev.faultline.protocols.kafka.KafkaFact.MarkerAwaitsLeader;
@@ -9,13 +7,11 @@ import dev.faultline.protocols.kafka.KafkaFact.PartitionChanged;
 import dev.faultline.protocols.kafka.KafkaFact.TimedOutWithFullBuffer;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionCallOverdue;
 import dev.faultline.protocols.kafka.KafkaFact.TransactionTimedOut;
-import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
 import dev.faultline.trace.Fact;
-import dev.faultline.trace.FaultStarted;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -25,14 +21,10 @@ import java.util.function.Consumer;
 final class ProducerDifferenceDetector {
   private final Consumer<Diagnostic> report;
   private final ClusterLayout layout;
-  private final boolean timesOutWithoutAcks;
 
   ProducerDifferenceDetector(ClusterLayout layout, Consumer<Diagnostic> report) {
     this.report = report;
     this.layout = layout;
-    this.timesOutWithoutAcks =
-        layout.plan().config().producer().acks() == Acks.NONE
-            && !UNACKNOWLEDGED_WRITES_NEVER_TIME_OUT.appliesIn(layout.environment().semantics());
   }
 
   void on(Fact fact) {
@@ -68,12 +60,7 @@ final class ProducerDifferenceDetector {
                   .of(
                       "the transaction log fell below its minimum ISR; after that, Kafka can take up to the brokers' request.timeout.ms longer to complete a transaction")
                   .withSubject("isr"));
-      case FaultStarted started when timesOutWithoutAcks ->
-          report.accept(
-              KafkaDiagnostics.PRODUCER_TIMEOUT
-                  .of(
-                      "with acks=0, a producer gave up on a silent broker after request.timeout.ms; Kafka's can write to it for longer")
-                  .withSubject("acks"));
+
       case TransactionTimedOut timedOut ->
           report.accept(
               KafkaDiagnostics.FENCED_PRODUCER.of(

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.producer;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.SENDS_BLOCK_UP_TO_MAX_BLOCK;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaFact.SendBlocked;
@@ -35,10 +33,7 @@ final class BufferPool {
     this.maxBlockNanos = config.maxBlock().toNanos();
     this.onExpired = onExpired;
     this.expiry = context.timer("max block", this::expire);
-    this.freeBatches =
-        SENDS_BLOCK_UP_TO_MAX_BLOCK.appliesIn(context)
-            ? config.batchesInBuffer(recordBytes)
-            : Long.MAX_VALUE;
+    this.freeBatches = config.batchesInBuffer(recordBytes);
   }
 
   boolean hasRoomIn(PartitionQueue queue) {

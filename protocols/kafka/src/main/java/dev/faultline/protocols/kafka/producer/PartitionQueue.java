@@ -1,13 +1,10 @@
 package dev.faultline.protocols.kafka.producer;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.IN_FLIGHT_LIMIT_IS_PER_CONNECTION;
-
 import dev.faultline.protocols.kafka.config.ProducerConfig;
 import dev.faultline.protocols.kafka.log.LogRecord;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.log.RecordBatch;
 import dev.faultline.protocols.kafka.metadata.TopicPartition;
-import dev.faultline.values.Semantics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -31,16 +28,10 @@ final class PartitionQueue {
   private boolean hasSequenceGap;
   private @Nullable String lastError;
 
-  PartitionQueue(
-      TopicPartition partition, ProducerConfig config, int batchRecords, Semantics semantics) {
+  PartitionQueue(TopicPartition partition, ProducerConfig config, int batchRecords) {
     // Without idempotence only the connection has a limit, unless a limit of 1 guarantees order.
     int limit = config.maxInFlightRequestsPerConnection();
-    this.window =
-        config.isIdempotent()
-                || limit == 1
-                || !IN_FLIGHT_LIMIT_IS_PER_CONNECTION.appliesIn(semantics)
-            ? limit
-            : Integer.MAX_VALUE;
+    this.window = config.isIdempotent() || limit == 1 ? limit : Integer.MAX_VALUE;
     this.partition = partition;
     this.config = config;
     this.batchRecords = batchRecords;

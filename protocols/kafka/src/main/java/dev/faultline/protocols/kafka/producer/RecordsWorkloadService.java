@@ -1,13 +1,10 @@
 package dev.faultline.protocols.kafka.producer;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECORDS_HAVE_THE_PRODUCER_TIMEOUT;
-
 import dev.faultline.check.Model;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Key;
 import dev.faultline.service.Service;
 import dev.faultline.values.About;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
@@ -45,11 +42,6 @@ public final class RecordsWorkloadService implements Service, DefaultTimeout {
   @Override
   public Duration defaultTimeout() {
     return Duration.ofMinutes(3);
-  }
-
-  @Override
-  public Semantics defaultTimeoutSince() {
-    return RECORDS_HAVE_THE_PRODUCER_TIMEOUT.since();
   }
 
   /** An intended abort is a refusal. */

@@ -1,8 +1,5 @@
 package dev.faultline.protocols.kafka.producer;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.PRODUCER_LIMITS_REQUEST_SIZE;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.SENDS_BLOCK_UP_TO_MAX_BLOCK;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.client.MetadataCache;
 import dev.faultline.protocols.kafka.config.ProducerConfig;
@@ -29,7 +26,6 @@ final class SendAdmission {
   private final Accumulator accumulator;
   private final Consumer<SendCallback> onRejected;
   private final BufferPool buffer;
-  private final boolean waitsForMetadata;
   private final boolean areRecordsTooLarge;
 
   /** {@code onRejected} must complete a send that has been blocked in vain. */
@@ -45,9 +41,7 @@ final class SendAdmission {
     this.accumulator = accumulator;
     this.onRejected = onRejected;
     this.buffer = new BufferPool(context, config, recordBytes, this::blockedTooLong);
-    this.waitsForMetadata = SENDS_BLOCK_UP_TO_MAX_BLOCK.appliesIn(context);
-    this.areRecordsTooLarge =
-        PRODUCER_LIMITS_REQUEST_SIZE.appliesIn(context) && !config.acceptsRecordOf(recordBytes);
+    this.areRecordsTooLarge = !config.acceptsRecordOf(recordBytes);
   }
 
   /** Fails the send if its record exceeds a limit, and returns whether it did. */
@@ -100,7 +94,7 @@ final class SendAdmission {
 
   /** {@code KafkaProducer.waitOnMetadata}. */
   private boolean lacksMetadata() {
-    return waitsForMetadata && !metadata.isBootstrapped();
+    return !metadata.isBootstrapped();
   }
 
   private void blockedTooLong(BlockedSend send) {

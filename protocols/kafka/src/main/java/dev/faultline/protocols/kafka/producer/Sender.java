@@ -1,13 +1,5 @@
 package dev.faultline.protocols.kafka.producer;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_LIMITS_BATCH_SIZE;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.COORDINATOR_TRAFFIC_IS_SEPARATE;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.OVERDUE_BATCH_TAKES_NO_RECORDS;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.PRODUCER_LIMITS_REQUEST_SIZE;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECORDS_HAVE_PRODUCER_TIMESTAMPS;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.TRANSACTIONAL_SEND_REPORTS_EXPIRY;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.UNACKNOWLEDGED_WRITES_NEVER_TIME_OUT;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
@@ -116,10 +108,7 @@ public final class Sender {
   /** {@code Sender.maybeFindCoordinatorAndRetry}: finding a coordinator reveals no new leaders. */
   public CoordinatorClient coordinator(TopicPartition partition) {
     if (coordinatorLookup == null) {
-      coordinatorLookup =
-          COORDINATOR_TRAFFIC_IS_SEPARATE.appliesIn(context)
-              ? new MetadataCache(context, setup, config, network, () -> {})
-              : metadata;
+      coordinatorLookup = new MetadataCache(context, setup, config, network, () -> {});
     }
     return new CoordinatorClient(context, config, network, coordinatorLookup, partition);
   }
@@ -149,7 +138,7 @@ public final class Sender {
     }
     if (isIdle()) {
       context.report(new WorkPending(true));
-    } else if (OVERDUE_BATCH_TAKES_NO_RECORDS.appliesIn(context)) {
+    } else {
       queue.sealOverdueBatch(context.nanoTime());
     }
     if (!admission.admit(queue, record, callback)) {
@@ -182,9 +171,7 @@ public final class Sender {
     ProducerBatch batch = queue.append(record, callback, context.nanoTime());
     if (batch.records.size() == 1) {
       admission.batchCreated();
-      if (RECORDS_HAVE_PRODUCER_TIMESTAMPS.appliesIn(context)) {
-        batch.timestampMillis = context.clock().millis();
-      }
+      batch.timestampMillis = context.clock().millis();
       batches.addLast(batch);
       if (!expiry.isRunning()) {
         expiry.restart(config.deliveryTimeout());
@@ -197,11 +184,11 @@ public final class Sender {
 
   private PartitionQueue newQueue(TopicPartition partition) {
     int records = recordsOfBatchSize;
-    if (BROKER_LIMITS_BATCH_SIZE.appliesIn(context) && config.acks() != Acks.NONE) {
+    if (config.acks() != Acks.NONE) {
       // Kafka's producer splits a batch that is refused for its size (KIP-126), if it is told so.
       records = Math.min(records, setup.layout().topic(partition).limits().maxRecords(recordBytes));
     }
-    return new PartitionQueue(partition, config, records, context.semantics());
+    return new PartitionQueue(partition, config, records);
   }
 
   /** Sends without lingering, and runs the action when no batch is incomplete. */
@@ -293,10 +280,7 @@ public final class Sender {
         if (ready.isEmpty()) {
           return;
         }
-        produce(
-            PRODUCER_LIMITS_REQUEST_SIZE.appliesIn(context) && ready.size() > 1
-                ? fittingRequest(ready)
-                : ready);
+        produce(ready.size() > 1 ? fittingRequest(ready) : ready);
       }
     }
 
@@ -379,18 +363,14 @@ public final class Sender {
             .awaitRoom(config.requestTimeout(), () -> resumeWrite(request, ready));
         return;
       }
-      if (UNACKNOWLEDGED_WRITES_NEVER_TIME_OUT.appliesIn(context)) {
-        unreadRequests++;
-        connection.write(
-            request,
-            response -> {
-              unreadRequests--;
-              reportIfFinished();
-              responded(ready, response);
-            });
-      } else {
-        connection.send(request, config.requestTimeout(), response -> responded(ready, response));
-      }
+      unreadRequests++;
+      connection.write(
+          request,
+          response -> {
+            unreadRequests--;
+            reportIfFinished();
+            responded(ready, response);
+          });
       for (ProducerBatch batch : ready) {
         if (!batch.done) {
           acknowledge(batch, LogPosition.START);
@@ -502,10 +482,7 @@ public final class Sender {
    * but the sends of a transaction fail with it.
    */
   private String expiryError(ProducerBatch batch) {
-    boolean isUnknown =
-        failure(batch) == SendOutcome.UNKNOWN
-            && !(TRANSACTIONAL_SEND_REPORTS_EXPIRY.appliesIn(context)
-                && transactionalId.isPresent());
+    boolean isUnknown = failure(batch) == SendOutcome.UNKNOWN && transactionalId.isEmpty();
     return batch
         .queue
         .lastError()

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.replica;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.FETCH_COUNTS_ONLY_BYTES_THAT_FIT;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kafka.rpc.Backoff;
 import dev.faultline.protocols.kafka.rpc.ErrorCode;
@@ -121,10 +119,7 @@ final class DelayedFetch {
 
   private boolean isSatisfied() {
     // Kafka's DelayedFetch counts no more of a partition than the response may carry.
-    long limit =
-        FETCH_COUNTS_ONLY_BYTES_THAT_FIT.appliesIn(context)
-            ? Math.max(1, fetch.params().maxPartitionBytes())
-            : Long.MAX_VALUE;
+    long limit = Math.max(1, fetch.params().maxPartitionBytes());
     long bytes = 0;
     for (int i = 0; i < leaders.length; i++) {
       PartitionLeader leader = leaders[i];

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.replica;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.ISR_LAG_USES_WALL_CLOCK;
-
 import dev.faultline.protocols.kafka.metadata.BrokerRegistration;
 import dev.faultline.protocols.kafka.metadata.IsrChange;
 import dev.faultline.protocols.kafka.metadata.MetadataImage;
@@ -41,7 +39,6 @@ final class IsrTracker {
   private final long epochStartOffset;
   private final long maxLagNanos;
   private final InstantSource wallClock;
-  private final boolean usesWallClock;
   private PartitionState state;
   private boolean hasProposed;
 
@@ -50,7 +47,6 @@ final class IsrTracker {
     this.metadata = metadata;
     this.controller = controller;
     this.wallClock = replica.context.clock();
-    this.usesWallClock = ISR_LAG_USES_WALL_CLOCK.appliesIn(replica.context);
     this.epochStartOffset = replica.log.endOffset();
     this.maxLagNanos = replica.setup.broker().replicaLagTimeMax().toNanos();
     this.state = metadata.get().partition(replica.partition);
@@ -159,7 +155,7 @@ final class IsrTracker {
 
   /** Kafka measures lag on the wall clock ({@code Partition.getOutOfSyncReplicas}). */
   private long now() {
-    return usesWallClock ? wallClock.millis() * NANOS_PER_MILLI : replica.context.nanoTime();
+    return wallClock.millis() * NANOS_PER_MILLI;
   }
 
   private boolean isEligible(Follower follower) {

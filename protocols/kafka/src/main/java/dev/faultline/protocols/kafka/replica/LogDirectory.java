@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.replica;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.BROKER_DEPENDS_ON_ITS_DISK;
-
 import dev.faultline.disk.BackgroundSync;
 import dev.faultline.disk.SimulatedDisk;
 import dev.faultline.engine.Slowdown;
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A server's only log directory. */
 public final class LogDirectory {
-  /** Null where a broker ignores the state of the device: before semantics 7, and on a fake. */
+  /** Null on a fake disk, whose state the broker ignores. */
   private final @Nullable SimulatedDisk device;
 
   private final Context<?> context;
@@ -29,11 +27,7 @@ public final class LogDirectory {
     this.context = context;
     this.appendNanos = appendTime.toNanos();
     this.appends = new OneShotTimeoutPool(context, "slow append");
-    this.device =
-        BROKER_DEPENDS_ON_ITS_DISK.appliesIn(context)
-                && context.disk() instanceof SimulatedDisk disk
-            ? disk
-            : null;
+    this.device = context.disk() instanceof SimulatedDisk disk ? disk : null;
   }
 
   /**

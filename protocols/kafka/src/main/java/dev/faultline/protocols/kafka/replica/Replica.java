@@ -103,7 +103,7 @@ public final class Replica {
 
   void deleteExpiredSegments() {
     long start =
-        new RetentionPolicy(topic, setup.config().recordBytes(), context.semantics())
+        new RetentionPolicy(topic, setup.config().recordBytes())
             .startOffset(log, logStartOffset, highWatermark, context.clock().millis());
     if (start > logStartOffset) {
       logStartOffset = start;

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.rpc;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.CONNECTION_SETUP_BACKS_OFF;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kafka.rpc.KafkaMessage.Connect;
@@ -38,7 +36,6 @@ public final class ClientConnection {
   private final SendBuffer sendBuffer;
   private final Deque<Call> calls = new ArrayDeque<>();
   private final ThroughputMeter throughput;
-  private final boolean backsOffSetup;
 
   private State state = State.DISCONNECTED;
 
@@ -68,7 +65,6 @@ public final class ClientConnection {
     this.sendBuffer = new SendBuffer(context, this::close);
     this.connectAt = context.nanoTime();
     this.throughput = new ThroughputMeter(context, peer);
-    this.backsOffSetup = CONNECTION_SETUP_BACKS_OFF.appliesIn(context);
   }
 
   public boolean isReady() {
@@ -113,9 +109,7 @@ public final class ClientConnection {
 
   /** KIP-601: the timeout doubles with each attempt that fails, even if it is refused at once. */
   private long setupTimeoutNanos() {
-    return backsOffSetup
-        ? settings.setupTimeout().nanos(failedSetups, context.random())
-        : settings.setupTimeout().initial().toNanos();
+    return settings.setupTimeout().nanos(failedSetups, context.random());
   }
 
   private void sendConnect() {
@@ -125,7 +119,7 @@ public final class ClientConnection {
     } else {
       context.send(peer, new Connect(id));
       connectTimer.restart(Math.min(left, synIntervalNanos));
-      synIntervalNanos *= backsOffSetup ? 2 : 1;
+      synIntervalNanos *= 2;
     }
   }
 

@@ -1,8 +1,5 @@
 package dev.faultline.protocols.kafka.system;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.KAFKA_ALWAYS_USES_TCP;
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.RECOVERY_BOUND_IGNORES_IMPOSSIBLE_SENDS;
-
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.disk.Disk;
@@ -60,7 +57,6 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -282,11 +278,6 @@ public final class KafkaDeployment
   }
 
   @Override
-  public Semantics needsTcpSince() {
-    return KAFKA_ALWAYS_USES_TCP.since();
-  }
-
-  @Override
   public boolean detectsFailures() {
     return true;
   }
@@ -310,15 +301,10 @@ public final class KafkaDeployment
         new KafkaMetricCollector(setup.layout(), conditions, warmUpNanos, durationNanos));
   }
 
-  @Override
-  public Recovery recovery() {
-    return recovery(setup.layout().environment().semantics());
-  }
-
   /** Every server restarts, because a partition may have to wait for its last known leader. */
   @Override
-  public Recovery recovery(Semantics semantics) {
-    Duration writes = writeBound(semantics);
+  public Recovery recovery() {
+    Duration writes = writeBound();
     Duration groups =
         total(plan.groups().stream().flatMap(this::groupTimeouts)).multipliedBy(RECOVERY_ROUNDS);
     Duration processing =
@@ -333,12 +319,9 @@ public final class KafkaDeployment
         .restingWithin(writes.plus(groups));
   }
 
-  private Duration writeBound(Semantics semantics) {
+  private Duration writeBound() {
     Duration election = quorum.system().recovery().bound();
     Duration timeouts = total(writeTimeouts()).multipliedBy(RECOVERY_ROUNDS);
-    if (!RECOVERY_BOUND_IGNORES_IMPOSSIBLE_SENDS.appliesIn(semantics)) {
-      return election.plus(timeouts);
-    }
     Duration bound = areRecordsTooLarge() ? election : election.plus(timeouts);
     // Violations quote the bound.
     return Duration.ofSeconds(bound.toSeconds() + Integer.signum(bound.toNanosPart()));

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.system;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.REPLICAS_FOLLOW_BROKER_RACK;
-
 import dev.faultline.fault.AddPartitions;
 import dev.faultline.fault.Effect;
 import dev.faultline.network.Locality;
@@ -30,11 +28,8 @@ final class RunEnvironmentResolver {
         !spares.isEmpty()
             || !finalPartitions.isEmpty()
             || run.effects().anyMatch(Effect.Order.class::isInstance);
-    boolean isRackAware =
-        plan.config().broker().brokerRack().isPresent()
-            && REPLICAS_FOLLOW_BROKER_RACK.appliesIn(run.semantics());
+    boolean isRackAware = plan.config().broker().brokerRack().isPresent();
     return new RunEnvironment(
-        run.semantics(),
         spares,
         isRackAware
             ? racks(ResolvedClusterConfig.BROKERS.among(run.servers()), run.placement())

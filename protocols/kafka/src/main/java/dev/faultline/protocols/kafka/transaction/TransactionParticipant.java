@@ -1,7 +1,5 @@
 package dev.faultline.protocols.kafka.transaction;
 
-import static dev.faultline.protocols.kafka.config.KafkaCorrection.FENCED_PRODUCE_HAS_INVALID_EPOCH;
-
 import dev.faultline.protocols.kafka.KafkaClusterSetup;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.log.ProducerStates;
@@ -79,10 +77,7 @@ public record TransactionParticipant(
     }
     // AddPartitionsToTxnManager translates PRODUCER_FENCED, which a produce response cannot have.
     boolean isFenced = answer == ErrorCode.PRODUCER_FENCED || producers.isFenced(producer);
-    return isFenced
-            && FENCED_PRODUCE_HAS_INVALID_EPOCH.appliesIn(setup.layout().environment().semantics())
-        ? ErrorCode.INVALID_PRODUCER_EPOCH
-        : ErrorCode.INVALID_TXN_STATE;
+    return isFenced ? ErrorCode.INVALID_PRODUCER_EPOCH : ErrorCode.INVALID_TXN_STATE;
   }
 
   public void writeMarker(WriteTxnMarker request, Consumer<ErrorCode> done) {

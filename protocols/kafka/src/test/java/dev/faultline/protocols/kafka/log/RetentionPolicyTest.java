@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.kafka.fixtures.SetupBuilder;
 import dev.faultline.testkit.FakeDisk;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +45,7 @@ class RetentionPolicyTest {
 
   private long startOffset(long highWatermark, long nowMillis) {
     PartitionLog log = logOf(new FakeDisk().journal("log"), 0, 0, 0, 0, 0, 0);
-    return new RetentionPolicy(settings.build().layout().topic(P0), RECORD_BYTES, Semantics.CURRENT)
+    return new RetentionPolicy(settings.build().layout().topic(P0), RECORD_BYTES)
         .startOffset(log, 0, highWatermark, nowMillis);
   }
 }

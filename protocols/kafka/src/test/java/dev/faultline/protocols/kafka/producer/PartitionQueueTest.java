@@ -10,7 +10,6 @@ import dev.faultline.protocols.kafka.fixtures.SetupBuilder;
 import dev.faultline.protocols.kafka.log.LogRecord.Data;
 import dev.faultline.protocols.kafka.log.ProducerEpoch;
 import dev.faultline.protocols.kafka.log.RecordBatch;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,8 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows KIP-98 and KIP-360. A batch holds two records. */
 class PartitionQueueTest {
-  private PartitionQueue queue =
-      new PartitionQueue(P0, ProducerConfig.DEFAULT, 2, Semantics.CURRENT);
+  private PartitionQueue queue = new PartitionQueue(P0, ProducerConfig.DEFAULT, 2);
 
   @Test
   void batchClosesWhenItIsFullOrSent() {
@@ -75,7 +73,7 @@ class PartitionQueueTest {
   void withoutIdempotenceEachFailureReversesTheOrder() {
     ProducerConfig config =
         new SetupBuilder().producer("enable.idempotence", false).build().config().producer();
-    queue = new PartitionQueue(P0, config, 1, Semantics.CURRENT);
+    queue = new PartitionQueue(P0, config, 1);
     List<ProducerBatch> first = List.of(append(0), append(1), append(2));
     assertThat(sendAndFail(3)).isEqualTo(first);
     assertThat(sendAndFail(3)).isEqualTo(first.reversed());
@@ -93,7 +91,7 @@ class PartitionQueueTest {
             .build()
             .config()
             .producer();
-    queue = new PartitionQueue(P0, config, 1, Semantics.CURRENT);
+    queue = new PartitionQueue(P0, config, 1);
     for (int number = 0; number < limit; number++) {
       queue.dispatch(append(number), ProducerEpoch.NONE);
     }

@@ -27,7 +27,6 @@ class ClientLimitsTest {
   void tcpRetransmitsAfterAShortPartition() {
     String blip = "faults=[{at: 10s, for: 2s, partition: {isolate: b1}}]";
     assertThat(runCluster("duration=15s", blip).slowestSendSeconds()).isBetween(2.0, 4.0);
-    assertThat(cluster("semantics=6").network().tcp()).isEmpty();
   }
 
   /** Each broker leads a partition, and one of them is the coordinator. */
@@ -207,12 +206,10 @@ class ClientLimitsTest {
   }
 
   /** The group has committed an offset that the new leader fills with other records. */
-  @ParameterizedTest
-  @CsvSource({"7, false", "6, true"})
-  void aCommittedLeaderEpochRevealsATruncation(int semantics, boolean skips) {
+  @Test
+  void aCommittedLeaderEpochRevealsATruncation() {
     LibraryRun run =
         runCluster(
-            "semantics=" + semantics,
             "duration=50s",
             "network.tcp=true",
             "workload.timeout=2m",
@@ -223,7 +220,7 @@ class ClientLimitsTest {
             "system.config.topics.t={partitions: 1, replication.factor: 2, unclean.leader.election.enable: true}",
             "faults=[{at: 6s, for: 12s, stop: {target: b2}}, {at: 15s, for: 25s, stop: {target: r1}}, {at: 16s, for: 30s, stop: {target: b1}}]");
     assertThat(run.count(LOST)).isPositive();
-    assertThat(run.count(SKIPPED) > 0).isEqualTo(skips);
+    assertThat(run.count(SKIPPED) > 0).isFalse();
   }
 
   /** r1 waits 12 s for r2 to rejoin, and then gives up a partition with a sixth of the load. */

@@ -36,7 +36,6 @@ class ClusterDiagnosticsTest {
           broker-throughput    | system.config.recordBytes=1000000; workload.rate=50/s            | workload.rate=10/s
           shared-flush         | system.config.broker.process.roles=broker,controller; faults=[{at: 6s, for: 1s, crash: {target: b1}}] | faults=[{at: 6s, for: 1s, kill: {target: b1}}]
           registration-timeout | duration=90s; workload.rate=1/s; faults=[{at: 6s, for: 65s, kill: {target: controllers}}, {at: 7s, for: 1s, kill: {target: b1}}] | faults[0].for=30s
-          producer-timeout     | semantics=6; system.config.producer.acks=0; faults=[{at: 6s, crash: {target: b1}}] | semantics=7
           fenced-producer      | duration=25s; system.config.producer={transactional.id: tx, transaction.timeout.ms: 2s}; faults=[{at: 6s, for: 17s, pause: {target: c1}}] | faults[0].for=1s
           """)
   void aDifferenceNeedsItsTrigger(String name, String with, String without) {

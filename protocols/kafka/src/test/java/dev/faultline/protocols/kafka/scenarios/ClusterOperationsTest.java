@@ -63,14 +63,10 @@ class ClusterOperationsTest {
 
   /** After a crash, the session of 9 s has to expire first. */
   @ParameterizedTest
-  @CsvSource({"7, wipe, 1, 1.5", "7, crash, 6, 11", "6, wipe, 6, 11"})
-  void aBrokerWithANewDiskStopsLeadingWhenItStarts(
-      int semantics, String fault, double least, double most) {
+  @CsvSource({"wipe, 1, 1.5", "crash, 6, 11"})
+  void aBrokerWithANewDiskStopsLeadingWhenItStarts(String fault, double least, double most) {
     LibraryRun run =
-        runCluster(
-            "semantics=" + semantics,
-            "duration=22s",
-            "faults=[{at: 8s, for: 1s, " + fault + ": {target: b1}}]");
+        runCluster("duration=22s", "faults=[{at: 8s, for: 1s, " + fault + ": {target: b1}}]");
     assertThat(run.seconds(LEADERLESS)).isBetween(least, most);
     assertThat(run.count(LOST)).isZero();
     assertThat(finalIsrs(run)).allMatch(isr -> isr.size() == 3);
@@ -151,12 +147,10 @@ class ClusterOperationsTest {
 
   /** The broker cannot register until its old session of 9 s has expired. */
   @ParameterizedTest
-  @CsvSource({"7, kill, 1.5, 2.5", "7, crash, 1.5, 3.5", "6, kill, 6, 11"})
-  void aRestartedFollowerFetchesBeforeItHasRegistered(
-      int semantics, String fault, double least, double most) {
+  @CsvSource({"kill, 1.5, 2.5", "crash, 1.5, 3.5"})
+  void aRestartedFollowerFetchesBeforeItHasRegistered(String fault, double least, double most) {
     LibraryRun run =
         runCluster(
-            "semantics=" + semantics,
             "duration=22s",
             "workload.timeout=1m",
             BROKER + "num.partitions=1",
@@ -180,7 +174,6 @@ class ClusterOperationsTest {
     assertThat(scenario.prepare(Scenarios.PROTOCOLS).deployment().groups().get("controllers"))
         .containsExactly(Fixtures.B1, Fixtures.B2, Fixtures.B3);
     assertThat(Scenarios.parse(Settings.print(scenario)).system()).isEqualTo(scenario.system());
-    assertThat(cluster(COMBINED, "semantics=6").system().nodes()).contains(Fixtures.K1);
     assertThatThrownBy(() -> cluster("system.nodes.controllers=0"))
         .hasMessageContaining("process.roles");
   }

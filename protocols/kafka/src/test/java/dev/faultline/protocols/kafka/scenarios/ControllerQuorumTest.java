@@ -16,29 +16,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ControllerQuorumTest {
   private static final String COMBINED = BROKER + "process.roles=[broker, controller]";
 
-  @ParameterizedTest
-  @CsvSource({"7, 0, 0.5", "6, 1.5, 3.5"})
-  void theOnlyControllerIsActiveAsSoonAsItStarts(int semantics, double least, double most) {
+  @Test
+  void theOnlyControllerIsActiveAsSoonAsItStarts() {
     assertThat(
             handoverSeconds(
-                9,
-                "{at: 6s, for: 2500ms, kill: {target: k1}}",
-                "system.nodes.controllers=1",
-                "semantics=" + semantics))
-        .isBetween(least, most);
+                9, "{at: 6s, for: 2500ms, kill: {target: k1}}", "system.nodes.controllers=1"))
+        .isBetween(0.0, 0.5);
   }
 
   @ParameterizedTest
-  @CsvSource({"7, stop, 0, 0.5", "7, kill, 1, 6", "6, stop, 1, 6"})
-  void anActiveControllerThatIsStoppedHandsOver(
-      int semantics, String fault, double least, double most) {
+  @CsvSource({"stop, 0, 0.5", "kill, 1, 6"})
+  void anActiveControllerThatIsStoppedHandsOver(String fault, double least, double most) {
     assertThat(
             IntStream.rangeClosed(1, 3)
                 .mapToDouble(each ->
                     handoverSeconds(
-                        9,
-                        "{at: 8700ms, for: 6s, " + fault + ": {target: k" + each + "}}",
-                        "semantics=" + semantics))
+                        9, "{at: 8700ms, for: 6s, " + fault + ": {target: k" + each + "}}"))
                 .max()
                 .orElseThrow())
         .isBetween(least, most);

@@ -70,8 +70,6 @@ class EarlierScenariosTest {
     assertThat(folder.remarks()).contains("retransmits a dropped message");
     folder.load("", drop, "network.tcp=true");
     assertThat(folder.remarks()).isEmpty();
-    folder.load("", drop, "network.tcp=false", "semantics=6");
-    assertThat(folder.remarks()).isEmpty();
   }
 
   private static List<String> warnings(Scenario scenario) {

@@ -129,7 +129,7 @@ class EffectiveSettingsTest {
   void surprisingSettingsCauseWarnings() {
     String config =
         "producer: { acks: 1, transaction.timeout.ms: 5s }, broker: { min.insync.replicas: 2 }";
-    Scenario scenario = Scenarios.parse(Settings.yaml(config), "network.loss=1%", "semantics=6");
+    Scenario scenario = Scenarios.parse(Settings.yaml(config), "network.loss=1%");
     RunSettings run = scenario.prepare(Scenarios.PROTOCOLS).settings();
     assertThat(KafkaConfigWarnings.misfits(Settings.plan(config), run))
         .extracting(Misfit::setting)

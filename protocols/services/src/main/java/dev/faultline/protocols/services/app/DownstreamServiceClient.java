@@ -63,7 +63,7 @@ final class DownstreamServiceClient implements CallSender, AttemptTransport<Outb
     this.table = table;
     this.tracer = tracer;
     this.session = session;
-    this.endpoints = new EndpointView(edge, table, isCanary, context.semantics());
+    this.endpoints = new EndpointView(edge, table, isCanary);
     this.pods = new PodSelector(context, edge, endpoints, this::failOpenAttempts);
     CallSettings calls =
         edge.settings()

@@ -1,12 +1,9 @@
 package dev.faultline.protocols.services.app;
 
-import static dev.faultline.protocols.services.ServicesCorrection.ONLY_KUBE_PROXY_USES_TERMINATING_PODS;
-
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.watch.EndpointTable;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -26,13 +23,12 @@ final class EndpointView {
    *
    * @param isCanary which version it shows while a canary splits the traffic
    */
-  EndpointView(ResolvedCallEdge edge, EndpointTable table, boolean isCanary, Semantics semantics) {
+  EndpointView(ResolvedCallEdge edge, EndpointTable table, boolean isCanary) {
     this.edge = edge;
     this.table = table;
     this.isCanary = isCanary;
     // Only kube-proxy falls back to terminating endpoints (KEP-1669).
-    this.usesTerminating =
-        edge.isViaKubeProxy() || !ONLY_KUBE_PROXY_USES_TERMINATING_PODS.appliesIn(semantics);
+    this.usesTerminating = edge.isViaKubeProxy();
   }
 
   /** Returns the pods. A different instance means that they may have changed. */

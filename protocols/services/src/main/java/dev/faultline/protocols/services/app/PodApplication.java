@@ -1,7 +1,5 @@
 package dev.faultline.protocols.services.app;
 
-import static dev.faultline.protocols.services.ServicesCorrection.CALLERS_KEEP_NO_STATE_PER_POD;
-
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.ContainerContext;
 import dev.faultline.node.Context;
@@ -9,7 +7,6 @@ import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
 import dev.faultline.order.Release;
 import dev.faultline.protocols.balancer.Answer;
-import dev.faultline.protocols.balancer.DuplicateFilter;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.LostCallFact;
@@ -70,9 +67,6 @@ public final class PodApplication
   /** Null in a system without monitoring. */
   private final @Nullable RequestCounters counters;
 
-  /** Null from semantics 7 on, where a caller does not number the requests to each pod. */
-  private final @Nullable DuplicateFilter duplicates;
-
   /** The callers that keep their connections alive. */
   private final SequencedSet<NodeId> keptAlive = new LinkedHashSet<>();
 
@@ -110,9 +104,8 @@ public final class PodApplication
     this.release = environment.release();
     this.rules = environment.rules();
     this.isWarm = environment.isWarm();
-    this.duplicates =
-        CALLERS_KEEP_NO_STATE_PER_POD.appliesIn(context) ? null : new DuplicateFilter();
-    this.reportsRefusedScrapes = environment.plan().countsRefusedScrapes(context.semantics());
+
+    this.reportsRefusedScrapes = environment.plan().countsRefusedScrapes();
     Tracer tracer = new Tracer(context, service.name());
     this.callers =
         new DownstreamClients(context, service.edges(), environment.endpoints(), tracer, rules);
@@ -201,11 +194,8 @@ public final class PodApplication
   }
 
   private void onRequest(NodeId from, Request request) {
-    boolean isFirstCopy =
-        duplicates == null
-            ? !process.isHandlingDuplicate()
-            : duplicates.isFirstCopy(from, request.session(), request.sequence());
-    if (!rules.accepts(isFirstCopy)) {
+
+    if (!rules.accepts(!process.isHandlingDuplicate())) {
       return;
     }
     if (state != State.SERVING && !(state == State.CLOSING && keptAlive.contains(from))) {

@@ -1,15 +1,10 @@
 package dev.faultline.protocols.services.app;
 
-import static dev.faultline.protocols.services.ServicesCorrection.CALLERS_KEEP_NO_STATE_PER_POD;
-import static dev.faultline.protocols.services.ServicesCorrection.KUBE_PROXY_HIDES_PODS;
-
 import dev.faultline.network.Locality;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.balancer.BalancerConfig;
-import dev.faultline.protocols.balancer.BalancerRules;
 import dev.faultline.protocols.balancer.SparseUpstreamPool;
-import dev.faultline.protocols.balancer.UpstreamPool;
 import dev.faultline.protocols.balancer.Upstreams;
 import dev.faultline.protocols.balancer.health.HostSet;
 import dev.faultline.protocols.balancer.policy.Host;
@@ -57,13 +52,10 @@ final class PodSelector implements HostSet {
     Optional<MeshSettings> mesh = settings.mesh();
     this.context = context;
     this.endpoints = endpoints;
-    this.upstreams =
-        CALLERS_KEEP_NO_STATE_PER_POD.appliesIn(context)
-            ? new SparseUpstreamPool(endpoints::indexOf)
-            : new UpstreamPool(new BalancerRules());
-    this.isOneAddress = edge.isViaKubeProxy() && KUBE_PROXY_HIDES_PODS.appliesIn(context);
+    this.upstreams = new SparseUpstreamPool(endpoints::indexOf);
+    this.isOneAddress = edge.isViaKubeProxy();
     boolean isSingle = settings.policy().equals(CallEdgeSettings.DEFAULT.policy());
-    boolean mayPin = !edge.balancesEachAttempt(context.semantics());
+    boolean mayPin = !edge.balancesEachAttempt();
     this.http2 =
         settings
             .http2()

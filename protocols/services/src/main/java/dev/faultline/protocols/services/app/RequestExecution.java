@@ -1,7 +1,5 @@
 package dev.faultline.protocols.services.app;
 
-import static dev.faultline.protocols.services.ServicesCorrection.SLOW_STRETCHES_WAITS;
-
 import dev.faultline.callgraph.Span;
 import dev.faultline.engine.Slowdown;
 import dev.faultline.node.NodeHardware;
@@ -148,7 +146,7 @@ final class RequestExecution {
     long nanos = endpoint.waitTime().sample(shared.context().random().nextLong());
     if (nanos == 0) {
       proceed();
-    } else if (shared.process().isSlowed() && SLOW_STRETCHES_WAITS.appliesIn(shared.context())) {
+    } else if (shared.process().isSlowed()) {
       // Unlike a timer, a computation follows the machine's speed, also when the fault ends.
       NodeHardware.of(shared.context()).compute(nanos, this::proceed);
     } else {

@@ -212,7 +212,7 @@ public final class ApiServer extends DurableServer<ServicesMessage, ApiServer.St
 
   /** With a grace period of 0, a deletion does not wait for the kubelet. */
   private boolean isForceDeleted(Pod pod) {
-    return !pod.isActive() && plan.deletesPodsAtOnce(pod.service(), context.semantics());
+    return !pod.isActive() && plan.deletesPodsAtOnce(pod.service());
   }
 
   private static Routing routing(ApiObject object) {

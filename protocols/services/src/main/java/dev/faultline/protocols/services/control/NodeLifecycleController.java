@@ -139,8 +139,7 @@ final class NodeLifecycleController {
   }
 
   private boolean blocksItsReplacement(Pod pod) {
-    return pod.replica().isPresent()
-        && !shared.plan().deletesPodsAtOnce(pod.service(), context.semantics());
+    return pod.replica().isPresent() && !shared.plan().deletesPodsAtOnce(pod.service());
   }
 
   private void checkLease(NodeId name, long renewed) {

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.services.control;
 
-import static dev.faultline.protocols.services.ServicesCorrection.ROUTINE_COMMANDS_NEED_NO_PAGE;
-
 import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.services.ApiObject.CanaryStatus;
@@ -77,8 +75,8 @@ final class RolloutAndDrainStatusReporter {
       Supplier<Optional<String>> obstacle) {
     int number = ++commands;
     open.put(number, () -> obstacle.get().map(why -> command + " did not complete: " + why));
-    boolean isRoutine = isSound && ROUTINE_COMMANDS_NEED_NO_PAGE.appliesIn(context);
-    context.report(new CommandStarted(number, kind, command, isRoutine, pausesNanos));
+
+    context.report(new CommandStarted(number, kind, command, isSound, pausesNanos));
     report();
     return () -> end(number, /* completed= */ false);
   }

@@ -142,7 +142,7 @@ public final class Kubelet implements Node<ServicesMessage>, ConnectionListener<
     PodWorker worker = workers.get(pod.name());
     if (pod.lifecycle() == Lifecycle.DELETED) {
       pods.remove(pod.name());
-      if (worker != null && host.plan().deletesPodsAtOnce(pod.service(), context.semantics())) {
+      if (worker != null && host.plan().deletesPodsAtOnce(pod.service())) {
         worker.terminate();
         report(worker);
       } else {

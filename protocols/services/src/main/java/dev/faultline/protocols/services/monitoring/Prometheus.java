@@ -86,7 +86,7 @@ public sealed class Prometheus implements Node<ServicesMessage> {
 
   public static Prometheus of(
       Context<ServicesMessage> context, ResolvedCallGraph plan, InitialClusterState initial) {
-    return plan.countsRefusedScrapes(context.semantics())
+    return plan.countsRefusedScrapes()
         ? new Listening(context, plan, initial)
         : new Prometheus(context, plan, initial);
   }
@@ -115,9 +115,7 @@ public sealed class Prometheus implements Node<ServicesMessage> {
     List<AlertingRule> rules = alerts.stream().map(AlertState::rule).toList();
     for (AlertingRule rule : rules) {
       jobs.computeIfAbsent(
-          rule.service(),
-          name ->
-              new ScrapeJob(plan, rules, context.nanoTime(), firstEvaluation, context.semantics()));
+          rule.service(), name -> new ScrapeJob(plan, rules, context.nanoTime(), firstEvaluation));
     }
     if (isFirstIncarnation) {
       discoverAll(Origin.TIME_ZERO);

@@ -1,13 +1,10 @@
 package dev.faultline.protocols.services.monitoring;
 
-import static dev.faultline.protocols.services.ServicesCorrection.HISTORY_USES_THE_INITIAL_RATE;
-
 import dev.faultline.protocols.services.ServicesMessage.Metrics;
 import dev.faultline.protocols.services.ServicesMessage.Scrape;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
@@ -31,7 +28,6 @@ final class ScrapeJob {
   private final long intervalNanos;
   private final long timeoutNanos;
   private final int counters;
-  private final boolean usesInitialRates;
   private final CounterHistory history;
   private final SequencedMap<NodeId, ScrapeTarget> targets = new LinkedHashMap<>();
 
@@ -72,15 +68,9 @@ final class ScrapeJob {
     }
   }
 
-  ScrapeJob(
-      ResolvedCallGraph plan,
-      List<AlertingRule> rules,
-      long now,
-      Duration firstEvaluation,
-      Semantics semantics) {
+  ScrapeJob(ResolvedCallGraph plan, List<AlertingRule> rules, long now, Duration firstEvaluation) {
     MonitoringSpec spec = plan.config().monitoring().orElseThrow();
     this.startNanos = now;
-    this.usesInitialRates = HISTORY_USES_THE_INITIAL_RATE.appliesIn(semantics);
     this.intervalNanos = spec.scrapeInterval().toNanos();
     this.timeoutNanos = spec.effectiveScrapeTimeout().toNanos();
     this.counters = Metrics.FIRST_LATENCY_BOUND + plan.latencyBounds().size();
@@ -158,7 +148,7 @@ final class ScrapeJob {
    * Until a process has an estimate, and after a restart of the monitor, the mean so far has to do.
    */
   private double rateAtStart(ScrapeTarget target, Metrics metrics, long now) {
-    if (usesInitialRates && target.origin == Origin.TIME_ZERO && metrics.initialRate() > 0) {
+    if (target.origin == Origin.TIME_ZERO && metrics.initialRate() > 0) {
       target.hasInitialRate = true;
       return metrics.initialRate();
     }

@@ -1,12 +1,9 @@
 package dev.faultline.protocols.services.plan;
 
-import static dev.faultline.protocols.services.ServicesCorrection.INGRESS_BALANCES_EACH_ATTEMPT;
-
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 
@@ -50,10 +47,8 @@ public record ResolvedCallEdge(
    * pod. Such a proxy reuses a connection only for the pod that it has picked, as {@code
    * balancer.lua} of ingress-nginx does.
    */
-  public boolean balancesEachAttempt(Semantics semantics) {
-    return settings.mesh().isPresent()
-        || hasTrafficRouter
-        || (isOfIngressProxy() && INGRESS_BALANCES_EACH_ATTEMPT.appliesIn(semantics));
+  public boolean balancesEachAttempt() {
+    return settings.mesh().isPresent() || hasTrafficRouter || isOfIngressProxy();
   }
 
   /** Returns the path of its settings. */

@@ -1,12 +1,8 @@
 package dev.faultline.protocols.services.plan;
 
-import static dev.faultline.protocols.services.ServicesCorrection.REFUSED_SCRAPE_MARKS_TARGET_DOWN;
-import static dev.faultline.protocols.services.ServicesCorrection.ZERO_GRACE_PERIOD_DELETES_AT_ONCE;
-
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.protocols.services.config.AlertRule;
 import dev.faultline.protocols.services.config.ServicesConfig;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -51,16 +47,14 @@ public record ResolvedCallGraph(
   /**
    * Returns whether an alert reads the health of targets, which a refused scrape changes at once.
    */
-  public boolean countsRefusedScrapes(Semantics semantics) {
-    return REFUSED_SCRAPE_MARKS_TARGET_DOWN.appliesIn(semantics)
-        && config.monitoring().stream()
-            .flatMap(monitoring -> monitoring.alerts().values().stream())
-            .anyMatch(rule -> rule.metric() == AlertRule.Metric.TARGETS_DOWN);
+  public boolean countsRefusedScrapes() {
+    return config.monitoring().stream()
+        .flatMap(monitoring -> monitoring.alerts().values().stream())
+        .anyMatch(rule -> rule.metric() == AlertRule.Metric.TARGETS_DOWN);
   }
 
   /** Returns whether the API server deletes a service's pods without waiting for their kubelets. */
-  public boolean deletesPodsAtOnce(int service, Semantics semantics) {
-    return ZERO_GRACE_PERIOD_DELETES_AT_ONCE.appliesIn(semantics)
-        && service(service).spec().pod().terminationGracePeriodSeconds() == 0;
+  public boolean deletesPodsAtOnce(int service) {
+    return service(service).spec().pod().terminationGracePeriodSeconds() == 0;
   }
 }

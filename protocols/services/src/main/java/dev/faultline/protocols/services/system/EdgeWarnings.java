@@ -257,7 +257,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
         .flatMap(Http2Settings::keepaliveTime)
         .filter(time ->
             time.compareTo(PERMITTED_KEEPALIVE_TIME) < 0
-                && !edge.balancesEachAttempt(run.semantics())
+                && !edge.balancesEachAttempt()
                 && canWaitLongerThan(edge, time.multipliedBy(FATAL_PING_STRIKES)))
         .map(time ->
             ServicesDiagnostics.GRPC_PINGS

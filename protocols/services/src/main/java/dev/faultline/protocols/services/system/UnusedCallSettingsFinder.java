@@ -1,6 +1,5 @@
 package dev.faultline.protocols.services.system;
 
-import static dev.faultline.protocols.services.ServicesCorrection.KUBE_PROXY_HIDES_PODS;
 import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.protocols.balancer.calls.RetryPolicy;
@@ -14,7 +13,6 @@ import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,16 +30,14 @@ record UnusedCallSettingsFinder(
     ResolvedCallGraph plan,
     List<ResolvedCallEdge> edges,
     List<ResolvedCall> calls,
-    Optional<Duration> deadline,
-    Semantics semantics) {
+    Optional<Duration> deadline) {
 
   static Stream<InactiveSetting> of(ResolvedCallGraph plan, RunSettings run) {
     Optional<Duration> ofWorkload = run.workload().map(WorkloadSettings::timeout);
     return Stream.concat(
-            plan.services().stream().map(service -> of(plan, service, run.semantics())),
+            plan.services().stream().map(service -> of(plan, service)),
             Stream.of(
-                new UnusedCallSettingsFinder(
-                    plan, plan.ingressEdges(), plan.routes(), ofWorkload, run.semantics())))
+                new UnusedCallSettingsFinder(plan, plan.ingressEdges(), plan.routes(), ofWorkload)))
         .flatMap(finder ->
             finder.calls.stream()
                 .map(ResolvedCall::firstEdge)
@@ -50,10 +46,8 @@ record UnusedCallSettingsFinder(
                 .flatMap(finder::ofEdge));
   }
 
-  private static UnusedCallSettingsFinder of(
-      ResolvedCallGraph plan, ResolvedService service, Semantics semantics) {
-    return new UnusedCallSettingsFinder(
-        plan, service.edges(), callsOf(service), Optional.empty(), semantics);
+  private static UnusedCallSettingsFinder of(ResolvedCallGraph plan, ResolvedService service) {
+    return new UnusedCallSettingsFinder(plan, service.edges(), callsOf(service), Optional.empty());
   }
 
   /** Returns all calls that a service can make, including fallbacks. */
@@ -112,7 +106,7 @@ record UnusedCallSettingsFinder(
   }
 
   private Stream<InactiveSetting> ofRetryTarget(ResolvedCallEdge edge) {
-    boolean isOneAddress = edge.isViaKubeProxy() && KUBE_PROXY_HIDES_PODS.appliesIn(semantics);
+    boolean isOneAddress = edge.isViaKubeProxy();
     boolean avoidsPods =
         edge.calls()
             .retries()
@@ -129,7 +123,7 @@ record UnusedCallSettingsFinder(
     if (settings.mesh().isPresent()) {
       return Stream.empty();
     }
-    if (edge.isOfIngressProxy() && edge.balancesEachAttempt(semantics)) {
+    if (edge.isOfIngressProxy() && edge.balancesEachAttempt()) {
       return unless(
           false,
           "ingress.via: kube-proxy, because an ingress that watches the endpoints picks a pod for each attempt",

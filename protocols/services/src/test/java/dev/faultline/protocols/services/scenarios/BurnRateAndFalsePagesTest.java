@@ -87,7 +87,6 @@ class BurnRateAndFalsePagesTest {
   void aPageForAHarmlessRolloutOrDrainIsFalse() {
     assertThat(falsePages("rollout: { target: api }", "seed=1")).isPositive();
     assertThat(falsePages("drain: { target: h1 }", "seed=1")).isPositive();
-    assertThat(falsePages("rollout: { target: api }", "semantics=6")).isZero();
   }
 
   @Test

@@ -53,7 +53,6 @@ class RoutingOutcomesTest {
             ObservedRun.of(SCENARIO, edge, fault, ".web.edges.api.policy=round-robin")
                 .settledFailures())
         .isEmpty();
-    assertThat(ObservedRun.of(SCENARIO, edge, fault, "semantics=6").settledFailures()).isEmpty();
   }
 
   @Test

@@ -317,11 +317,6 @@ class WorkloadKindsTest {
             ObservedRun.of(SCENARIO, "system.nodes=3", "network.zones=[a, b, c]", cut)
                 .facts(ServicesFact.HostNotReady.class))
         .containsExactly(new ServicesFact.HostNotReady(NodeId.of("h1")));
-    assertThat(
-            ObservedRun.of(
-                    SCENARIO, "system.nodes=3", "network.zones=[a, b, c]", cut, "semantics=6")
-                .facts(ServicesFact.HostNotReady.class))
-        .isEmpty();
   }
 
   private static ObservedRun partitioned(String groups) {

@@ -31,7 +31,6 @@ import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.work.Period;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -195,11 +194,6 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
   @Override
   public Recovery recovery() {
     return withCache(backend.recovery());
-  }
-
-  @Override
-  public Recovery recovery(Semantics semantics) {
-    return withCache(backend.recovery(semantics));
   }
 
   /** Cache nodes count among the servers that are up, and must not stand in for the store's. */

@@ -28,7 +28,7 @@ final class CoordinatorPicker {
   CoordinatorPicker(Context<?> context, QuorumClusterSetup setup) {
     this.context = context;
     this.config = setup.config();
-    this.ring = setup.initialRing(context.topology(), context.semantics());
+    this.ring = setup.initialRing(context.topology());
     this.proximity =
         new RegionProximityOrder(
             context.topology(), context.topology().locality(context.self()).region());
@@ -36,7 +36,7 @@ final class CoordinatorPicker {
 
   void learn(RingState state) {
     if (state.epoch() > ring.epoch()) {
-      ring = new TokenRing(state, config, context.semantics());
+      ring = new TokenRing(state, config);
     }
   }
 

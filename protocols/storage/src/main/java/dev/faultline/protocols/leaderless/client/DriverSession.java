@@ -50,7 +50,7 @@ final class DriverSession {
     this.context = context;
     this.config = setup.config();
     this.settings = settings;
-    this.ring = setup.initialRing(context.topology(), context.semantics());
+    this.ring = setup.initialRing(context.topology());
     this.proximity =
         new RegionProximityOrder(
             context.topology(), context.topology().locality(context.self()).region());
@@ -82,7 +82,7 @@ final class DriverSession {
 
   private void learn(RingState state) {
     if (state.epoch() > ring.epoch()) {
-      ring = new TokenRing(state, config, context.semantics());
+      ring = new TokenRing(state, config);
       assignServers(DriverConnection::connect);
     }
   }

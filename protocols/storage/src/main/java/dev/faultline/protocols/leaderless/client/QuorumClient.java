@@ -51,9 +51,9 @@ public sealed class QuorumClient implements Client<QuorumMessage, QuorumKvOperat
     this.timestamps = new TimestampGenerator(context.clock());
   }
 
-  /** Creates a client with the driver that the configuration and the semantics select. */
+  /** Creates a client with the driver that the configuration selects. */
   public static QuorumClient of(Context<QuorumMessage> context, QuorumClusterSetup setup) {
-    Optional<DriverSettings> settings = setup.config().driver(context.semantics());
+    Optional<DriverSettings> settings = setup.config().activeDriver();
     return settings.isPresent()
         ? new WithConnections(context, setup, new JavaDriver(context, setup, settings.get()))
         : new QuorumClient(context, setup, new QuorumClientDriver(context, setup));

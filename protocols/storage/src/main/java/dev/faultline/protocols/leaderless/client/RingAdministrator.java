@@ -1,8 +1,5 @@
 package dev.faultline.protocols.leaderless.client;
 
-import static dev.faultline.protocols.storage.StorageCorrection.RING_CHANGES_CHECK_FOR_DEAD_SERVERS;
-import static dev.faultline.protocols.storage.StorageCorrection.WIPED_SERVER_AWAITS_REPLACEMENT;
-
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.order.Administrator;
@@ -82,9 +79,7 @@ public final class RingAdministrator implements Administrator<QuorumMessage> {
   }
 
   private Optional<NodeId> selfReplacement(Order order) {
-    return order instanceof Order.Replace(NodeId server, NodeId by)
-            && server.equals(by)
-            && WIPED_SERVER_AWAITS_REPLACEMENT.appliesIn(context)
+    return order instanceof Order.Replace(NodeId server, NodeId by) && server.equals(by)
         ? Optional.of(server)
         : Optional.empty();
   }
@@ -171,8 +166,7 @@ public final class RingAdministrator implements Administrator<QuorumMessage> {
   }
 
   private void approach(Command goal) {
-    if (RING_CHANGES_CHECK_FOR_DEAD_SERVERS.appliesIn(context)
-        && (!leaving(goal).isEmpty() || joining(goal).isPresent())) {
+    if (!leaving(goal).isEmpty() || joining(goal).isPresent()) {
       inquiry = new RingStatusInquiry(++inquiries, ring.nodes());
       announce();
     } else {
@@ -220,7 +214,7 @@ public final class RingAdministrator implements Administrator<QuorumMessage> {
     }
     List<RingMember> next = new ArrayList<>(ring.after());
     next.add(withUnusedTokens(joining));
-    return new TokenRing(ring.movingTo(next), config, context.semantics())
+    return new TokenRing(ring.movingTo(next), config)
         .displacedByJoin()
         .filter(down::contains)
         .findFirst();
@@ -232,7 +226,7 @@ public final class RingAdministrator implements Administrator<QuorumMessage> {
    */
   private boolean lacksSources(NodeId dead, Set<NodeId> down) {
     return config.replicas() > 1
-        && new TokenRing(ring, config, context.semantics())
+        && new TokenRing(ring, config)
             .replicasOfRanges()
             .anyMatch(replicas -> replicas.contains(dead) && down.containsAll(replicas));
   }

@@ -1,8 +1,5 @@
 package dev.faultline.protocols.leaderless.config;
 
-import static dev.faultline.protocols.storage.StorageCorrection.CLIENTS_FOLLOW_THE_JAVA_DRIVER;
-import static dev.faultline.protocols.storage.StorageCorrection.QUORUM_REPLICAS_ARE_SPREAD;
-
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.protocols.cache.system.CacheConfigGenerator;
 import dev.faultline.protocols.client.Waits;
@@ -14,7 +11,6 @@ import dev.faultline.values.DataSize;
 import dev.faultline.values.Inline;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
@@ -105,9 +101,8 @@ public record QuorumConfig(
   }
 
   /** Returns the settings of the Java driver, if clients use it. */
-  public Optional<DriverSettings> driver(Semantics semantics) {
-    return driver.filter(
-        settings -> !isDynamo() && CLIENTS_FOLLOW_THE_JAVA_DRIVER.appliesIn(semantics));
+  public Optional<DriverSettings> activeDriver() {
+    return driver.filter(settings -> !isDynamo());
   }
 
   public boolean isDynamo() {
@@ -132,12 +127,12 @@ public record QuorumConfig(
   }
 
   /** Returns whether a replication factor for the whole cluster honours failure domains. */
-  public boolean spreadsReplicas(Semantics semantics) {
+  public boolean spreadsReplicas() {
     return cassandra
         .strategy()
         .filter(strategy -> !isDynamo())
         .map(strategy -> strategy == CassandraSettings.Strategy.NETWORK_TOPOLOGY)
-        .orElse(QUORUM_REPLICAS_ARE_SPREAD.appliesIn(semantics));
+        .orElse(true);
   }
 
   /** Returns the number of replicas of a key in all regions together. */

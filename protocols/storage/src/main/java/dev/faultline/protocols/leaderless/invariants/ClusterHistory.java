@@ -6,7 +6,6 @@ import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -40,8 +39,6 @@ final class ClusterHistory {
   final Map<NodeId, Long> declaredDeadIn = new HashMap<>();
 
   /** The rings depend on it. Each server reports it before any ring. */
-  Semantics semantics = Semantics.CURRENT;
-
   ClusterHistory(QuorumConfig config, ViolationSink findings) {
     this.config = config;
     this.findings = findings;
@@ -58,7 +55,7 @@ final class ClusterHistory {
 
   void learn(RingState state) {
     allMembers.addAll(state.nodes());
-    rings.computeIfAbsent(state.epoch(), epoch -> new TokenRing(state, config, semantics));
+    rings.computeIfAbsent(state.epoch(), epoch -> new TokenRing(state, config));
   }
 
   TokenRing ring(long epoch) {

@@ -123,7 +123,6 @@ public final class QuorumInvariantChecker {
       case Recovered recovered -> {
         generations.onStarted(recovered.generation(), sighting);
         cluster.blank.remove(node);
-        cluster.semantics = recovered.semantics();
         cluster.learn(recovered.ring());
         replicas.onRecovered(node, recovered);
         hints.onRecovered(node, recovered.hints());

@@ -51,7 +51,7 @@ final class QuorumFailureExplainer {
   void on(Fact fact, NodeId node) {
     switch (fact) {
       case Recovered start -> {
-        driver = config.driver(start.semantics());
+        driver = config.activeDriver();
         blank.remove(node);
       }
       case RingChanged(RingState changed)

@@ -1,14 +1,11 @@
 package dev.faultline.protocols.leaderless.ring;
 
-import static dev.faultline.protocols.storage.StorageCorrection.QUORUM_REPLICAS_ARE_SPREAD;
-
 import dev.faultline.network.Locality;
 import dev.faultline.protocols.hashing.Member;
 import dev.faultline.protocols.hashing.Ring;
 import dev.faultline.protocols.kit.FailureDomains;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -37,7 +34,6 @@ final class ReplicationStrategy {
   /** The replication factor of each region, for NetworkTopologyStrategy; otherwise empty. */
   private final SortedMap<String, Integer> factors = new TreeMap<>();
 
-  /** Empty before semantics 6, when racks of one zone count like those of different zones. */
   private final Map<String, Integer> zonesByRegion = new HashMap<>();
 
   private final Map<String, Integer> racksByRegion = new HashMap<>();
@@ -46,8 +42,7 @@ final class ReplicationStrategy {
   /** The replicas of each range that has been looked up. */
   private final List<@Nullable List<NodeId>> placed;
 
-  ReplicationStrategy(
-      List<? extends RingMember> members, QuorumConfig config, Semantics semantics) {
+  ReplicationStrategy(List<? extends RingMember> members, QuorumConfig config) {
     this.members = members;
     this.replicas = config.replicas();
     this.ring =
@@ -60,16 +55,12 @@ final class ReplicationStrategy {
     locations.stream()
         .distinct()
         .forEach(rack -> racksByRegion.merge(rack.region(), 1, Integer::sum));
-    if (QUORUM_REPLICAS_ARE_SPREAD.appliesIn(semantics)) {
-      locations.stream()
-          .map(at -> new Locality(at.region(), at.zone(), ""))
-          .distinct()
-          .forEach(zone -> zonesByRegion.merge(zone.region(), 1, Integer::sum));
-    }
+    locations.stream()
+        .map(at -> new Locality(at.region(), at.zone(), ""))
+        .distinct()
+        .forEach(zone -> zonesByRegion.merge(zone.region(), 1, Integer::sum));
     boolean spreads =
-        factors.isEmpty()
-            && config.spreadsReplicas(semantics)
-            && locations.stream().distinct().count() > 1;
+        factors.isEmpty() && config.spreadsReplicas() && locations.stream().distinct().count() > 1;
     if (spreads && !config.isDynamo() && racksByRegion.size() == 1) {
       factors.put(locations.getFirst().region(), replicas);
     }

@@ -3,7 +3,6 @@ package dev.faultline.protocols.leaderless.ring;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,12 +17,11 @@ public final class TokenRing {
   private final ReplicationStrategy after;
   private final Map<NodeId, String> regions = new HashMap<>();
 
-  public TokenRing(RingState state, QuorumConfig config, Semantics semantics) {
+  public TokenRing(RingState state, QuorumConfig config) {
     this.state = state;
     this.nodes = state.nodes();
-    this.before = new ReplicationStrategy(state.before(), config, semantics);
-    this.after =
-        state.isStable() ? before : new ReplicationStrategy(state.after(), config, semantics);
+    this.before = new ReplicationStrategy(state.before(), config);
+    this.after = state.isStable() ? before : new ReplicationStrategy(state.after(), config);
     Stream.concat(state.before().stream(), state.after().stream())
         .forEach(member -> regions.put(member.node(), member.locality().region()));
   }

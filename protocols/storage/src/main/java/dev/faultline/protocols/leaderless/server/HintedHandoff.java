@@ -1,8 +1,5 @@
 package dev.faultline.protocols.leaderless.server;
 
-import static dev.faultline.protocols.storage.StorageCorrection.DEAD_SERVER_DISCARDS_ITS_HINTS;
-import static dev.faultline.protocols.storage.StorageCorrection.HINT_WINDOW_IS_PERSISTENT;
-
 import dev.faultline.protocols.leaderless.QuorumFact.HintDiscarded;
 import dev.faultline.protocols.leaderless.QuorumFact.HintExpired;
 import dev.faultline.protocols.leaderless.QuorumFact.HintWindowExceeded;
@@ -35,9 +32,7 @@ final class HintedHandoff {
   HintedHandoff(ServerContext server, ChunkSender sender) {
     this.server = server;
     this.sender = sender;
-    this.isWindowPersistent =
-        server.config.cassandra().persistentHintWindow()
-            && HINT_WINDOW_IS_PERSISTENT.appliesIn(server.context);
+    this.isWindowPersistent = server.config.cassandra().persistentHintWindow();
   }
 
   /** Stores a hint and then runs the action; returns false if the settings allow no hint. */
@@ -82,7 +77,7 @@ final class HintedHandoff {
     boolean wasDeclaredDead =
         ring.dead().equals(Optional.of(self))
             || (previous.keeps(self) && !ring.nodes().contains(self));
-    if (wasDeclaredDead && DEAD_SERVER_DISCARDS_ITS_HINTS.appliesIn(server.context)) {
+    if (wasDeclaredDead) {
       server.storage.hints().forEach(this::discard);
     } else {
       discardHintsForDeadServer();

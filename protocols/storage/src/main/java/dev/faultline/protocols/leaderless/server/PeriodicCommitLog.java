@@ -1,7 +1,5 @@
 package dev.faultline.protocols.leaderless.server;
 
-import static dev.faultline.protocols.storage.StorageCorrection.COMMIT_LOG_LAG_BLOCKS_WRITES;
-
 import dev.faultline.disk.BackgroundSync;
 import dev.faultline.protocols.leaderless.config.ServerSettings;
 import java.util.ArrayDeque;
@@ -26,8 +24,7 @@ final class PeriodicCommitLog {
   PeriodicCommitLog(ServerContext server) {
     ServerSettings settings = server.config.server();
     this.server = server;
-    this.blocksWrites =
-        !settings.syncsBeforeAck() && COMMIT_LOG_LAG_BLOCKS_WRITES.appliesIn(server.context);
+    this.blocksWrites = !settings.syncsBeforeAck();
     this.maxLagNanos = settings.maxSyncLag().toNanos();
     this.syncedAt = server.context.nanoTime();
   }

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.leaderless.server;
 
-import static dev.faultline.protocols.storage.StorageCorrection.WIPED_SERVER_AWAITS_REPLACEMENT;
-
 import dev.faultline.disk.Disk;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -46,7 +44,7 @@ public final class QuorumNode implements Node<QuorumMessage> {
   public void start() {
     try {
       storage.replayLog();
-      isBlank = WIPED_SERVER_AWAITS_REPLACEMENT.appliesIn(context) && storage.isBlank();
+      isBlank = storage.isBlank();
       if (isBlank) {
         context.report(new FoundDamage(0));
         context.report(new DiskLost());

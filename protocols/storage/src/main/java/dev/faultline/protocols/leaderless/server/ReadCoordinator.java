@@ -1,8 +1,5 @@
 package dev.faultline.protocols.leaderless.server;
 
-import static dev.faultline.protocols.storage.StorageCorrection.DIGEST_MISMATCH_REPEATS_THE_READ;
-import static dev.faultline.protocols.storage.StorageCorrection.READS_PREFER_THE_OWN_RACK;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.leaderless.AuditFact.ReadResolved;
@@ -68,11 +65,8 @@ final class ReadCoordinator {
     this.speculation =
         new SpeculativeRetryDelay(
             config.cassandra().speculativeRetry(), config.server().readRequestTimeout());
-    this.distance =
-        READS_PREFER_THE_OWN_RACK.appliesIn(context)
-            ? RegionProximityOrder.withRacks(context.topology(), context.self())
-            : new RegionProximityOrder(context.topology(), server.region);
-    this.readsDigests = !config.isDynamo() && DIGEST_MISMATCH_REPEATS_THE_READ.appliesIn(context);
+    this.distance = RegionProximityOrder.withRacks(context.topology(), context.self());
+    this.readsDigests = !config.isDynamo();
   }
 
   private int compareProximity(NodeId one, NodeId other) {

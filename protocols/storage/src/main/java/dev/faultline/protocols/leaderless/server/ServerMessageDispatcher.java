@@ -92,8 +92,7 @@ final class ServerMessageDispatcher {
         .repairInterval()
         .ifPresent(interval ->
             PeriodicTimer.start(server.context, "anti-entropy", interval, antiEntropy::round));
-    if (server.storage.generation() > 1
-        && server.config.driver(server.context.semantics()).isPresent()) {
+    if (server.storage.generation() > 1 && server.config.activeDriver().isPresent()) {
       server.gossiper.announceStartup();
     }
   }

@@ -69,7 +69,7 @@ final class Storage {
   Storage(Context<?> context, QuorumClusterSetup setup) {
     this.context = context;
     this.setup = setup;
-    this.ring = setup.initialRing(context.topology(), context.semantics());
+    this.ring = setup.initialRing(context.topology());
     this.log =
         new DurableState<>(
             context.disk(), setup.config().server().compactEvery(), this::apply, this::snapshot);
@@ -99,8 +99,7 @@ final class Storage {
     log.commit(
         new Started(generation + 1),
         () -> {
-          context.report(
-              new Recovered(generation, ring.state(), rows(), hints(), context.semantics()));
+          context.report(new Recovered(generation, ring.state(), rows(), hints()));
           ready.run();
         });
   }
@@ -231,7 +230,7 @@ final class Storage {
     switch (change) {
       case Started started -> generation = started.generation();
       case AdoptRing adopted -> {
-        ring = new TokenRing(adopted.ring(), setup.config(), context.semantics());
+        ring = new TokenRing(adopted.ring(), setup.config());
         hints.values().forEach(queue -> queue.onRingChange(ring));
       }
       case MergeRow(String key, Row row) -> replace(key, setup.merge(row(key), row));

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.leaderless.server;
 
-import static dev.faultline.protocols.storage.StorageCorrection.WRITE_AT_ANY_NEVER_TIMES_OUT;
-
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.leaderless.AuditFact.HintSkipped;
@@ -226,9 +224,7 @@ final class WriteCoordinator {
 
     /** At ANY, {@code StorageProxy.mutate} answers success even if it could store no hint. */
     boolean neverTimesOut() {
-      return query.hasLevel(ConsistencyLevel.ANY)
-          && !server.config.isDynamo()
-          && WRITE_AT_ANY_NEVER_TIMES_OUT.appliesIn(context);
+      return query.hasLevel(ConsistencyLevel.ANY) && !server.config.isDynamo();
     }
 
     void giveUp() {

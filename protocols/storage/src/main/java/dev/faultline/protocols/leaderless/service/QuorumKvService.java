@@ -1,7 +1,5 @@
 package dev.faultline.protocols.leaderless.service;
 
-import static dev.faultline.protocols.storage.StorageCorrection.QUORUM_KV_HAS_THE_DRIVER_TIMEOUT;
-
 import dev.faultline.check.HistoryChecker;
 import dev.faultline.check.Model;
 import dev.faultline.consistency.ConsistencyChecker;
@@ -13,7 +11,6 @@ import dev.faultline.random.Distribution;
 import dev.faultline.service.Chooser;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
-import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
@@ -79,11 +76,6 @@ public final class QuorumKvService implements Service, DefaultTimeout {
   @Override
   public Duration defaultTimeout() {
     return Duration.ofSeconds(2);
-  }
-
-  @Override
-  public Semantics defaultTimeoutSince() {
-    return QUORUM_KV_HAS_THE_DRIVER_TIMEOUT.since();
   }
 
   @Override

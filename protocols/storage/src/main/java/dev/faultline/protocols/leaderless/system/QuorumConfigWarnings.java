@@ -1,7 +1,5 @@
 package dev.faultline.protocols.leaderless.system;
 
-import static dev.faultline.protocols.storage.StorageCorrection.COMMIT_LOG_LAG_BLOCKS_WRITES;
-import static dev.faultline.protocols.storage.StorageCorrection.HINT_WINDOW_IS_PERSISTENT;
 import static dev.faultline.simulation.InactiveSetting.unless;
 
 import dev.faultline.fault.Effect;
@@ -44,14 +42,6 @@ final class QuorumConfigWarnings {
             config.isDynamo() ? inactiveInDynamo(config, run) : inactiveInCassandra(config),
             inactiveInClients(config, run),
             unless(
-                HINT_WINDOW_IS_PERSISTENT.appliesIn(run.semantics()),
-                "semantics: 7",
-                "hint_window_persistent_enabled"),
-            unless(
-                COMMIT_LOG_LAG_BLOCKS_WRITES.appliesIn(run.semantics()),
-                "semantics: 7",
-                "periodic_commitlog_sync_lag_block"),
-            unless(
                 config.server().hintedHandoffEnabled(),
                 "hinted_handoff_enabled: true",
                 "hinted_handoff_throttle",
@@ -78,12 +68,9 @@ final class QuorumConfigWarnings {
   }
 
   private static Stream<InactiveSetting> inactiveInClients(QuorumConfig config, RunSettings run) {
-    Optional<DriverSettings> active = config.driver(run.semantics());
+    Optional<DriverSettings> active = config.activeDriver();
     if (active.isEmpty()) {
-      return unless(
-          config.driver().isEmpty(),
-          config.isDynamo() ? "mode: cassandra" : "semantics: 7",
-          "driver");
+      return unless(config.driver().isEmpty(), "mode: cassandra", "driver");
     }
     DriverSettings driver = active.get();
     boolean hasRegions = CassandraDifferenceFinder.hasSeveralRegions(run);
@@ -209,11 +196,11 @@ final class QuorumConfigWarnings {
     return misfits;
   }
 
-  /** Cassandra has no default strategy, and ours was SimpleStrategy before semantics 6. */
+  /** Cassandra has no default strategy. */
   private static Optional<Misfit> strategyProblem(
       QuorumClusterSetup setup, RunSettings run, SortedMap<String, Integer> regions) {
     QuorumConfig config = setup.config();
-    if (!config.spreadsReplicas(run.semantics())) {
+    if (!config.spreadsReplicas()) {
       return Optional.empty();
     }
     String perRegion =

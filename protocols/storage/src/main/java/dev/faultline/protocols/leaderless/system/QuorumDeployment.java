@@ -46,7 +46,6 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +143,7 @@ final class QuorumDeployment
 
   @Override
   public List<List<NodeId>> initialPlacement(Topology topology) {
-    TokenRing ring = setup.initialRing(topology, Semantics.CURRENT);
+    TokenRing ring = setup.initialRing(topology);
     return IntStream.rangeClosed(1, SAMPLED_KEYS).mapToObj(i -> ring.replicas("k" + i)).toList();
   }
 
@@ -152,7 +151,7 @@ final class QuorumDeployment
   public List<ReplicaSet> replicaSets(Topology topology, RunSettings run) {
     int tolerated = new ConfiguredQuorumGuarantees(config).toleratedFailures(config.replicas());
     return setup
-        .initialRing(topology, run.semantics())
+        .initialRing(topology)
         .replicasOfRanges()
         .map(replicas -> new ReplicaSet(replicas, tolerated))
         .distinct()
@@ -181,14 +180,9 @@ final class QuorumDeployment
     return meters;
   }
 
-  @Override
-  public Recovery recovery() {
-    return recovery(Semantics.CURRENT);
-  }
-
   /** Every server restarts, because the level ALL and a membership change need them all. */
   @Override
-  public Recovery recovery(Semantics semantics) {
+  public Recovery recovery() {
     ServerSettings server = config.server();
     int servers = setup.members().size();
     Duration requests =
@@ -202,10 +196,7 @@ final class QuorumDeployment
             .multipliedBy(GossipSettings.roundsToSpread(servers))
             .plus(requests.multipliedBy(RECOVERY_ROUNDS))
             .plus(
-                config
-                    .driver(semantics)
-                    .map(DriverSettings::reconnectionBound)
-                    .orElse(Duration.ZERO));
+                config.activeDriver().map(DriverSettings::reconnectionBound).orElse(Duration.ZERO));
     Duration background =
         server.hintReplayInterval().plus(config.repairInterval().orElse(Duration.ZERO));
     long bytes = (config.valueSize().bytes() + Row.OVERHEAD_BYTES) * config.replicas();

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.sharded.client;
 
-import static dev.faultline.protocols.storage.StorageCorrection.SHARD_CLIENT_NOTICES_BROKEN_CONNECTIONS;
-
 import dev.faultline.history.Outcome;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
@@ -28,7 +26,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The client of the service {@code table}. It can have many operations open. */
-public sealed class TableClient implements Client<ShardMessage, TableOperation, TableResult> {
+public final class TableClient
+    implements Client<ShardMessage, TableOperation, TableResult>, ConnectionListener<ShardMessage> {
   private final Context<ShardMessage> context;
   private final ShardedConfig config;
   private final RequestIdAllocator ids;
@@ -52,39 +51,16 @@ public sealed class TableClient implements Client<ShardMessage, TableOperation, 
     this.partialDeadlines = new TimerQueue<>(context, "partial answer", this::onPartialDeadline);
   }
 
-  /** Creates the client that the run's semantics call for. */
-  public static TableClient of(
-      Context<ShardMessage> context,
-      ShardedConfig config,
-      List<NodeId> directory,
-      InitialRoutes initialShards) {
-    return SHARD_CLIENT_NOTICES_BROKEN_CONNECTIONS.appliesIn(context)
-        ? new Connected(context, config, directory, initialShards)
-        : new TableClient(context, config, directory, initialShards);
+  @Override
+  public void refused(NodeId peer, ShardMessage message) {
+    if (message instanceof ShardMessage.Request request) {
+      caller.onRefused(peer, request);
+    }
   }
 
-  /** A separate class, because the notifications of a listener are events of the run. */
-  private static final class Connected extends TableClient
-      implements ConnectionListener<ShardMessage> {
-    Connected(
-        Context<ShardMessage> context,
-        ShardedConfig config,
-        List<NodeId> directory,
-        InitialRoutes initialShards) {
-      super(context, config, directory, initialShards);
-    }
-
-    @Override
-    public void refused(NodeId peer, ShardMessage message) {
-      if (message instanceof ShardMessage.Request request) {
-        super.caller.onRefused(peer, request);
-      }
-    }
-
-    @Override
-    public void disconnected(NodeId peer) {
-      super.caller.onDisconnected(peer);
-    }
+  @Override
+  public void disconnected(NodeId peer) {
+    caller.onDisconnected(peer);
   }
 
   @Override

@@ -39,8 +39,7 @@ public final class DirectoryNode implements Node<ShardMessage>, LeaderProgram {
     this.context = context;
     this.cluster = cluster;
     directory =
-        new ShardDirectoryStateMachine(
-            cluster, ShardedClusterSetup.topology(context), context::report, this::drive);
+        new ShardDirectoryStateMachine(cluster, context.topology(), context::report, this::drive);
     log =
         new EmbeddedRaftLog<>(
             context,

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.sharded.log;
 
-import static dev.faultline.protocols.storage.StorageCorrection.SHARD_LEADER_AWAITS_ITS_OWN_DISK;
-
 import dev.faultline.disk.NamedDisk;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -134,10 +132,6 @@ public final class ReplicaLog<O, R> implements EmbeddedRaftLog.Host {
 
   /** Like {@link #submit}, but the result waits for this node's disk; see {@link ApplyGate}. */
   public void serve(O operation, boolean isWrite, Consumer<R> done, Runnable refused) {
-    if (!SHARD_LEADER_AWAITS_ITS_OWN_DISK.appliesIn(context)) {
-      submit(operation, done, refused);
-      return;
-    }
     GatedResponse response = new GatedResponse(done);
     submit(operation, response, refused);
     if (isWrite) {

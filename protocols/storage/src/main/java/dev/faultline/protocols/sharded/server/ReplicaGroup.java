@@ -52,9 +52,7 @@ final class ReplicaGroup implements LeaderProgram {
     this.context = context;
     this.cluster = cluster;
     List<Shard> initial =
-        cluster
-            .initialReplicaSets(ShardedClusterSetup.topology(context))
-            .getOrDefault(replicas, List.of());
+        cluster.initialReplicaSets(context.topology()).getOrDefault(replicas, List.of());
     store = new ShardStore(cluster, initial, context::report, this::resized);
     log =
         new ReplicaLog<>(

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.sharded.server;
 
-import static dev.faultline.protocols.storage.StorageCorrection.STOP_HANDS_OVER_SHARDS;
-
 import dev.faultline.disk.Disk;
 import dev.faultline.disk.Stored;
 import dev.faultline.node.Context;
@@ -53,8 +51,7 @@ public final class StorageNode implements Node<ShardMessage> {
       context.report(new FoundDamage(0));
       return;
     }
-    for (List<NodeId> replicas :
-        cluster.initialReplicaSets(ShardedClusterSetup.topology(context)).keySet()) {
+    for (List<NodeId> replicas : cluster.initialReplicaSets(context.topology()).keySet()) {
       if (replicas.getFirst().equals(context.self())) {
         open(replicas, true);
       }
@@ -81,7 +78,7 @@ public final class StorageNode implements Node<ShardMessage> {
    */
   @Override
   public void stop(Shutdown request) {
-    if (!STOP_HANDS_OVER_SHARDS.appliesIn(context) || isDrained()) {
+    if (isDrained()) {
       request.exit();
       return;
     }

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.sharded.system;
 
-import static dev.faultline.protocols.storage.StorageCorrection.SHARD_REPLICAS_ARE_SPREAD;
-
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.diagnostic.Diagnostic;
@@ -79,11 +77,8 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedClusterSetup 
                 log.budget().stopped(),
                 context -> new DirectoryNode(context, cluster))
             .client(context ->
-                TableClient.of(
-                    context,
-                    config,
-                    directory,
-                    cluster.initialRoutes(ShardedClusterSetup.topology(context))))
+                new TableClient(
+                    context, config, directory, cluster.initialRoutes(context.topology())))
             .leaders(directory)
             .clocks(cluster.clocks())
             .contended()
@@ -139,7 +134,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedClusterSetup 
 
   @Override
   public List<ReplicaSet> replicaSets(Topology topology, RunSettings run) {
-    if (cluster.config().changesShards() || !SHARD_REPLICAS_ARE_SPREAD.appliesIn(run.semantics())) {
+    if (cluster.config().changesShards()) {
       return List.of();
     }
     return Stream.concat(Stream.of(cluster.directory()), initialPlacement(topology).stream())

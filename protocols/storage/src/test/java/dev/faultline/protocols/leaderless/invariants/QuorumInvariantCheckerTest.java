@@ -36,7 +36,6 @@ import dev.faultline.protocols.leaderless.data.Version;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +68,7 @@ class QuorumInvariantCheckerTest {
   }
 
   private void restartEmpty(String node) {
-    see(node, new Recovered(++generation, ring, List.of(), List.of(), Semantics.CURRENT));
+    see(node, new Recovered(++generation, ring, List.of(), List.of()));
   }
 
   private void store(String node, Version version) {
@@ -208,7 +207,7 @@ class QuorumInvariantCheckerTest {
     Hint hint = storeHint(ServerSettings.CommitLogSync.BATCH);
     Version later = write(Edit.Kind.PUT, "n1", "n2");
     Hint extended = new Hint(hint.target(), "k", Row.of(later), 1);
-    see("n4", new Recovered(++generation, ring, List.of(), List.of(extended), Semantics.CURRENT));
+    see("n4", new Recovered(++generation, ring, List.of(), List.of(extended)));
     store("n3", later);
     restartEmpty("n4");
     assertThat(found).isEmpty();
@@ -240,7 +239,7 @@ class QuorumInvariantCheckerTest {
   @Test
   void aServerMustNotReuseItsGeneration() {
     begin();
-    Recovered again = new Recovered(generation, ring, List.of(), List.of(), Semantics.CURRENT);
+    Recovered again = new Recovered(generation, ring, List.of(), List.of());
     see("n2", again);
     assertThat(found).isEmpty();
     see("n1", again);

@@ -11,7 +11,6 @@ import dev.faultline.protocols.leaderless.ring.Quorum;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +29,7 @@ class RequiredReplicaCountsTest {
               new Endpoint(NodeId.of("n" + i), new Locality(i < 6 ? "eu" : "us", "z" + i % 3, "")))
           .toList();
   private final TokenRing ring =
-      new TokenRing(
-          new RingState(0, RingState.Phase.STABLE, members, members), config, Semantics.CURRENT);
+      new TokenRing(new RingState(0, RingState.Phase.STABLE, members, members), config);
 
   private List<List<NodeId>> quorums(ConsistencyLevel level, String region) {
     List<NodeId> replicas = ring.replicas("k");

@@ -7,7 +7,6 @@ import dev.faultline.protocols.leaderless.Configs;
 import dev.faultline.protocols.leaderless.config.ConsistencyLevel;
 import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,7 +32,7 @@ class TokenRingTest {
       new RingState(0, RingState.Phase.STABLE, MEMBERS, MEMBERS);
   private static final List<String> KEYS = IntStream.range(0, 100).mapToObj(i -> "k" + i).toList();
 
-  private final TokenRing ring = new TokenRing(STABLE, CONFIG, Semantics.CURRENT);
+  private final TokenRing ring = new TokenRing(STABLE, CONFIG);
 
   private static Endpoint in(String node, String region, String rack) {
     return new Endpoint(NodeId.of(node), new Locality(region, "", rack));
@@ -65,8 +64,7 @@ class TokenRingTest {
     TokenRing spread =
         new TokenRing(
             new RingState(0, RingState.Phase.STABLE, members, members),
-            Configs.with("replication", new TreeMap<>(Map.of("eu", 3))),
-            Semantics.CURRENT);
+            Configs.with("replication", new TreeMap<>(Map.of("eu", 3))));
 
     for (String key : KEYS) {
       List<NodeId> replicas = spread.replicas(key);
@@ -86,8 +84,8 @@ class TokenRingTest {
   @Test
   void writesReachOldAndNewReplicasWhileReadsSwitch() {
     RingState leaving = STABLE.movingTo(MEMBERS.subList(1, MEMBERS.size()));
-    TokenRing streaming = new TokenRing(leaving, CONFIG, Semantics.CURRENT);
-    TokenRing switching = new TokenRing(leaving.advanced(), CONFIG, Semantics.CURRENT);
+    TokenRing streaming = new TokenRing(leaving, CONFIG);
+    TokenRing switching = new TokenRing(leaving.advanced(), CONFIG);
     for (String key : KEYS) {
       assertThat(streaming.replicas(key)).isEqualTo(ring.replicas(key));
       assertThat(switching.replicas(key)).doesNotContain(NodeId.of("n1"));

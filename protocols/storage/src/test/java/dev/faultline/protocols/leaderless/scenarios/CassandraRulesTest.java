@@ -8,7 +8,6 @@ import dev.faultline.protocols.leaderless.QuorumClusterSetup;
 import dev.faultline.protocols.leaderless.QuorumSafetyRules;
 import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,13 +24,11 @@ class CassandraRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "7, max_hint_window: 1s, ok, 1",
-    "7, hinted_handoff_enabled: false, ok, 1",
-    "7, max_hint_window: 1h, ok, 0",
-    "6, max_hint_window: 1s, timeout, 0"
+    "max_hint_window: 1s, ok, 1",
+    "hinted_handoff_enabled: false, ok, 1",
+    "max_hint_window: 1h, ok, 0"
   })
-  void aWriteAtAnySucceedsEvenWithoutAHint(
-      int semantics, String setting, String answer, double lost) {
+  void aWriteAtAnySucceedsEvenWithoutAHint(String setting, String answer, double lost) {
     StoreRun run =
         StoreRun.of(
             """
@@ -41,8 +38,7 @@ class CassandraRulesTest {
             operations: [{ at: 5s, client: c1, put: { key: k, value: v } }]
             faults: [{ at: 1s, stop: { target: %s } }]
             """
-                .formatted(setting, replicaOfK()),
-            "semantics=" + semantics);
+                .formatted(setting, replicaOfK()));
 
     assertThat(run.answers()).containsExactly(answer);
     assertThat(run.figure("lostWrites")).isEqualTo(lost);
@@ -51,15 +47,14 @@ class CassandraRulesTest {
   private static NodeId replicaOfK() {
     return new QuorumClusterSetup(
             Configs.with("replication_factor", 1), Configs.servers(3), new QuorumSafetyRules())
-        .initialRing(Topology.FLAT, Semantics.CURRENT)
+        .initialRing(Topology.FLAT)
         .replicas("k")
         .getFirst();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "semantics=7, ok ok timeout",
-    "semantics=6, ok ok ok",
+    "seed=1, ok ok timeout",
     "system.config.periodic_commitlog_sync_lag_block=1m, ok ok ok"
   })
   void writesWaitForACommitLogThatIsBehind(String override, String answers) {
@@ -112,9 +107,8 @@ class CassandraRulesTest {
   }
 
   /** A read at ALL takes two round trips of 2 ms, and one more for the repair. */
-  @ParameterizedTest
-  @CsvSource({"6, 6", "7, 8"})
-  void aDigestMismatchCostsARoundTrip(int semantics, long millis) {
+  @Test
+  void aDigestMismatchCostsARoundTrip() {
     StoreRun run =
         StoreRun.of(
             """
@@ -123,12 +117,11 @@ class CassandraRulesTest {
             operations: [{ at: 2s, client: c1, put: { key: k, value: v, consistency: QUORUM } }, { at: 9s, client: c1, get: { key: k, consistency: ALL } }]
             faults: [{ at: 1s, for: 3s, stop: { target: n3 } }]
             recovery: false
-            """,
-            "semantics=" + semantics);
+            """);
 
     assertThat(run.result().history().getLast())
         .satisfies(
-            read -> assertThat(read.completed() - read.intended()).isEqualTo(millis * 1_000_000));
+            read -> assertThat(read.completed() - read.intended()).isEqualTo(8L * 1_000_000));
   }
 
   @Test

@@ -115,15 +115,13 @@ class DeadServerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5, n6, 7, false", "5, n6, 6, true", "3, n4, 7, true"})
-  void aBootstrapFailsIfAServerThatLosesARangeIsDown(
-      int nodes, String spare, int semantics, boolean joins) {
+  @CsvSource({"5, n6, false", "3, n4, true"})
+  void aBootstrapFailsIfAServerThatLosesARangeIsDown(int nodes, String spare, boolean joins) {
     StoreRun run =
         run(
             "{ at: 2s, for: 3s, stop: { target: n2 } }, { at: 3s, for: 1s, add: { target: %s } }"
                 .formatted(spare),
-            "system.nodes=" + nodes,
-            "semantics=" + semantics);
+            "system.nodes=" + nodes);
 
     assertThat(run.figure("bytesMoved") > 0).isEqualTo(joins);
     assertThat(run.notes().stream().anyMatch(note -> note.contains("is given up")))
@@ -164,13 +162,5 @@ class DeadServerTest {
 
     assertThat(run.answers()).containsExactly("unavailable");
     assertThat(run.notes()).anyMatch(note -> note.contains("n1 lost its disk"));
-  }
-
-  @Test
-  void corruptionCannotHitTheMarkOfAFormattedDisk() {
-    StoreRun run =
-        run("{ at: 100us, disk: { target: n1, corrupt: 100% } }", "duration=1s", "semantics=6");
-
-    assertThat(run.result().idleFaults()).as("before the first sync").hasSize(1);
   }
 }

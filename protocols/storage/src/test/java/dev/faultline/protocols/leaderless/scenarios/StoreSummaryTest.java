@@ -35,15 +35,6 @@ class StoreSummaryTest {
   }
 
   @Test
-  void aNoteExplainsWhyADeadServerBlocksABootstrap() {
-    String faults = "faults=[{at: 1s, add: {target: n6}}, {at: 100ms, kill: {target: n1}";
-    assertThat(calm(faults + "}]", "semantics=6").notes())
-        .anyMatch(note -> note.contains("restart of n1"));
-    assertThat(calm(faults + ", for: 100ms}]", "semantics=6").notes())
-        .noneMatch(note -> note.contains("restart of n1"));
-  }
-
-  @Test
   void aCalmRunHasNoNotes() {
     assertThat(calm("workload.mix={get: 50%, put: 50%}").notes()).isEmpty();
   }
@@ -115,19 +106,6 @@ class StoreSummaryTest {
 
     assertThat(run.notes().stream().anyMatch(note -> note.contains("hints take no worker")))
         .isEqualTo(isNamed);
-  }
-
-  @Test
-  void aMoveThatOnlyTheRecoveryUnblocksHasNoDuration() {
-    String faults = "faults=[{at: 1s, add: {target: n6}}, {at: 100ms, kill: {target: n1}";
-    assertThat(calm(faults + "}]", "semantics=6").value("moveTime").orElseThrow().knownAmount())
-        .isEmpty();
-    assertThat(
-            calm(faults + ", for: 1s}]", "semantics=6")
-                .value("moveTime")
-                .orElseThrow()
-                .knownAmount())
-        .isPresent();
   }
 
   @Test

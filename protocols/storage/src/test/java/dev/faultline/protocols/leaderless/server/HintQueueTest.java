@@ -9,7 +9,6 @@ import dev.faultline.protocols.leaderless.data.Row;
 import dev.faultline.protocols.leaderless.ring.RingState;
 import dev.faultline.protocols.leaderless.ring.TokenRing;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +21,7 @@ class HintQueueTest {
   private static TokenRing ring(String... members) {
     return new TokenRing(
         RingState.initial(Stream.of(members).map(NodeId::of).toList(), Topology.FLAT),
-        QuorumConfig.DEFAULT,
-        Semantics.CURRENT);
+        QuorumConfig.DEFAULT);
   }
 
   private Hint add(String key, long createdMicros, TokenRing ring) {

@@ -34,7 +34,6 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.testkit.SteppedSimulationFixture;
 import dev.faultline.values.DataSize;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +67,7 @@ class ClusterTest {
 
     String replica(int index) {
       return new QuorumClusterSetup(config, servers(), rules)
-          .initialRing(Topology.FLAT, Semantics.CURRENT)
+          .initialRing(Topology.FLAT)
           .replicas("k")
           .get(index)
           .name();

@@ -60,38 +60,28 @@ class FailoverStoriesTest {
 
   @Test
   void theWaitForQuiescenceLastsUntilSlowServersHaveDeliveredTheirHints() {
-    RunResult result = runWithSlowHandoff("semantics=5");
+    RunResult result = runWithSlowHandoff();
     assertThat(result.verdict()).as("%s", result.checks()).isEqualTo(Verdict.PASS);
     assertThat(result.readings().symptoms().writesUnsettled()).isZero();
   }
 
   @Test
-  void storedRunsKeepTheShorterWaitForQuiescence() {
-    assertThat(runWithSlowHandoff("semantics=4").violations())
-        .extracting(Violation::check)
-        .contains("primary-backup/hints-delivered");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"4, VIOLATION", "5, PASS"})
-  void theWaitForQuiescenceLastsUntilASlowBackupHasCaughtUp(int semantics, Verdict expected) {
+  void theWaitForQuiescenceLastsUntilASlowBackupHasCaughtUp() {
     RunResult result =
         run(
             "calm",
-            "semantics=" + semantics,
             "duration=200s",
             "system.serviceTime=6ms",
             "system.config={ mode: asynchronous, batch: 1, logLength: 1000000 }",
             "workload={ service: kv, clients: 4, rate: 20/s, mix: { put: 1 } }",
             "faults=[{ at: 2s, crash: { target: n3 } }]",
             "checks=[primary-backup/convergence]");
-    assertThat(result.verdict()).isEqualTo(expected);
+    assertThat(result.verdict()).isEqualTo(Verdict.PASS);
   }
 
-  private static RunResult runWithSlowHandoff(String semantics) {
+  private static RunResult runWithSlowHandoff() {
     return run(
         "cap-available",
-        semantics,
         "duration=200s",
         "faults=[{ at: 2s, partition: [eu, us] }]",
         "system.config.batch=1",

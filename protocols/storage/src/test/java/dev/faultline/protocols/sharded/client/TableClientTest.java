@@ -116,7 +116,7 @@ class TableClientTest {
   @Test
   void aBrokenConnectionDivertsOnlyTheRequestsThatWaitOnIt() {
     TableClient connected =
-        TableClient.of(context, config, List.of(NodeId.of("d1")), new InitialRoutes(shards));
+        new TableClient(context, config, List.of(NodeId.of("d1")), new InitialRoutes(shards));
     ConnectionListener<?> listener = (ConnectionListener<?>) connected;
     connected.invoke(new Get("k1", "a"), Duration.ofSeconds(1).toNanos(), outcomes::add);
     assertThat(context.takeSent()).map(FakeContext.Sent::to).containsExactly("n1");

@@ -38,7 +38,6 @@ class ShardFailuresTest {
     RunResult result = run(stall);
 
     assertThat(timedOut(result)).as("a third of the requests of 3 s").isBetween(40L, 90L);
-    assertThat(timedOut(run(stall, "semantics=6"))).isZero();
   }
 
   @ParameterizedTest
@@ -125,7 +124,6 @@ class ShardFailuresTest {
 
     assertThat(timedOut(result)).isGreaterThan(30);
     assertThat(result.measurements().notes()).singleElement().asString().contains("old lease");
-    assertThat(timedOut(restartAll("stop", "semantics=6"))).isGreaterThan(30);
   }
 
   @Test

@@ -13,7 +13,6 @@ import dev.faultline.protocols.choreography.ChoreographyRules;
 import dev.faultline.protocols.choreography.invariants.ChoreographyInvariants;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -62,13 +61,13 @@ final class ChoreographyDeployment
    * maximum backoff or {@code clientRetry}, and that steps run in sequence and may be compensated.
    */
   @Override
-  public Recovery recovery(Semantics semantics) {
+  public Recovery recovery() {
     Duration retries = config.retry().max().multipliedBy(1L + config.attempts());
     Duration bound =
         retries
-            .plus(longestStep(semantics).multipliedBy(2))
+            .plus(longestStep().multipliedBy(2))
             .plus(config.clientRetry().multipliedBy(3))
             .plus(stepByStep(plan));
-    return withDurations(bound, bound.multipliedBy(2), failingToUndo(config.attempts(), semantics));
+    return withDurations(bound, bound.multipliedBy(2), failingToUndo(config.attempts()));
   }
 }

@@ -13,7 +13,6 @@ import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.protocols.saga.invariants.SagaInvariants;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -49,12 +48,12 @@ final class SagaDeployment extends WorkflowDeployment<SagaMessage, SagaConfig> {
    * until slow services have cleared their backlog.
    */
   @Override
-  public Recovery recovery(Semantics semantics) {
-    Duration waits = config.retry().max().plus(longestStep(semantics)).plus(config.clientRetry());
+  public Recovery recovery() {
+    Duration waits = config.retry().max().plus(longestStep()).plus(config.clientRetry());
     Duration usual = waits.multipliedBy(2).plus(stepByStep(plan));
-    if (config.hasProbedSteps(semantics)) {
+    if (config.hasProbedSteps()) {
       usual = usual.plus(config.retry().max()); // the backoff after a probe has found a loss
     }
-    return withDurations(usual.plus(BACKLOG), usual, failingToUndo(config.attempts(), semantics));
+    return withDurations(usual.plus(BACKLOG), usual, failingToUndo(config.attempts()));
   }
 }

@@ -49,7 +49,7 @@ public final class SagaProtocol extends WorkflowProtocol<SagaConfig>
     return Stream.concat(
             super.inactiveSettings(config, run).stream(),
             InactiveSetting.unless(
-                config.hasProbedSteps(run.semantics()),
+                config.hasProbedSteps(),
                 "a step with a duration or with idempotencyKey: false",
                 "attemptTimeout"))
         .toList();

@@ -17,7 +17,6 @@ import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.protocols.tcc.invariants.TccInvariants;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import dev.faultline.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -70,8 +69,8 @@ final class TccDeployment extends WorkflowDeployment<TccMessage, TccConfig> {
    * cleared their backlog.
    */
   @Override
-  public Recovery recovery(Semantics semantics) {
-    Duration waits = config.clientRetry().plus(longestStep(semantics)).plus(config.retry().max());
+  public Recovery recovery() {
+    Duration waits = config.clientRetry().plus(longestStep()).plus(config.retry().max());
     Duration usual = waits.multipliedBy(2).plusMillis(200);
     Duration rest = usual.plus(config.expires().multipliedBy(2));
     return withDurations(usual.plus(BACKLOG), rest, Duration.ZERO);

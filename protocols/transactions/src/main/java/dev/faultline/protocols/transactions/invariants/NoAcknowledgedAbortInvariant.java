@@ -1,7 +1,5 @@
 package dev.faultline.protocols.transactions.invariants;
 
-import static dev.faultline.protocols.orders.TransactionsCorrection.ACKNOWLEDGED_ABORT_IS_A_VIOLATION;
-
 import dev.faultline.check.Claim;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
@@ -16,7 +14,6 @@ import dev.faultline.protocols.transactions.commitment.Stance;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,11 +46,6 @@ final class NoAcknowledgedAbortInvariant extends RootCauseInvariant {
         "A client that is told of a success does not retry. If the transaction was aborted, its"
             + " changes are lost.",
         List.of(RequestFact.class, Decided.class, Finished.class));
-  }
-
-  @Override
-  public Semantics since() {
-    return ACKNOWLEDGED_ABORT_IS_A_VIOLATION.since();
   }
 
   @Override

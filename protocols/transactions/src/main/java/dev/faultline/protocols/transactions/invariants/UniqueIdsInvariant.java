@@ -1,7 +1,5 @@
 package dev.faultline.protocols.transactions.invariants;
 
-import static dev.faultline.protocols.orders.TransactionsCorrection.REUSED_IDS_ARE_A_VIOLATION;
-
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -10,7 +8,6 @@ import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Wiped;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.Semantics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +29,6 @@ public final class UniqueIdsInvariant extends NamedInvariant {
         "Ids are counted in the log. A server that loses it assigns them again, and the others"
             + " take new requests for ones that have ended.",
         List.of(Attempted.class, Wiped.class));
-  }
-
-  @Override
-  public Semantics since() {
-    return REUSED_IDS_ARE_A_VIOLATION.since();
   }
 
   @Override

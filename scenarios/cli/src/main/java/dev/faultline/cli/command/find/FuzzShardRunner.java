@@ -58,7 +58,7 @@ final class FuzzShardRunner extends TerminalFuzzListener {
     try {
       // The merge runs that seed again, and reports it.
       range =
-          OwnSeedRun.of(plan).filter(OwnSeedRun::endsCampaign).isPresent()
+          OwnSeedRun.of(plan, environment::isCancelled).filter(OwnSeedRun::endsCampaign).isPresent()
               ? SeedRangeResult.empty(seeds, SeedRangeResult.End.ENOUGH_FAILURES, Optional.empty())
               : FuzzCampaign.runRange(plan, seeds, this, this::checkpoint);
       checkpoint(range);

@@ -1,5 +1,6 @@
 package dev.faultline.cli.command.run;
 
+import dev.faultline.campaign.OlderFailures;
 import dev.faultline.cli.record.RecordedRun;
 import dev.faultline.cli.record.ResultJson;
 import dev.faultline.cli.record.TraceComparison;
@@ -30,6 +31,7 @@ import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.values.Semantics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,8 +103,12 @@ public final class ReplayCommand implements Callable<Integer> {
     Execution execution = classPath.execution(scenario, protocols, recorded.keptGoing());
     FirstRun first = replay(execution);
     boolean same = first.run().result().fingerprint() == recording.fingerprint();
+    boolean isOlder = scenario.semantics() != Semantics.CURRENT;
     if (whatIf.changesSettings()) {
-      return whatIf(file, first, same || !sameVersion, protocols);
+      return whatIf(file, first, same || !sameVersion || isOlder, protocols);
+    }
+    if (isOlder && !same) {
+      return compareVerdicts(file, first, execution);
     }
     CompletedRun replayed =
         same
@@ -116,6 +122,25 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     print(first, replayed, execution, same, rows, new NextSteps(environment.ink()));
     int code = same || !sameVersion ? ExitCode.AS_EXPECTED : ExitCode.NONDETERMINISM;
+    return ExitCode.mostSevere(List.of(code, ExitCode.of(replayed)));
+  }
+
+  /** Reports the replay of a run whose simulated behaviour has been corrected since. */
+  private int compareVerdicts(Path file, FirstRun first, Execution execution) {
+    CompletedRun replayed = first.run();
+    String verdict = ResultJson.word(replayed.result().verdict());
+    Optional<String> other =
+        RecordedRun.storedVerdict(file).filter(stored -> !stored.equals(verdict));
+    Rows rows = new Rows(environment.ink());
+    rows.row(
+        "replayed",
+        other
+                .map(stored -> "another verdict: " + verdict + ", recorded as " + stored)
+                .orElse("with the verdict " + verdict)
+            + "; the fingerprint differs, because the recording has an earlier 'semantics'");
+    print(first, replayed, execution, other.isEmpty(), rows, new NextSteps(environment.ink()));
+    // Other timing can hide the recorded violation, so a pass does not show that it is fixed.
+    int code = other.isPresent() ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
     return ExitCode.mostSevere(List.of(code, ExitCode.of(replayed)));
   }
 
@@ -146,7 +171,12 @@ public final class ReplayCommand implements Callable<Integer> {
 
   /** Replays a shrunk scenario, which has no fingerprint, and reports if it still fails. */
   private int replayMinimal(Found found, Path file, Scenario scenario, Protocols protocols) {
-    Execution execution = classPath.execution(scenario, protocols, false);
+    Scenario failing =
+        whatIf.changesSettings()
+            ? scenario
+            : OlderFailures.withFailingSeed(
+                scenario, protocols, hangTimeout.duration(), environment::isCancelled);
+    Execution execution = classPath.execution(failing, protocols, false);
     FirstRun first = replay(execution);
     CompletedRun run = first.run();
     if (whatIf.changesSettings()) {
@@ -155,7 +185,10 @@ public final class ReplayCommand implements Callable<Integer> {
     boolean broken = new Expectation.Broken(Optional.of(found.check())).metBy(run.result());
     Rows rows = new Rows(environment.ink());
     rows.row(
-        "replayed", found.check() + (broken ? " is broken, as it was found" : " is not broken"));
+        "replayed",
+        found.check()
+            + (broken ? " is broken, as it was found" : " is not broken")
+            + (failing.seed() == scenario.seed() ? "" : ", now with seed " + failing.seed()));
     NextSteps next = new NextSteps(environment.ink());
     OutdatedReproducerHint.add(run.result(), environment, this.run, classPath, next);
     print(first, run, execution, broken, rows, next);

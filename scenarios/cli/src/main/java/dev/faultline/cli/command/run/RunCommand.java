@@ -265,6 +265,13 @@ public sealed class RunCommand implements Callable<Integer> permits TestCommand 
       ScenarioOptions options,
       SelectedScenario first,
       SingleSeedRunner runner) {
+    Optional<ScenarioOptions> failing = first.withFailingSeed(own);
+    if (failing.isPresent()) {
+      return runner.run(
+          failing.get(),
+          new SelectedScenario(own, failing.get(), first.file(), hangTimeout.duration()),
+          true);
+    }
     int code = runner.run(options, first, testCount == 1);
     for (long i = 1; i < testCount && code == ExitCode.AS_EXPECTED; i++) {
       ScenarioOptions next = options.withSeed(first.scenario().seed() + i);
