@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Affected;
 import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultLabelDetails;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.reports.FaultBands.Band;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -62,7 +64,11 @@ class FaultBandsTest {
             END,
             "",
             12 * SECONDS,
-            new Affected(List.of(), EffectKind.of("drop") == EffectKind.PARTITION));
+            new Affected(List.of(), EffectKind.of("drop") == EffectKind.PARTITION),
+            FaultLabelDetails.NONE,
+            12 * SECONDS,
+            false,
+            Optional.empty());
 
     assertThat(bands(drop)).containsExactly(new Band(10, 12, 1));
   }

@@ -11,9 +11,11 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Tally;
+import dev.faultline.history.TypeCounts;
 import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
+import dev.faultline.simulation.RunNotes;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
@@ -151,7 +153,7 @@ public final class SampleRun {
             none.idleBandwidth(),
             new LedgerContext(new TreeMap<>(), Optional.of(breakdown), 0, Optional.empty()),
             Optional.empty(),
-            Optional.empty(),
+            TypeCounts.NONE,
             Optional.empty()));
   }
 
@@ -176,7 +178,8 @@ public final class SampleRun {
         List.of(),
         leaders,
         levels,
-        readings);
+        readings,
+        RunNotes.NONE);
   }
 
   private void operation(long intended, long completed) {

@@ -108,7 +108,7 @@ class ExtensionsTest {
     }
 
     @Override
-    public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.pause(nodes);
     }
   }

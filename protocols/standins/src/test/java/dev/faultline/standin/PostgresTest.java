@@ -60,7 +60,7 @@ class PostgresTest {
     RunResult result = Scenarios.run(scenario);
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
-    assertThat(result.diagnosis())
+    assertThat(result.notes().diagnosis())
         .contains("/a.sql: 42P01: Table \"pg_locks\" not found")
         .contains("in: select * from pg_locks HINT: The real server may accept this");
   }
@@ -72,7 +72,7 @@ class PostgresTest {
     RunResult result = Scenarios.run(scenario);
 
     assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
-    assertThat(result.diagnosis().lines())
+    assertThat(result.notes().diagnosis().lines())
         .satisfiesExactly(
             heading -> assertThat(heading).startsWith("the stand-in on n1 refused a request at "),
             statement -> assertThat(statement).isEqualTo("  select pg_advisory_lock(1)"),
@@ -91,7 +91,7 @@ class PostgresTest {
             "recovery=false",
             "workload={service: kv, clients: 1, rate: 5/s, timeout: 2s, mix: {get: 100%}}");
 
-    assertThat(Scenarios.run(withoutSchema).diagnosis())
+    assertThat(Scenarios.run(withoutSchema).notes().diagnosis())
         .startsWith("the stand-in on n1 refused")
         .containsOnlyOnce("\n  select value from entries where key = $1\n");
   }

@@ -26,7 +26,9 @@ class RedisTest {
     RunResult result =
         Scenarios.runPassing(StandInRuns.of(Redis.class, finalCheck(WithJedis.class)));
 
-    assertThat(result.diagnosis()).containsOnlyOnce("refused a request").contains("BITCOUNT");
+    assertThat(result.notes().diagnosis())
+        .containsOnlyOnce("refused a request")
+        .contains("BITCOUNT");
   }
 
   @Test
@@ -34,11 +36,11 @@ class RedisTest {
     RunResult result =
         Scenarios.runPassing(StandInRuns.of(Redis.class, finalCheck(WithScripts.class)));
 
-    assertThat(result.diagnosis().lines().filter(line -> line.startsWith("  ")))
+    assertThat(result.notes().diagnosis().lines().filter(line -> line.startsWith("  ")))
         .containsExactly(
             "  EVAL", "  nonexistent global variable 'struct'",
             "  EVALSHA", "  redis.setresp is missing");
-    assertThat(result.diagnosis()).contains("with redis: {}").doesNotContain("postgres");
+    assertThat(result.notes().diagnosis()).contains("with redis: {}").doesNotContain("postgres");
   }
 
   @Test
@@ -47,7 +49,7 @@ class RedisTest {
     RunResult result =
         Scenarios.runPassing(StandInRuns.of(Redis.class, finalCheck(WithLettuce.class)));
 
-    assertThat(result.diagnosis()).isEmpty();
+    assertThat(result.notes().diagnosis()).isEmpty();
   }
 
   public record WithJedis(List<String> servers) implements FinalCheck<Object, Object> {

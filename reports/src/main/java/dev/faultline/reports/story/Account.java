@@ -89,7 +89,7 @@ public record Account(
 
   /** Returns whether the run followed a schedule, so that its durations mean nothing. */
   public boolean hasSchedule() {
-    return result.schedule().isPresent();
+    return result.notes().schedule().isPresent();
   }
 
   /** Returns whether the system's hosts run containers. */

@@ -40,7 +40,7 @@ public final class ExplanationBuilder {
             .flatMap(family -> family.explain(account).stream())
             .findFirst()
             .orElseGet(() -> extended(account, general(account)));
-    String diagnosis = account.result().diagnosis();
+    String diagnosis = account.result().notes().diagnosis();
     if (diagnosis.isEmpty()) {
       return story;
     }

@@ -26,6 +26,7 @@ record ScheduleEndExplainer(Account account) {
   static boolean appliesTo(Account account) {
     return account
         .result()
+        .notes()
         .schedule()
         .filter(schedule ->
             account
@@ -37,7 +38,7 @@ record ScheduleEndExplainer(Account account) {
 
   Story story() {
     Optional<Violation> deadlock = account.violation();
-    ScheduleProgress schedule = account.result().schedule().orElseThrow();
+    ScheduleProgress schedule = account.result().notes().schedule().orElseThrow();
     long end = deadlock.map(Violation::time).orElse(account.result().end());
     CausalSlice slice =
         new CausalSlice(

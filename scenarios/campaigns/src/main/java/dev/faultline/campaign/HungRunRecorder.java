@@ -13,6 +13,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
+import dev.faultline.simulation.RunNotes;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.EventKind;
@@ -85,7 +86,8 @@ public final class HungRunRecorder {
         List.of(),
         result.leaders(),
         result.levels(),
-        result.readings());
+        result.readings(),
+        RunNotes.NONE);
   }
 
   private static final class Reached extends RuntimeException {

@@ -17,7 +17,7 @@ public record UndecidedSeed(long seed, String reason, boolean mayHideBug) {
 
   /** Prefers a limit that ended the run, because that also explains why a check gave up. */
   public static UndecidedSeed of(SeedRun run) {
-    Optional<FailureAfterRefusal> refused = FailureAfterRefusal.in(run.result());
+    Optional<FailureAfterRefusal> refused = run.result().notes().failureAfterRefusal();
     if (refused.isPresent()) {
       return new UndecidedSeed(run.seed(), refused.get().describe(), true);
     }

@@ -13,7 +13,6 @@ import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.simulation.StallDiagnosis;
 import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.Lazy;
@@ -286,8 +285,7 @@ public final class Execution {
       simulation.abandon();
       throw thrown;
     }
-    RunResult result = simulation.run();
-    StallDiagnosis.redact(result, protocols.secrets()::redacted);
+    RunResult result = simulation.run().redacted(protocols.secrets()::redacted);
     checkpoints.add(new Checkpoint(result.end(), result.events(), result.fingerprint()));
     PreparedRun prepared = setup.prepared();
     if (requiresFaults) {

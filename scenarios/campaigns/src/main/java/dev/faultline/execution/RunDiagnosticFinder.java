@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
-import dev.faultline.check.ConsistencyRemarks;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
@@ -12,7 +11,6 @@ import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.metrics.Gate;
-import dev.faultline.network.IdleDelays;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblemFinder;
 import dev.faultline.simulation.RunResult;
@@ -90,19 +88,17 @@ public final class RunDiagnosticFinder {
 
   private static Stream<Diagnostic> weakPasses(RunResult result) {
     return result.checks().stream()
-        .flatMap(check ->
-            ConsistencyRemarks.of(check).warnings().stream()
-                .map(text ->
-                    CommonDiagnostics.WEAK_EVIDENCE
-                        .of(check.name() + " held with a warning: " + text)
-                        .withSubject(check.name())));
+        .filter(check -> !check.warnings().isEmpty())
+        .map(check ->
+            CommonDiagnostics.WEAK_EVIDENCE
+                .of(check.name() + " held with a warning: " + String.join(" ", check.warnings()))
+                .withSubject(check.name()));
   }
 
   /** A stored scenario may have delays that a campaign drew. */
   private static Stream<Diagnostic> idleDelays(CompletedRun run) {
-    return run.result().readings().figures().stream()
+    return run.result().notes().idleDelays().stream()
         .filter(any -> !run.scenario().isStored())
-        .flatMap(figures -> figures.attached(IdleDelays.class).stream())
         .flatMap(idle -> idle.entries().stream())
         .map(delay -> String.join(" or ", delay.messages()))
         .map(types ->

@@ -39,6 +39,7 @@ public final class UntestedRuns {
       return Optional.empty();
     }
     return result
+        .notes()
         .untestedFaults()
         .map(untested -> describe(untested, names))
         .or(() -> missingUpgrade(scenario))

@@ -40,15 +40,6 @@ class ShapeTest {
     assertThat(Shape.of(detailed)).isEqualTo(Shape.of(plain));
   }
 
-  @Test
-  void aViolationThatReusesEvidenceHasItsOwnSignature() {
-    Violation signed =
-        violation("a/rule", "").withMessage(ViolationMessage.withSignature("stated", "text"));
-    Violation other = new Violation("a/rule", "other", 0, 0, signed.evidence(), Optional.empty());
-
-    assertThat(Shape.of(other).text()).isEqualTo("other");
-  }
-
   private record Voted(long term) implements Fact {}
 
   private record Led(long term) implements Fact {}

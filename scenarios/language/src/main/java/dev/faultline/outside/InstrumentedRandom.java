@@ -3,7 +3,7 @@ package dev.faultline.outside;
 import java.util.Random;
 
 /** Replaces {@link Random} in instrumented code, and reports each unseeded use. */
-public final class InstrumentedRandom extends Random {
+public class InstrumentedRandom extends Random {
   private static final long serialVersionUID = 1;
 
   private boolean isSeeded;

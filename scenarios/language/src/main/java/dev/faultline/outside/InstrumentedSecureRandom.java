@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
 
 /** Replaces {@link SecureRandom} in instrumented code, and reports each use as nondeterminism. */
-public final class InstrumentedSecureRandom extends SecureRandom {
+public class InstrumentedSecureRandom extends SecureRandom {
   private static final long serialVersionUID = 1;
 
   private final String algorithm;

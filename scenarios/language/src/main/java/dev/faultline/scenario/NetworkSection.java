@@ -16,10 +16,10 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
+import dev.faultline.values.WithoutKey;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.HashSet;
@@ -27,9 +27,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** The {@code network} section: the links between all nodes, including clients. */
+/**
+ * The {@code network} section: the links between all nodes, including clients.
+ *
+ * @param statesDatagrams whether it has {@code tcp: false}, where that is not the system's default
+ */
 public record NetworkSection(
     @About("The one-way message latency.") Distribution latency,
     @About("Share of messages lost.") Share loss,
@@ -64,7 +67,8 @@ public record NetworkSection(
         Optional<TcpSettings> tcp,
     @About(
             "Delays for some types of messages, added to latency; they also apply to a node's messages to itself.")
-        List<MessageDelay> delays) {
+        List<MessageDelay> delays,
+    @WithoutKey boolean statesDatagrams) {
   /** The default network: a latency of one millisecond, and no loss, duplication or corruption. */
   public static final NetworkSection CALM = calm(Duration.ofMillis(1));
 
@@ -86,7 +90,8 @@ public record NetworkSection(
     zones = List.copyOf(zones);
     racks = List.copyOf(racks);
     matrix = List.copyOf(matrix);
-    delays = tcp.isPresent() ? List.copyOf(delays) : RecordExtensions.copyOf(delays);
+    delays = List.copyOf(delays);
+    statesDatagrams &= tcp.isEmpty();
     requireOneDelayPerType(delays);
     zoneRoundTrip.ifPresent(time -> Require.withinADay("zoneRoundTrip", time));
     Domains nested = domains(regions, zones, racks);
@@ -117,7 +122,8 @@ public record NetworkSection(
         rackBandwidth,
         nodeBandwidth,
         connections,
-        delays);
+        delays,
+        statesDatagrams);
   }
 
   /** Creates a network with one location and unlimited bandwidth. */
@@ -149,7 +155,8 @@ public record NetworkSection(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        List.of());
+        List.of(),
+        /* statesDatagrams= */ false);
   }
 
   private static Domains domains(List<Domain> regions, List<Domain> zones, List<Domain> racks) {
@@ -220,7 +227,8 @@ public record NetworkSection(
         other.domains().of(Domain.Extent.RACK).isEmpty() ? Optional.empty() : ofEachRack,
         ofEachNode,
         tcp,
-        delays);
+        delays,
+        statesDatagrams);
   }
 
   /**
@@ -306,35 +314,16 @@ public record NetworkSection(
     }
   }
 
-  /** The extension for {@code tcp: false}, where that is not the system's default. */
-  record Datagrams() {}
-
   /** Returns whether neither TCP nor datagrams were asked for, so that the system decides. */
   boolean leavesTransportOpen() {
-    return tcp.isEmpty() && RecordExtensions.in(delays).get(Datagrams.class).isEmpty();
+    return tcp.isEmpty() && !statesDatagrams;
   }
 
   /** Returns a copy that asks for datagrams, unless it has TCP. */
   NetworkSection withStatedTransport() {
     RecordShape shape = RecordShape.of(NetworkSection.class);
-    List<MessageDelay> marked = RecordExtensions.NONE.with(new Datagrams()).storedIn(delays);
-    return (NetworkSection) shape.with(this, shape.size() - 1, marked).orElseThrow();
-  }
 
-  @Override
-  public final boolean equals(@Nullable Object other) {
-    return other instanceof NetworkSection that
-        && RecordExtensions.areEqual(this, that, NetworkSection::delays);
-  }
-
-  @Override
-  public final int hashCode() {
-    return RecordExtensions.hash(this);
-  }
-
-  @Override
-  public final String toString() {
-    return RecordExtensions.describe(this, delays);
+    return (NetworkSection) shape.with(this, shape.size() - 1, true).orElseThrow();
   }
 
   /** Returns this network, with TCP if the system needs it. */

@@ -194,7 +194,8 @@ final class PreparedRunBuilder {
             scenario.recovery(),
             scenario.bounds(),
             scenario.measure().map(MeasureSection::from).orElse(Duration.ZERO),
-            scenario.retention());
+            scenario.retention(),
+            scenario.extensions());
     return scenario.network().leavesTransportOpen() && LossRetransmission.isDefaultOf(deployment)
         ? settings.with(settings.extensions().with(new LossRetransmission()))
         : settings;

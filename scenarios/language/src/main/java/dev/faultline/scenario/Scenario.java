@@ -15,6 +15,7 @@ import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Semantics;
+import dev.faultline.values.WithoutKey;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -23,14 +24,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A valid scenario with every default filled in. Equal scenarios produce identical runs.
  *
- * <p>To build one in code, load or parse a minimal scenario and change it with {@link #edited};
- * {@link ScenarioDraft} is the builder. This record gains no more components or constructors,
- * because each new component breaks record patterns.
+ * <p>Only the name of this type is stable. {@link #edited} changes a scenario.
+ *
+ * @param extensions the optional sections that {@link LanguageExtensions} registers
  */
 @API(status = API.Status.STABLE)
 public record Scenario(
@@ -70,21 +70,14 @@ public record Scenario(
     @About(
             "The settings that a campaign may randomize for each seed; a single run ignores this section.")
         Optional<FuzzSection> fuzz,
-    @About("The bug that the scenario reproduces.") Optional<Found> found) {
+    @About("The bug that the scenario reproduces.") Optional<Found> found,
+    @WithoutKey RecordExtensions extensions) {
   public Scenario {
-    operations = RecordExtensions.copyOf(operations);
+    operations = List.copyOf(operations);
     faults = List.copyOf(faults);
     checks = List.copyOf(checks);
     // Campaigns and shrinking remove nodes, which failure domains may still list.
     network = network.among(system, workload);
-  }
-
-  /**
-   * Returns the sections that are newer than the components. They are stored in {@link
-   * #operations}, and reach the settings of a run with that list.
-   */
-  public RecordExtensions extensions() {
-    return RecordExtensions.in(operations);
   }
 
   /** Returns the section {@code schedule}. */
@@ -102,22 +95,6 @@ public record Scenario(
     return extensions().get(ExploreSection.class).isEmpty()
         ? this
         : edited(draft -> draft.extensions = draft.extensions.without(ExploreSection.class));
-  }
-
-  @Override
-  public final boolean equals(@Nullable Object other) {
-    return other instanceof Scenario that
-        && RecordExtensions.areEqual(this, that, Scenario::operations);
-  }
-
-  @Override
-  public final int hashCode() {
-    return RecordExtensions.hash(this);
-  }
-
-  @Override
-  public final String toString() {
-    return RecordExtensions.describe(this, operations);
   }
 
   /** Returns whether Faultline wrote this scenario, as a recording or a stored failure. */

@@ -83,13 +83,14 @@ public final class ScenarioDraft {
         workload,
         measure,
         history,
-        extensions.storedIn(operations),
+        operations,
         faults,
         checks,
         expect,
         recovery,
         bounds,
         fuzz,
-        found);
+        found,
+        extensions);
   }
 }

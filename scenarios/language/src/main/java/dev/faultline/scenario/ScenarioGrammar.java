@@ -210,6 +210,7 @@ record ScenarioGrammar(
     return codecs
         .record(Scenario.class)
         .alsoAccepting(language.sectionKeys())
+        .alreadyRead("extensions", sections)
         .with("name", NAME)
         .orElse("about", "")
         .with("recorded", codecs.record(Recording.class).with("fingerprint", FINGERPRINT))
@@ -246,7 +247,7 @@ record ScenarioGrammar(
   private Codec<Chance> chance() {
     Codec<List<Duration>> changes = Codecs.listOrNone(Codecs.DURATION, "a list of times");
     return codecs
-        .record(RandomnessSection.of(Chance.PLAIN))
+        .record(Chance.PLAIN)
         .with("salts", Codecs.listOrNone(codecs.record(Chance.Salt.class), "a list of salts"))
         .with(
             "priorities",
@@ -254,8 +255,7 @@ record ScenarioGrammar(
                 .record(Chance.Priorities.class)
                 .with("changes", changes)
                 .orElse("changes", List.of()))
-        .with("forks", Codecs.listOrNone(codecs.record(EventFork.class), "a list of forks"))
-        .as(RandomnessSection::chance, RandomnessSection::of);
+        .with("forks", Codecs.listOrNone(codecs.record(EventFork.class), "a list of forks"));
   }
 
   private Codec<List<PlannedOperation>> operations() {

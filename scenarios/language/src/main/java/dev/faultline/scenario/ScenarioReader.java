@@ -162,9 +162,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
             .alreadyRead("system", system)
             .alreadyRead("workload", workload)
             .alreadyRead("checks", checks);
-    Scenario read =
-        withRequiredTcp(
-            scenario.read(root).edited(draft -> draft.extensions = sections), root, deployment);
+    Scenario read = withRequiredTcp(scenario.read(root), root, deployment);
     read.schedule()
         .ifPresent(schedule -> new ScheduleValidator(read, schedule, root).validate(deployment));
     // A rule that a generated scenario can break also belongs in

@@ -99,7 +99,8 @@ public final class ScheduleOverrides {
         usual.rackBandwidth(),
         usual.nodeBandwidth(),
         stated.tcp(),
-        usual.delays());
+        usual.delays(),
+        usual.statesDatagrams());
   }
 
   private static NetworkSection.Link orderOnly(NetworkSection.Link link) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Does for {@link Scenario} what {@code FrozenApiTest} does for the wide records of the core. */
+/**
+ * Does for {@link Scenario} what {@code RecordCopiesTest} does for the wide records of the core.
+ */
 class FrozenScenarioTest {
   @Test
   void scenarioGetsNoMoreComponentsOrConstructors() {

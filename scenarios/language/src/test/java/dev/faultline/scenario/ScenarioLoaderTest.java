@@ -21,6 +21,7 @@ import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
+import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import dev.faultline.workload.PlannedOperation;
@@ -120,7 +121,8 @@ class ScenarioLoaderTest {
                 Healing.ALL,
                 Bounds.DEFAULT,
                 Optional.empty(),
-                Optional.empty()));
+                Optional.empty(),
+                RecordExtensions.NONE));
   }
 
   @Test

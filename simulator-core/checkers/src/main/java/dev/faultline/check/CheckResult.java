@@ -1,5 +1,6 @@
 package dev.faultline.check;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -7,17 +8,20 @@ import java.util.Optional;
  *
  * @param name {@code raft/election-safety}, {@code linearizable}, {@code availability}
  * @param evaluations how many facts, operations or samples it evaluated
- * @param why one sentence that explains a verdict other than pass, or says what a gate measured
+ * @param why one sentence that explains a verdict other than pass, what a gate measured, or which
+ *     anomalies a consistency model allowed
  * @param worst the time interval that decided the verdict of a per-window or per-fault gate
+ * @param warnings the sentences on what limits a pass
  */
 public record CheckResult(
     String name,
     Verdict verdict,
     long evaluations,
     Optional<String> why,
-    Optional<WorstSpan> worst) {
+    Optional<WorstSpan> worst,
+    List<String> warnings) {
   /** Creates a result without a {@link WorstSpan}, as for a check on the whole run. */
   public CheckResult(String name, Verdict verdict, long evaluations, Optional<String> why) {
-    this(name, verdict, evaluations, why, Optional.empty());
+    this(name, verdict, evaluations, why, Optional.empty(), List.of());
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.history.Outcome;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Checks a run's history against a consistency model, whose key is the name of the check. */
 public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel model)
@@ -37,7 +38,12 @@ public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel mod
     return switch (report.verdict()) {
       case PASS ->
           new Judgement(
-              Verdict.PASS, report.operations(), ConsistencyRemarks.text(report), Optional.empty());
+              Verdict.PASS,
+              report.operations(),
+              allowedAnomalies(report),
+              Optional.empty(),
+              Optional.empty(),
+              report.warnings());
       case UNDECIDED ->
           undecided(
               report.operations(), report.reason().orElse("the checker gave up without a verdict"));
@@ -69,7 +75,7 @@ public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel mod
                     .thenComparingLong(Operation::completed));
     return new Violation(
         name(),
-        message,
+        ViolationMessage.ofText(message),
         last.map(Operation::completed).orElse(end),
         Violation.AT_THE_END,
         List.of(),
@@ -78,5 +84,14 @@ public record ConsistencyValidation(HistoryChecker checker, ConsistencyModel mod
         operations,
         Optional.empty(),
         last.map(offender -> new Anomaly(message, offender, operations, Optional.of(report))));
+  }
+
+  private static Optional<String> allowedAnomalies(HistoryReport report) {
+    return Optional.of(report.allowed())
+        .filter(anomalies -> !anomalies.isEmpty())
+        .map(anomalies ->
+            anomalies.stream()
+                .map(Finding::title)
+                .collect(Collectors.joining(", ", "Seen and allowed: ", ".")));
   }
 }

@@ -94,7 +94,7 @@ public final class LinearizabilityValidation implements Validation {
   private static Violation violation(Counterexample counterexample) {
     return new Violation(
         NAME,
-        counterexample.message(),
+        ViolationMessage.ofText(counterexample.message()),
         counterexample.time(),
         Violation.AT_THE_END,
         List.of(),

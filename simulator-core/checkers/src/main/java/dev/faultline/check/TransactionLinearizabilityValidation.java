@@ -34,7 +34,7 @@ public record TransactionLinearizabilityValidation(Validation graph, Validation 
     Violation violation =
         new Violation(
             name(),
-            found.message(),
+            ViolationMessage.ofText(found.message()),
             found.time(),
             Violation.AT_THE_END,
             List.of(),

@@ -1,5 +1,6 @@
 package dev.faultline.check;
 
+import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -35,22 +36,24 @@ public interface Validation {
    * @param why one sentence: what was measured, what is wrong, or why it gave up
    * @param violation the details, if the verdict is a violation
    * @param worst the time interval that decided the verdict of a per-window or per-fault gate
+   * @param warnings the sentences on what limits a pass
    */
   record Judgement(
       Verdict verdict,
       long evaluations,
       Optional<String> why,
       Optional<Violation> violation,
-      Optional<WorstSpan> worst) {
+      Optional<WorstSpan> worst,
+      List<String> warnings) {
     /** Creates a result without a {@link WorstSpan}, as for a check on the whole run. */
     public Judgement(
         Verdict verdict, long evaluations, Optional<String> why, Optional<Violation> violation) {
-      this(verdict, evaluations, why, violation, Optional.empty());
+      this(verdict, evaluations, why, violation, Optional.empty(), List.of());
     }
 
     /** Returns a copy that records the time window or fault that decided the verdict. */
     public Judgement in(WorstSpan span) {
-      return new Judgement(verdict, evaluations, why, violation, Optional.of(span));
+      return new Judgement(verdict, evaluations, why, violation, Optional.of(span), warnings);
     }
   }
 }

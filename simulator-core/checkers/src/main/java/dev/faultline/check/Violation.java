@@ -1,17 +1,15 @@
 package dev.faultline.check;
 
 import dev.faultline.history.Operation;
-import dev.faultline.values.RecordExtensions;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A violation of an invariant or another check.
  *
  * @param check the name of the check: {@code raft/election-safety}
- * @param message what is wrong, in one sentence
+ * @param description what is wrong, in one sentence
  * @param time virtual nanoseconds
  * @param event the number of the event after which it was found, or {@link #AT_THE_END}
  * @param evidence the facts that contradict each other, oldest first
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.STABLE)
 public record Violation(
     String check,
-    String message,
+    ViolationMessage description,
     long time,
     long event,
     List<Sighting> evidence,
@@ -51,17 +49,12 @@ public record Violation(
   public static final String WITHOUT_FAULTS =
       "; writes fail without faults too, so the cause is the protocol or a setting such as a timeout";
 
-  /** The parts of the message. A stable record cannot grow, so the evidence list stores them. */
-  private record Parts(ViolationMessage message) {}
-
   public Violation {
-    // A copy with another message must not keep the parts of the former one.
-    boolean hasParts = parts(evidence).filter(parts -> parts.text().equals(message)).isPresent();
-    evidence = hasParts ? RecordExtensions.copyOf(evidence) : List.copyOf(evidence);
+    evidence = List.copyOf(evidence);
     operations = List.copyOf(operations);
   }
 
-  /** Creates a violation without a {@link Standstill} (liveness) or an {@link Anomaly}. */
+  /** Creates a violation without a {@link Standstill} or an {@link Anomaly}. */
   public Violation(
       String check,
       String message,
@@ -73,7 +66,7 @@ public record Violation(
       List<Operation> operations) {
     this(
         check,
-        message,
+        ViolationMessage.ofText(message),
         time,
         event,
         evidence,
@@ -107,10 +100,15 @@ public record Violation(
     this(check, message, time, event, evidence, stack, false);
   }
 
+  /** Returns the whole text of the description. */
+  public String message() {
+    return description.text();
+  }
+
   /** Returns a copy that is marked as needing the recovery phase to be reproduced. */
   public Violation foundInRecovery() {
     return new Violation(
-        check, message, time, event, evidence, stack, true, operations, standstill, anomaly);
+        check, description, time, event, evidence, stack, true, operations, standstill, anomaly);
   }
 
   /**
@@ -118,18 +116,18 @@ public record Violation(
    * otherwise the message. It is no part of the failure signature.
    */
   public String headline() {
-    return anomaly.map(Anomaly::headline).orElse(message);
+    return anomaly.map(Anomaly::headline).orElseGet(this::message);
   }
 
   /** Returns whether the system failed to recover because it was overloaded. */
   public boolean isOfOverload() {
-    return parts(evidence).filter(ViolationMessage::isOfOverload).isPresent();
+    return description.isOfOverload();
   }
 
   /** Returns whether a node reported its own failure, in which case it also wrote any stack. */
   @API(status = API.Status.INTERNAL)
   public boolean isOfNodeFailure() {
-    return parts(evidence).filter(ViolationMessage::isOfNodeFailure).isPresent();
+    return description.isOfNodeFailure();
   }
 
   /**
@@ -137,33 +135,18 @@ public record Violation(
    * stalled system did, and {@link #WITHOUT_FAULTS}.
    */
   public String claim() {
-    return parts(evidence).map(ViolationMessage::claim).orElse(message);
+    return description.claim();
   }
 
   /** Returns the signature that the check stated, if any; see {@link ViolationMessage}. */
   public Optional<String> signature() {
-    return parts(evidence).flatMap(ViolationMessage::signature);
+    return description.signature();
   }
 
   /** Returns a copy with another message, which may have details and a signature. */
   public Violation withMessage(ViolationMessage other) {
-    RecordExtensions stored =
-        other.isPlain() ? RecordExtensions.NONE : RecordExtensions.NONE.with(new Parts(other));
     return new Violation(
-        check,
-        other.text(),
-        time,
-        event,
-        stored.storedIn(evidence),
-        stack,
-        needsRecovery,
-        operations,
-        standstill,
-        anomaly);
-  }
-
-  private static Optional<ViolationMessage> parts(List<Sighting> evidence) {
-    return RecordExtensions.in(evidence).get(Parts.class).map(Parts::message);
+        check, other, time, event, evidence, stack, needsRecovery, operations, standstill, anomaly);
   }
 
   /**
@@ -174,7 +157,7 @@ public record Violation(
   public Violation foundAtTheEnd(long end) {
     return new Violation(
         check,
-        message,
+        description,
         end,
         AT_THE_END,
         evidence,
@@ -206,21 +189,5 @@ public record Violation(
       String what, String remedy, Throwable place, long time, long event) {
     String stack = StackTraceFormatter.of(remedy, place);
     return new Violation(DETERMINISM, what, time, event, List.of(), Optional.of(stack));
-  }
-
-  @Override
-  public final boolean equals(@Nullable Object other) {
-    return other instanceof Violation that
-        && RecordExtensions.areEqual(this, that, Violation::evidence);
-  }
-
-  @Override
-  public final int hashCode() {
-    return RecordExtensions.hash(this);
-  }
-
-  @Override
-  public final String toString() {
-    return RecordExtensions.describe(this, evidence);
   }
 }

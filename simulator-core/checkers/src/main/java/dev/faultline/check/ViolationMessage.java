@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * and optionally a signature.
  *
  * <p>Campaigns group failures, and name their files, by the signature or else by the claim. In both
- * they ignore words with a digit, such as nodes, terms and times. A check that states its signature
- * can therefore reword its claim without renaming known failures.
+ * they ignore words with a digit, such as nodes, terms and times.
  */
 @API(status = API.Status.STABLE)
 @SuppressWarnings("AnnotateFormatMethod") // the core has no dependency on Error Prone
@@ -37,13 +36,17 @@ public final class ViolationMessage {
 
   /** Creates a message from a format for {@code String.format} in the root locale. */
   public static ViolationMessage of(String format, Object... args) {
-    String claim = String.format(Locale.ROOT, format, args);
+    return ofText(String.format(Locale.ROOT, format, args));
+  }
+
+  /** Creates a message from a text that is no format. */
+  @API(status = API.Status.INTERNAL)
+  public static ViolationMessage ofText(String claim) {
     return new ViolationMessage(claim, "", Optional.empty(), Cause.UNSTATED);
   }
 
   /**
-   * Creates a message that states its signature. To reword a message whose failures are already
-   * stored, pass its former format as the signature.
+   * Creates a message that states its signature, so that several wordings form one group.
    *
    * @param signature a second format for the same arguments, which it need not use
    */
@@ -114,11 +117,6 @@ public final class ViolationMessage {
 
   boolean isOfNodeFailure() {
     return cause == Cause.NODE_FAILURE;
-  }
-
-  /** Returns whether the text alone says everything. */
-  boolean isPlain() {
-    return details.isEmpty() && signature.isEmpty() && cause == Cause.UNSTATED;
   }
 
   @Override

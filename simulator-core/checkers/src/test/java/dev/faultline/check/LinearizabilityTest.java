@@ -427,7 +427,7 @@ class LinearizabilityTest {
                   Optional.of(
                       new Violation(
                           "linearizable",
-                          message,
+                          ViolationMessage.ofText(message),
                           6_000_000_000L,
                           Violation.AT_THE_END,
                           List.of(),

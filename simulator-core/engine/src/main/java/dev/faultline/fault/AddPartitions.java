@@ -36,7 +36,7 @@ public record AddPartitions(
   }
 
   @Override
-  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
     return world.order(List.of(this), whenOver);
   }
 }

@@ -46,7 +46,7 @@ public record ConnectionReset(List<NodeId> from, List<NodeId> to, Optional<Integ
   }
 
   @Override
-  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
     return world.reset(this, whenOver);
   }
 }

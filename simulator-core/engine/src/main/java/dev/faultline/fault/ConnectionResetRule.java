@@ -13,11 +13,14 @@ final class ConnectionResetRule implements ResponseRule, Effects.Undo {
   private final ResponseRules rules;
   private final LinkFilter requests;
   private final ConnectionReset fault;
-  private final Consumer<String> whenOver;
+  private final Consumer<FaultEnd> whenOver;
   private boolean matched;
 
   ConnectionResetRule(
-      ResponseRules rules, LinkFilter requests, ConnectionReset fault, Consumer<String> whenOver) {
+      ResponseRules rules,
+      LinkFilter requests,
+      ConnectionReset fault,
+      Consumer<FaultEnd> whenOver) {
     this.rules = rules;
     this.requests = requests;
     this.fault = fault;
@@ -32,7 +35,10 @@ final class ConnectionResetRule implements ResponseRule, Effects.Undo {
     matched = true;
     ConnectionReset hit =
         new ConnectionReset(List.of(requester.id()), List.of(responder.id()), Optional.of(port));
-    whenOver.accept(hit.equals(fault) ? "" : "hit " + hit.connections());
+    whenOver.accept(
+        hit.equals(fault)
+            ? FaultEnd.COMPLETED
+            : new FaultEnd(FaultEnd.Kind.COMPLETED, "hit " + hit.connections()));
     return true;
   }
 

@@ -25,7 +25,7 @@ public interface CustomFaultEffect {
     return true;
   }
 
-  Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver);
+  Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver);
 
   default Effect asEffect() {
     return new Effect.Noise(

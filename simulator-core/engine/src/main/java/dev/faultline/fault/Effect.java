@@ -77,11 +77,11 @@ public sealed interface Effect {
    *
    * @param world the operations available on the simulated world
    * @param nodes the resolved targets
-   * @param whenOver called from a handler with a note on the outcome if the effect ends by itself,
-   *     which only admin commands, rollouts and resets do
+   * @param whenOver called from a handler if the effect ends by itself, which only admin commands,
+   *     rollouts and resets do
    * @return the action that ends the effect
    */
-  Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver);
+  Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver);
 
   /** Cuts links: messages that would be delivered over them are lost. */
   record Partition(Cut cut) implements Effect {
@@ -96,7 +96,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.cut(cut, nodes);
     }
   }
@@ -119,7 +119,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.clog(from, to);
     }
   }
@@ -136,7 +136,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return wipe ? world.stop(nodes, world::wipe) : world.holdDown(nodes, Machine::crash);
     }
   }
@@ -152,7 +152,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.holdDown(nodes, Machine::kill);
     }
   }
@@ -177,7 +177,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.holdDown(nodes, machine -> machine.stop(grace.toNanos()));
     }
   }
@@ -251,7 +251,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       throw new IllegalStateException(
           "a rolling restart must be expanded by the fault injector, not applied directly");
     }
@@ -265,7 +265,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.pause(nodes);
     }
   }
@@ -288,7 +288,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.slowdowns().slow(nodes, factor, by.toNanos());
     }
   }
@@ -314,7 +314,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.slowdowns().slowDisk(nodes, factor);
     }
   }
@@ -332,7 +332,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.disks().fail(nodes);
     }
   }
@@ -352,7 +352,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.disks().fill(nodes);
     }
   }
@@ -375,7 +375,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.disks().rot(nodes, share);
     }
   }
@@ -393,7 +393,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.clocks().drift(nodes, drift);
     }
   }
@@ -416,7 +416,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.clocks().jump(nodes, by.toNanos());
     }
   }
@@ -443,7 +443,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.order(ask.orders(nodes), whenOver);
     }
   }
@@ -456,7 +456,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.stop(nodes, Machine::upgrade);
     }
   }
@@ -474,7 +474,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.errors(nodes, share);
     }
   }
@@ -498,9 +498,11 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.operate(
-          kind(), operator -> operator.rollOut(service, release, () -> whenOver.accept("")));
+          kind(),
+          operator ->
+              operator.rollOut(service, release, () -> whenOver.accept(FaultEnd.COMPLETED)));
     }
   }
 
@@ -512,7 +514,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.operate(kind(), operator -> operator.drain(nodes));
     }
   }
@@ -538,7 +540,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.traitors().begin(nodes, lies);
     }
   }
@@ -580,7 +582,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return CustomFaultEffect.of(this)
           .map(extension -> extension.begin(world, nodes, whenOver))
           .orElseGet(() -> world.noise(this));
@@ -631,7 +633,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+    public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.messages(this);
     }
   }

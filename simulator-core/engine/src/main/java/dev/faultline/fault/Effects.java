@@ -310,18 +310,18 @@ final class Effects {
   }
 
   /** Submits admin commands, and returns a handle that abandons those that have not completed. */
-  Undo order(List<?> orders, Consumer<String> whenOver) {
+  Undo order(List<?> orders, Consumer<FaultEnd> whenOver) {
     AdminCommandQueue.Batch batch =
         adminCommands.submit(
             orders,
             refusals ->
                 whenOver.accept(
                     refusals.isEmpty()
-                        ? ""
-                        : FailedAdminCommand.REFUSED + ": " + String.join("; ", refusals)));
+                        ? FaultEnd.COMPLETED
+                        : new FaultEnd(FaultEnd.Kind.REFUSED, String.join("; ", refusals))));
     return cause -> {
       if (adminCommands.giveUp(batch)) {
-        whenOver.accept(FailedAdminCommand.GIVEN_UP);
+        whenOver.accept(new FaultEnd(FaultEnd.Kind.GIVEN_UP, ""));
       }
     };
   }
@@ -452,7 +452,7 @@ final class Effects {
   }
 
   /** Installs a rule that resets the connection of the next matching response. */
-  Undo reset(ConnectionReset fault, Consumer<String> whenOver) {
+  Undo reset(ConnectionReset fault, Consumer<FaultEnd> whenOver) {
     ConnectionResetRule rule =
         new ConnectionResetRule(
             network.responseRules(), filters.oneWay(fault.from(), fault.to()), fault, whenOver);

@@ -4,8 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * An admin command of a scenario that did not complete, so its change may not have been tested.
@@ -17,9 +15,6 @@ import java.util.regex.Pattern;
 public record FailedAdminCommand(String command, String outcome, Optional<String> reason) {
   static final String REFUSED = "refused";
   static final String GIVEN_UP = "given up";
-
-  private static final Pattern LABEL =
-      Pattern.compile("(.+?): (" + REFUSED + "|" + GIVEN_UP + ")(?:: (.*))?");
 
   /** Returns those among the faults of a run. A repeated command counts if it never completed. */
   public static List<FailedAdminCommand> among(List<FaultSpan> faults) {
@@ -43,12 +38,13 @@ public record FailedAdminCommand(String command, String outcome, Optional<String
         + (outcome.equals(REFUSED) ? "; change the command" : "; raise its 'for', or 'duration'");
   }
 
-  /** Reads the label of a {@link FaultSpan}, which is all that stored runs have of the outcome. */
-  static Optional<FailedAdminCommand> ofLabel(String text) {
-    return Optional.of(LABEL.matcher(text))
-        .filter(Matcher::matches)
-        .map(label ->
-            new FailedAdminCommand(
-                label.group(1), label.group(2), Optional.ofNullable(label.group(3))));
+  /** Returns the command with this label, unless it has completed. */
+  static Optional<FailedAdminCommand> of(String command, FaultEnd end) {
+    return switch (end.kind()) {
+      case COMPLETED -> Optional.empty();
+      case REFUSED ->
+          Optional.of(new FailedAdminCommand(command, REFUSED, Optional.of(end.detail())));
+      case GIVEN_UP -> Optional.of(new FailedAdminCommand(command, GIVEN_UP, Optional.empty()));
+    };
   }
 }

@@ -17,7 +17,6 @@ import dev.faultline.trace.Membership;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,8 +71,7 @@ public final class FaultInjector {
     private long beginEvent;
     private Effects.Undo undo = cause -> {};
 
-    /** How an admin command ended, such as "given up"; otherwise empty. */
-    private String end = "";
+    private FaultEnd end = FaultEnd.COMPLETED;
 
     FaultRecord(FaultAction recorded, FaultSpan span) {
       this.recorded = recorded;
@@ -82,26 +80,22 @@ public final class FaultInjector {
     }
 
     FaultSpan toSpan() {
-      String label = end.isEmpty() ? span.label() : span.label() + ": " + end;
-      String skipped = span.skipped().isEmpty() ? undo.skipped() : span.skipped();
-      RecordExtensions extensions = RecordExtensions.in(span.nodes());
-      if (undo.settled() > to) {
-        extensions = extensions.with(new FaultSpan.Settled(undo.settled()));
-      }
-      // Not whyIdle: the pods of a service that nobody calls still take room from others.
-      if (!undo.idle().isEmpty()) {
-        extensions = extensions.with(new FaultSpan.Idle());
-      }
+      long spent = Math.min(to, undo.spent());
       return new FaultSpan(
           span.id(),
           span.kind(),
-          label,
-          extensions.storedIn(span.nodes()),
+          end.describe().isEmpty() ? span.label() : span.label() + ": " + end.describe(),
+          span.nodes(),
           span.from(),
           to,
-          skipped,
-          Math.min(to, undo.spent()),
-          span.affected());
+          span.skipped().isEmpty() ? undo.skipped() : span.skipped(),
+          spent,
+          span.affected(),
+          span.extent(),
+          undo.settled() > to ? undo.settled() : spent,
+          // Not whyIdle: the pods of a service that nobody calls still take room from others.
+          !undo.idle().isEmpty(),
+          FailedAdminCommand.of(span.label(), end));
     }
   }
 
@@ -397,12 +391,16 @@ public final class FaultInjector {
             FaultLabels.label(effect, nodes, network.sites())
                 + extent.note()
                 + site.map(call -> FaultLabels.at(call, nodes)).orElse(""),
-            new RecordExtensions(List.of(extent)).storedIn(nodes.isEmpty() ? named(effect) : nodes),
+            nodes.isEmpty() ? named(effect) : nodes,
             now,
             until,
             "",
             until,
-            Affected.by(effect, nodes));
+            Affected.by(effect, nodes),
+            extent,
+            until,
+            /* isIdle= */ false,
+            Optional.empty());
     FaultRecord record = new FaultRecord(recorded(action, effect, now), span);
     record.beginEvent = event;
     Runnable finish =
@@ -424,7 +422,7 @@ public final class FaultInjector {
   }
 
   /** Handles a fault that has ended by itself, or that was abandoned when its duration ran out. */
-  private void ended(FaultRecord fault, String how, Runnable finish) {
+  private void ended(FaultRecord fault, FaultEnd how, Runnable finish) {
     fault.end = how;
     if (active.contains(fault)) {
       engine.scheduleFaultEnd(engine.now(), due -> finish.run());

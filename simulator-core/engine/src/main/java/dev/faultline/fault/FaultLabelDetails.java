@@ -20,7 +20,7 @@ public record FaultLabelDetails(
     String note,
     Optional<CodeProfile.Visit> site,
     List<List<NodeId>> sides) {
-  static final FaultLabelDetails NONE =
+  public static final FaultLabelDetails NONE =
       new FaultLabelDetails(List.of(), List.of(), "", Optional.empty(), List.of());
 
   public FaultLabelDetails {

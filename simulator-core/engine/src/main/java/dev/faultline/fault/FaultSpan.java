@@ -1,7 +1,6 @@
 package dev.faultline.fault;
 
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +16,11 @@ import java.util.Optional;
  * @param skipped why it had no effect; empty if it had one
  * @param spent when its impact ended; before {@code to} if a message fault reached its count
  * @param affected the nodes that it may cause others to suspect
+ * @param extent the data behind the label
+ * @param settled until when it can lose operations. That is {@code spent}, unless it is a rollout
+ *     or drain, which ends before the pods that it removes have exited and left all routes
+ * @param isIdle whether it was injected, but nothing noticed it
+ * @param failedCommand present for an admin command that was refused or given up
  */
 public record FaultSpan(
     String id,
@@ -27,9 +31,13 @@ public record FaultSpan(
     long to,
     String skipped,
     long spent,
-    Affected affected) {
+    Affected affected,
+    FaultLabelDetails extent,
+    long settled,
+    boolean isIdle,
+    Optional<FailedAdminCommand> failedCommand) {
   public FaultSpan {
-    nodes = RecordExtensions.copyOf(nodes);
+    nodes = List.copyOf(nodes);
   }
 
   /** Creates the record of a fault whose impact lasts until the fault ends. */
@@ -50,7 +58,11 @@ public record FaultSpan(
         to,
         skipped,
         to,
-        new Affected(nodes, EffectKind.of(kind) == EffectKind.PARTITION));
+        new Affected(nodes, EffectKind.of(kind) == EffectKind.PARTITION),
+        FaultLabelDetails.NONE,
+        to,
+        /* isIdle= */ false,
+        Optional.empty());
   }
 
   /** Returns whether the fault keeps its nodes down while it lasts, and then restarts them. */
@@ -78,35 +90,11 @@ public record FaultSpan(
     return wasInjected && effectKind() == EffectKind.PARTITION ? kind + " " + label : label;
   }
 
-  /** Returns the data behind the label. It follows from the label, so equality ignores it. */
-  public FaultLabelDetails extent() {
-    return RecordExtensions.in(nodes).get(FaultLabelDetails.class).orElse(FaultLabelDetails.NONE);
-  }
-
-  /**
-   * Returns until when the fault can lose operations. A rollout or drain ends before the pods that
-   * it removes have exited and left all routes. For other faults, this is {@link #spent}.
-   */
-  public long settled() {
-    return RecordExtensions.in(nodes).get(Settled.class).map(Settled::time).orElse(spent);
-  }
-
-  /** Stores {@link #settled}. It follows from the run, so equality ignores it. */
-  record Settled(long time) {}
-
   /**
    * Returns whether the fault had an effect on the system. One that was injected can still have
    * none, such as a clock jump on a node that never reads its clock.
    */
   public boolean hasActed() {
-    return skipped.isEmpty() && RecordExtensions.in(nodes).get(Idle.class).isEmpty();
-  }
-
-  /** Marks a fault that has not {@linkplain #hasActed acted}. Equality ignores it too. */
-  record Idle() {}
-
-  /** Returns the admin command of this span if it was refused or given up. */
-  Optional<FailedAdminCommand> failedCommand() {
-    return FailedAdminCommand.ofLabel(label);
+    return skipped.isEmpty() && !isIdle;
   }
 }

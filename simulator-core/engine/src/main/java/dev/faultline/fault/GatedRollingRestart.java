@@ -17,7 +17,7 @@ public record GatedRollingRestart(Effect.RollingRestart restart) implements Cust
   }
 
   @Override
-  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
     return restart.begin(world, nodes, whenOver);
   }
 }

@@ -31,7 +31,7 @@ public record MessageClog(List<NodeId> from, List<NodeId> to, String message)
   }
 
   @Override
-  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
     return world.clog(this);
   }
 }

@@ -59,7 +59,7 @@ public record PartitionNemesis(
   }
 
   @Override
-  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
     throw new IllegalStateException(
         "a partition nemesis must be expanded by the fault injector, not applied directly");
   }

@@ -30,7 +30,7 @@ public record SlowSyncs(Target target, Duration time) implements CustomFaultEffe
   }
 
   @Override
-  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
     return world.slowdowns().slowSyncs(nodes, time.toNanos());
   }
 }

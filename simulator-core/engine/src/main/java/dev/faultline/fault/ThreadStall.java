@@ -13,7 +13,7 @@ public record ThreadStall(Target target) implements CustomFaultEffect {
   }
 
   @Override
-  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<String> whenOver) {
+  public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
     return world.stall(nodes);
   }
 }

@@ -1,6 +1,5 @@
 package dev.faultline.figures;
 
-import dev.faultline.values.RecordExtensions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,6 @@ public final class LazyMeasurements {
   private final Optional<WriteMetrics> writes;
   private @Nullable Measurements all;
   private UnaryOperator<String> redaction = UnaryOperator.identity();
-  private RecordExtensions attachments = RecordExtensions.NONE;
 
   /** Never iterated. */
   private final Map<Class<?>, Analysis> analyses = new HashMap<>();
@@ -89,7 +87,7 @@ public final class LazyMeasurements {
 
   /**
    * Returns an analysis of the run that several gates and outputs need. The last of each type is
-   * kept here, because the stable records that describe a run cannot get a component for it.
+   * cached.
    *
    * @param inputs what the analysis depends on, apart from the run's readings
    */
@@ -100,18 +98,6 @@ public final class LazyMeasurements {
       analyses.put(type, last);
     }
     return type.cast(last.result());
-  }
-
-  /**
-   * Keeps a value with the run, in place of any other of its class, before the result is shared. It
-   * is no measurement, so equality ignores it.
-   */
-  public void attach(Record value) {
-    attachments = attachments.with(value);
-  }
-
-  public <T extends Record> Optional<T> attached(Class<T> type) {
-    return attachments.get(type);
   }
 
   @Override

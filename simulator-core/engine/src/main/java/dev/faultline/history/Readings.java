@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * The measurements taken during a run.
@@ -26,9 +25,9 @@ import org.apiguardian.api.API;
  * @param ledger what is needed beside the history to classify its operations
  * @param callGraph the figures of each service and edge, if the system consists of services; runs
  *     pass them in {@code figures}
- * @param log always empty; it remains because record patterns name all components
  * @param figures what the run's collectors measured, and what else a result has no component for;
  *     internal
+ * @param typeCounts those of the facts and messages that gates name
  */
 public record Readings(
     Period period,
@@ -41,8 +40,8 @@ public record Readings(
     boolean idleBandwidth,
     LedgerContext ledger,
     Optional<CallGraphFigures> callGraph,
-    @API(status = API.Status.INTERNAL) Optional<Void> log,
-    @API(status = API.Status.INTERNAL) Optional<LazyMeasurements> figures) {
+    TypeCounts typeCounts,
+    Optional<LazyMeasurements> figures) {
 
   /** The measurements of a run that keeps its history, and has no warm-up and no worker threads. */
   public static final Readings NONE =
@@ -72,7 +71,7 @@ public record Readings(
         false,
         LedgerContext.none(),
         Optional.empty(),
-        Optional.empty(),
+        TypeCounts.NONE,
         Optional.empty());
   }
 

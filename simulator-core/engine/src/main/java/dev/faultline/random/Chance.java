@@ -1,12 +1,11 @@
 package dev.faultline.random;
 
 import dev.faultline.values.About;
-import dev.faultline.values.RecordExtensions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Overrides of the random draws that a run's seed would produce. A search strategy generates them
@@ -16,29 +15,20 @@ public record Chance(
     @About("Forks of the run: each changes the random draws from a given time on.")
         List<Salt> salts,
     @About("Gives each link and server a fixed speed within its declared distribution.")
-        Optional<Priorities> priorities) {
+        Optional<Priorities> priorities,
+    @About("Forks after an event, which also redraw operations and repeated faults.")
+        List<EventFork> forks) {
   /** No overrides: the seed alone determines every draw. */
-  public static final Chance PLAIN = new Chance(List.of(), Optional.empty());
+  public static final Chance PLAIN = new Chance(List.of(), Optional.empty(), List.of());
 
   public Chance {
-    salts =
-        RecordExtensions.in(salts)
-            .storedIn(salts.stream().sorted(Comparator.comparing(Salt::from)).toList());
+    salts = salts.stream().sorted(Comparator.comparing(Salt::from)).toList();
+    forks = List.copyOf(forks);
   }
 
-  @Override
-  public final boolean equals(@Nullable Object other) {
-    return other instanceof Chance that && RecordExtensions.areEqual(this, that, Chance::salts);
-  }
-
-  @Override
-  public final int hashCode() {
-    return RecordExtensions.hash(this);
-  }
-
-  @Override
-  public final String toString() {
-    return RecordExtensions.describe(this, salts);
+  /** Returns a copy that has these forks after its own. */
+  public Chance withForks(List<EventFork> more) {
+    return new Chance(salts, priorities, Stream.concat(forks.stream(), more.stream()).toList());
   }
 
   /**

@@ -2,11 +2,9 @@ package dev.faultline.random;
 
 import dev.faultline.values.About;
 import dev.faultline.values.Hash;
-import dev.faultline.values.RecordExtensions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /**
  * A fork of a run after an event. Unlike a {@link Chance.Salt}, it also redraws the decisions that
@@ -17,31 +15,11 @@ public record EventFork(
     @About("Any integer; selects the new random draws.") long salt,
     @About("The only kind of decision that is redrawn; all kinds if omitted.")
         Optional<Decision> only) {
-  /** {@link Chance} is stable and cannot grow, so its list of salts stores the forks. */
-  private record Stored(List<EventFork> forks) {}
 
   public EventFork {
     if (after < 0) {
       throw new IllegalArgumentException("after must be at least 0, got " + after);
     }
-  }
-
-  /** Returns the forks of a run. */
-  public static List<EventFork> in(Chance chance) {
-    return RecordExtensions.in(chance.salts())
-        .get(Stored.class)
-        .map(Stored::forks)
-        .orElse(List.of());
-  }
-
-  /** Returns a copy that has these forks after its own. */
-  public static Chance append(Chance chance, List<EventFork> forks) {
-    if (forks.isEmpty()) {
-      return chance;
-    }
-    Stored all = new Stored(Stream.concat(in(chance).stream(), forks.stream()).toList());
-    return new Chance(
-        RecordExtensions.NONE.with(all).storedIn(chance.salts()), chance.priorities());
   }
 
   /**

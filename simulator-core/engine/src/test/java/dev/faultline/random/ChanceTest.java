@@ -23,11 +23,12 @@ class ChanceTest {
   }
 
   private static Choices prioritised(Duration... changes) {
-    return new Chance(List.of(), Optional.of(new Priorities(5, List.of(changes)))).choices(1, END);
+    return new Chance(List.of(), Optional.of(new Priorities(5, List.of(changes))), List.of())
+        .choices(1, END);
   }
 
   private static Choices salted(Salt... salts) {
-    return new Chance(List.of(salts), Optional.empty()).choices(1, END);
+    return new Chance(List.of(salts), Optional.empty(), List.of()).choices(1, END);
   }
 
   @Test

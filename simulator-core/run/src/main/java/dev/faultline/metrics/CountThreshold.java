@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
+import dev.faultline.history.TypeCounts;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -58,12 +59,10 @@ public record CountThreshold(Counted counted, String type, Threshold threshold)
 
   @Override
   public Judgement judge(Ending ending) {
+    TypeCounts counts = ending.readings().typeCounts();
     Optional<Long> observed =
-        ending
-            .readings()
-            .figures()
-            .flatMap(figures -> figures.attached(TypeCounter.Counts.class))
-            .flatMap(counts -> counts.of(counted, type));
+        Optional.ofNullable(
+            (counted == Counted.FACTS ? counts.facts() : counts.messages()).get(type));
     if (observed.isEmpty()) {
       return ThresholdResultBuilder.undecided("the run did not count " + subject());
     }

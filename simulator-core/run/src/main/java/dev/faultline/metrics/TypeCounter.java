@@ -4,6 +4,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
+import dev.faultline.history.TypeCounts;
 import dev.faultline.metrics.CountThreshold.Counted;
 import dev.faultline.network.NamedMessage;
 import dev.faultline.trace.Fact;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts the facts and messages that {@link CountThreshold}s limit. It is a collector without
+ * TypeCounts the facts and messages that {@link CountThreshold}s limit. It is a collector without
  * metrics, because collectors also receive silent facts and crashes.
  */
 public final class TypeCounter implements MetricCollector {
@@ -24,19 +25,6 @@ public final class TypeCounter implements MetricCollector {
   // These have a key for each type that a gate names. Their order has no effect.
   private final Map<String, Long> facts = new HashMap<>();
   private final Map<String, Long> messages = new HashMap<>();
-
-  /** The counts of a finished run, by type. */
-  public record Counts(Map<String, Long> facts, Map<String, Long> messages) {
-    public Counts {
-      facts = Map.copyOf(facts);
-      messages = Map.copyOf(messages);
-    }
-
-    /** Returns the count of a type; empty if no gate of the run named it. */
-    Optional<Long> of(Counted counted, String type) {
-      return Optional.ofNullable((counted == Counted.FACTS ? facts : messages).get(type));
-    }
-  }
 
   private TypeCounter(List<CountThreshold> gates, long durationNanos) {
     this.durationNanos = durationNanos;
@@ -91,7 +79,7 @@ public final class TypeCounter implements MetricCollector {
     return Measurements.NONE;
   }
 
-  public Counts counts() {
-    return new Counts(facts, messages);
+  public TypeCounts counts() {
+    return new TypeCounts(facts, messages);
   }
 }

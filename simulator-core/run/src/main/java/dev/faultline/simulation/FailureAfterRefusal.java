@@ -19,11 +19,6 @@ public record FailureAfterRefusal(String remedy) {
   static final String REASON =
       "the run failed after a stand-in had refused a request that the real server may accept";
 
-  /** Returns the mark of a result, if it has one. */
-  public static Optional<FailureAfterRefusal> in(RunResult result) {
-    return result.readings().figures().flatMap(all -> all.attached(FailureAfterRefusal.class));
-  }
-
   /** Returns one sentence with the reason and the remedy. */
   public String describe() {
     return remedy.isEmpty() ? REASON : REASON + "; " + remedy;
@@ -49,7 +44,12 @@ public record FailureAfterRefusal(String remedy) {
   static CheckResult withoutViolation(CheckResult check) {
     return check.verdict() == Verdict.VIOLATION
         ? new CheckResult(
-            check.name(), Verdict.UNDECIDED, check.evaluations(), check.why(), check.worst())
+            check.name(),
+            Verdict.UNDECIDED,
+            check.evaluations(),
+            check.why(),
+            check.worst(),
+            check.warnings())
         : check;
   }
 

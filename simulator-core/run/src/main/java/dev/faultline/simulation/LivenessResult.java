@@ -28,7 +28,7 @@ record LivenessResult(Verdict verdict, ViolationMessage why, Optional<Standstill
   Violation asViolation(long time, long event) {
     return new Violation(
             NAME,
-            "",
+            ViolationMessage.ofText(""),
             time,
             event,
             List.of(),

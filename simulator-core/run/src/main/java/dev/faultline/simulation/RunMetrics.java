@@ -17,6 +17,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Saturation;
 import dev.faultline.history.Symptoms;
+import dev.faultline.history.TypeCounts;
 import dev.faultline.metrics.FaultAwareMetricCollector;
 import dev.faultline.metrics.HistoryMetricCollector;
 import dev.faultline.metrics.OperationStatsAccumulator;
@@ -280,7 +281,7 @@ final class RunMetrics {
         each -> each.lossTimes().ifPresent(symptoms::useLossTimes));
     collectors.forEach(FaultAwareMetricCollector.class, "onFaults", each -> each.onFaults(faults));
     LazyMeasurements measurements = collectors.measure(end);
-    typeCounter.map(TypeCounter::counts).ifPresent(measurements::attach);
+
     SequencedMap<NodeId, ServerLoad> servers = new LinkedHashMap<>();
     if (ownCollectors.stream().noneMatch(MetricCollector::replacesServerLoad)) {
       cluster
@@ -304,7 +305,7 @@ final class RunMetrics {
             closedLoops,
             saturation(cluster)),
         Optional.empty(),
-        Optional.empty(),
+        typeCounter.map(TypeCounter::counts).orElse(TypeCounts.NONE),
         Optional.of(measurements));
   }
 

@@ -8,10 +8,10 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.history.Operation;
 import dev.faultline.metrics.ServiceLevelGates;
 import dev.faultline.metrics.Traffic;
+import dev.faultline.schedule.ScheduleRunner;
 import dev.faultline.service.ConvergenceValidation;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.Workload;
@@ -112,23 +112,26 @@ final class RunPhaseDriver {
       undecided.add("nothing happened: the run has no clients, and nothing else is checked");
     }
     long planned = settings.duration().toNanos();
-    LazyMeasurements figures = ending.readings().figures().orElseThrow();
+
     List<Violation> violations = invariantRunner.violations();
     Verdict verdict = verdict();
     Optional<FailureAfterRefusal> refused =
         FailureAfterRefusal.of(simulation, verdict == Verdict.VIOLATION);
     if (refused.isPresent()) {
-      figures.attach(refused.get());
+
       diagnosis += FailureAfterRefusal.cite(violations);
       violations = List.of();
       verdict = Verdict.UNDECIDED;
       checks.replaceAll(FailureAfterRefusal::withoutViolation);
       undecided.addFirst(FailureAfterRefusal.REASON);
     }
-    figures.attach(new StallDiagnosis(diagnosis));
-    simulation.schedule().ifPresent(runner -> figures.attach(runner.progress()));
-    simulation.network().idleDelays().filter(any -> now >= planned).ifPresent(figures::attach);
-    simulation.faults().untested().filter(any -> now >= planned).ifPresent(figures::attach);
+    RunNotes notes =
+        new RunNotes(
+            diagnosis,
+            simulation.schedule().map(ScheduleRunner::progress),
+            simulation.faults().untested().filter(any -> now >= planned),
+            simulation.network().idleDelays().filter(any -> now >= planned),
+            refused);
     return RunResult.builder(settings.seed(), verdict, ending)
         .findings(violations, checks, undecided)
         .duration(planned)
@@ -136,6 +139,7 @@ final class RunPhaseDriver {
         .recording(recording, operationsToReplay(workload))
         .idleFaults(now < planned ? List.of() : simulation.faults().idle())
         .leaders(simulation.faults().leaders(spans, now))
+        .notes(notes)
         .build();
   }
 
@@ -169,7 +173,8 @@ final class RunPhaseDriver {
             judgement.verdict(),
             judgement.evaluations(),
             judgement.why(),
-            judgement.worst()));
+            judgement.worst(),
+            judgement.warnings()));
   }
 
   private void checkOperations(Workload workload, Traffic traffic) {

@@ -9,7 +9,6 @@ import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
-import dev.faultline.fault.UntestedFaults;
 import dev.faultline.figures.Measurements;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LevelCurve;
@@ -24,15 +23,15 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.Traffic;
-import dev.faultline.schedule.ScheduleProgress;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 
 /**
  * The result of a run. The terminal, files and charts all take latency, availability and outages
- * from here, so they agree. The components are frozen; create instances with {@link #builder}.
+ * from here, so they agree. Create instances with {@link #builder}.
  *
  * @param seed its seed
  * @param verdict the most severe verdict of all checks
@@ -75,7 +74,8 @@ public record RunResult(
     List<IdleFault> idleFaults,
     List<LeaderSpan> leaders,
     List<LevelCurve> levels,
-    Readings readings) {
+    Readings readings,
+    RunNotes notes) {
   /** The reason in {@code undecided} for a run with a workload but no successful operation. */
   public static final String NOTHING_SUCCEEDED = "no operation succeeded";
 
@@ -169,44 +169,29 @@ public record RunResult(
     return new Ending(history, measured(), end, messages, syncs, levels, readings, faults);
   }
 
-  /**
-   * Returns what the logs and threads of programs say about a lack of progress, in the form of a
-   * stack trace, and the requests that stand-ins have refused. It is empty for other runs.
-   */
-  @API(status = API.Status.INTERNAL)
-  public String diagnosis() {
-    return attached(StallDiagnosis.class).map(StallDiagnosis::text).orElse("");
-  }
-
-  /**
-   * Returns how far the run followed its schedule, if it had one. Its times then measure nothing.
-   */
-  @API(status = API.Status.INTERNAL)
-  public Optional<ScheduleProgress> schedule() {
-    return attached(ScheduleProgress.class);
-  }
-
-  /** Returns the faults of the scenario if none took place, and none depends on chance. */
-  @API(status = API.Status.INTERNAL)
-  public Optional<UntestedFaults> untestedFaults() {
-    return attached(UntestedFaults.class);
-  }
-
   /** Returns a copy of a pass that is undecided for these reasons. */
   @API(status = API.Status.INTERNAL)
   public RunResult asUndecided(List<String> reasons) {
-    return builder(seed, Verdict.UNDECIDED, ending())
-        .findings(violations, checks, reasons)
+    return toBuilder(Verdict.UNDECIDED).findings(violations, checks, reasons).build();
+  }
+
+  /** Returns a copy whose diagnosis has no secrets. */
+  @API(status = API.Status.INTERNAL)
+  public RunResult redacted(UnaryOperator<String> redaction) {
+    return toBuilder(verdict)
+        .notes(notes.withDiagnosis(redaction.apply(notes.diagnosis())))
+        .build();
+  }
+
+  private Builder toBuilder(Verdict other) {
+    return builder(seed, other, ending())
+        .findings(violations, checks, undecided)
         .duration(duration)
         .events(events, fingerprint)
         .recording(actions, operations)
         .idleFaults(idleFaults)
         .leaders(leaders)
-        .build();
-  }
-
-  private <T extends Record> Optional<T> attached(Class<T> type) {
-    return readings.figures().flatMap(figures -> figures.attached(type));
+        .notes(notes);
   }
 
   /** Returns the maximum of a gauge and its longest time above zero. */
@@ -246,6 +231,7 @@ public record RunResult(
     private List<PlannedOperation> operations = List.of();
     private List<IdleFault> idleFaults = List.of();
     private List<LeaderSpan> leaders = List.of();
+    private RunNotes notes = RunNotes.NONE;
 
     private Builder(long seed, Verdict verdict, Ending ending) {
       this.seed = seed;
@@ -295,6 +281,12 @@ public record RunResult(
       return this;
     }
 
+    /** Sets what explains the verdict. */
+    public Builder notes(RunNotes notes) {
+      this.notes = notes;
+      return this;
+    }
+
     /** Returns the result. */
     public RunResult build() {
       return new RunResult(
@@ -316,7 +308,8 @@ public record RunResult(
           idleFaults,
           leaders,
           ending.levels(),
-          ending.readings());
+          ending.readings(),
+          notes);
     }
   }
 }

@@ -24,11 +24,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
-import org.jspecify.annotations.Nullable;
 
 /**
- * All inputs of a run other than the system and its configuration. The components are frozen: start
- * from {@link #calm} and use the {@code with} methods.
+ * All inputs of a run other than the system and its configuration. Start from {@link #calm} and use
+ * the {@code with} methods.
  *
  * @param seed the seed of every random decision
  * @param chance how random decisions deviate from those of the plain seed
@@ -52,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param bounds the event limits at which the run is aborted
  * @param warmUp latency, availability and the load of servers are measured from then on
  * @param history what is kept of the operations
+ * @param extensions the optional sections of the scenario, such as {@code slo}
  */
 @API(status = API.Status.STABLE)
 public record RunSettings(
@@ -73,13 +73,14 @@ public record RunSettings(
     Healing recovery,
     Bounds bounds,
     Duration warmUp,
-    Retention history) {
+    Retention history,
+    RecordExtensions extensions) {
   public RunSettings {
     nodes = List.copyOf(nodes);
     spares = List.copyOf(spares);
     actions = List.copyOf(actions);
     rules = List.copyOf(rules);
-    operations = RecordExtensions.copyOf(operations);
+    operations = List.copyOf(operations);
   }
 
   /** Returns settings without faults or clients, with default disks and accurate clocks. */
@@ -103,7 +104,8 @@ public record RunSettings(
         Healing.ALL,
         Bounds.DEFAULT,
         Duration.ZERO,
-        Retention.FULL);
+        Retention.FULL,
+        RecordExtensions.NONE);
   }
 
   /** Returns all servers: the members and then the spares. */
@@ -251,32 +253,10 @@ public record RunSettings(
     return edited(draft -> draft.operations = other);
   }
 
-  /** Returns the settings that are newer than the components: the extensions of the scenario. */
-  @API(status = API.Status.INTERNAL)
-  public RecordExtensions extensions() {
-    return RecordExtensions.in(operations);
-  }
-
   /** Returns a copy with these extensions. */
   @API(status = API.Status.INTERNAL)
   public RunSettings with(RecordExtensions other) {
     return edited(draft -> draft.extensions = other);
-  }
-
-  @Override
-  public final boolean equals(@Nullable Object other) {
-    return other instanceof RunSettings that
-        && RecordExtensions.areEqual(this, that, RunSettings::operations);
-  }
-
-  @Override
-  public final int hashCode() {
-    return RecordExtensions.hash(this);
-  }
-
-  @Override
-  public final String toString() {
-    return RecordExtensions.describe(this, operations);
   }
 
   private RunSettings edited(Consumer<Draft> edit) {
@@ -296,12 +276,13 @@ public record RunSettings(
         draft.actions,
         draft.rules,
         draft.workload,
-        draft.extensions.storedIn(draft.operations),
+        draft.operations,
         draft.replayed,
         draft.recovery,
         draft.bounds,
         draft.warmUp,
-        draft.history);
+        draft.history,
+        draft.extensions);
   }
 
   /** A mutable copy of the settings, in which a {@code with} method replaces one field. */

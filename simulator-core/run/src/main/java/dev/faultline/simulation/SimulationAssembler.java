@@ -132,7 +132,7 @@ final class SimulationAssembler {
     recorder.reportHandlers(needs.handlerFacts());
     Choices choices =
         EventFork.apply(
-            EventFork.in(settings.chance()),
+            settings.chance().forks(),
             options.choices().orElseGet(() -> Prefix.choices(settings, engine::now)),
             this::drawingEvent);
     Ordinals ordinals = new Ordinals();
@@ -243,7 +243,7 @@ final class SimulationAssembler {
 
   /** Returns what must run before each queue entry; null unless the run has forks. */
   @Nullable LongConsumer beforeEntry() {
-    return EventFork.in(settings.chance()).isEmpty()
+    return settings.chance().forks().isEmpty()
         ? null
         : time -> eventsBeforeEntry = recorder.events();
   }

@@ -4,20 +4,13 @@ import dev.faultline.node.RunDiagnostics;
 import dev.faultline.node.RunScopedState;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * What the {@link RunDiagnostics} say about a run without progress; see {@link
- * RunResult#diagnosis}.
+ * What the {@link RunDiagnostics} say about a run without progress; see {@link RunNotes#diagnosis}.
  */
-public record StallDiagnosis(String text) {
-
-  /** Removes secrets from the diagnosis of a simulation's result. */
-  public static void redact(RunResult result, UnaryOperator<String> redaction) {
-    StallDiagnosis redacted = new StallDiagnosis(redaction.apply(result.diagnosis()));
-    result.readings().figures().ifPresent(figures -> figures.attach(redacted));
-  }
+final class StallDiagnosis {
+  private StallDiagnosis() {}
 
   /** Returns the reasons why nodes have never started, which leave a run undecided. */
   static List<String> neverStarted(Simulation run) {

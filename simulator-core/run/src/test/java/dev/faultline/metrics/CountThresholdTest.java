@@ -46,9 +46,7 @@ class CountThresholdTest {
     counter.on(new Elected(), node, millis(100));
     LongStream.of(0, 1, 2, millis(100)).forEach(time -> counter.onSent(new Vote(), time));
     counter.onSent(new Elected(), 0);
-    Ending ending = run.lasting(100).ending();
-    ending.readings().figures().orElseThrow().attach(counter.counts());
-    return ending;
+    return run.lasting(100).counting(counter.counts()).ending();
   }
 
   @Test

@@ -21,6 +21,7 @@ import dev.faultline.history.Outcome;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Symptoms;
 import dev.faultline.history.Tally;
+import dev.faultline.history.TypeCounts;
 import dev.faultline.metrics.Behaviour.Answers;
 import dev.faultline.metrics.Behaviour.Discarded;
 import dev.faultline.metrics.Behaviour.Reports;
@@ -73,6 +74,7 @@ final class ScriptedRun {
   private boolean measuresOutages = true;
   private long unsettledWrites;
   private int writeReruns;
+  private TypeCounts typeCounts = TypeCounts.NONE;
 
   static ScriptedRun run(Behaviour... withoutFaults) {
     ScriptedRun run = new ScriptedRun();
@@ -100,6 +102,11 @@ final class ScriptedRun {
 
   ScriptedRun lasting(long time) {
     duration = time;
+    return this;
+  }
+
+  ScriptedRun counting(TypeCounts counts) {
+    typeCounts = counts;
     return this;
   }
 
@@ -212,7 +219,7 @@ final class ScriptedRun {
             false,
             ledger,
             Optional.empty(),
-            Optional.empty(),
+            typeCounts,
             Optional.of(figures));
     List<Operation> history = entries.stream().map(LedgerEntry::operation).toList();
     return new Ending(

@@ -17,7 +17,6 @@ import dev.faultline.schedule.Action.Fate;
 import dev.faultline.service.KvOperation;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
-import dev.faultline.simulation.StallDiagnosis;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;
@@ -60,22 +59,10 @@ class ScheduleRunnerTest {
             "1ms n2 hears b from n1", "2ms n2 hears a from n1", "4ms n2 hears c from n1");
     assertThat(trace).filteredOn(TraceEntry.Lost.class::isInstance).hasSize(1);
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
-    assertThat(result.schedule())
+    assertThat(result.notes().schedule())
         .contains(
             new ScheduleProgress(
                 4, 4, Optional.empty(), List.of(new ScheduleProgress.Message("Note", N1, N2))));
-  }
-
-  @Test
-  void aRedactionReplacesTheDiagnosisAndKeepsTheProgress() {
-    sending("a");
-    RunResult result = run(note(Fate.DELIVER, 1));
-    result.readings().figures().orElseThrow().attach(new StallDiagnosis("password abc"));
-
-    StallDiagnosis.redact(result, text -> text.replace("abc", "***"));
-
-    assertThat(result.diagnosis()).isEqualTo("password ***");
-    assertThat(result.schedule().orElseThrow().taken()).isEqualTo(1);
   }
 
   @Test
@@ -88,7 +75,7 @@ class ScheduleRunnerTest {
     assertThat(result.undecided())
         .containsExactly(
             "step 2 of the schedule is impossible: no Note number 2 from n1 to n2 is in flight; in flight to n2: Note from n1");
-    assertThat(result.schedule().orElseThrow().taken()).isEqualTo(1);
+    assertThat(result.notes().schedule().orElseThrow().taken()).isEqualTo(1);
     assertThat(stage.log()).hasSize(1);
   }
 
@@ -255,7 +242,7 @@ class ScheduleRunnerTest {
     RunResult result =
         run(Collections.nCopies(Schedule.MAX_STEPS, new ScheduleStep(note(Fate.DUPLICATE, 1))));
 
-    assertThat(result.schedule().orElseThrow().taken()).isEqualTo(Schedule.MAX_STEPS);
+    assertThat(result.notes().schedule().orElseThrow().taken()).isEqualTo(Schedule.MAX_STEPS);
     assertThatThrownBy(() ->
             new Schedule(Collections.nCopies(Schedule.MAX_STEPS + 1, new ScheduleStep(crash(0)))))
         .hasMessageContaining("at most");
@@ -304,7 +291,7 @@ class ScheduleRunnerTest {
   }
 
   private String whyImpossible(Action... actions) {
-    return run(actions).schedule().orElseThrow().impossible().orElseThrow();
+    return run(actions).notes().schedule().orElseThrow().impossible().orElseThrow();
   }
 
   private RunResult run(Action... actions) {

@@ -3,7 +3,6 @@ package dev.faultline.program.wire;
 import dev.faultline.network.Domain;
 import dev.faultline.network.Domains;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -65,7 +64,6 @@ public final class WireDecoder {
         case ENUM -> constant(readClass(in), (String) read(in));
         case PATH -> Path.of((String) read(in));
         case DOMAINS -> new Domains(readDomains(in), readDomains(in), readDomains(in));
-        case EXTENDED_LIST -> ((RecordExtensions) read(in)).storedIn((List<?>) read(in));
         case RECORD -> readRecord(readClass(in), in);
       };
     } catch (ReflectiveOperationException e) {

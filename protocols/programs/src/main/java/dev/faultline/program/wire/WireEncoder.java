@@ -3,7 +3,6 @@ package dev.faultline.program.wire;
 import dev.faultline.network.Domain.Extent;
 import dev.faultline.network.Domains;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -60,7 +59,7 @@ public final class WireEncoder {
       case Record record -> writeRecord(record);
       case String text -> writeText(text);
       case Integer number -> begin(WireTypeTag.INT, 0).putInt(number);
-      case List<?> list -> writeList(list);
+      case List<?> list -> writeAll(WireTypeTag.LIST, list);
       case Boolean flag -> begin(WireTypeTag.BOOLEAN, 0).put((byte) (flag ? 1 : 0));
       case Double number -> begin(WireTypeTag.DOUBLE, 0).putDouble(number);
       case Duration duration -> begin(WireTypeTag.DURATION, 0).putLong(duration.toNanos());
@@ -92,15 +91,6 @@ public final class WireEncoder {
               "a value that is sent to or from a worker JVM must consist of records, numbers, strings, enums, optionals, lists and sorted collections, got "
                   + (value == null ? null : value.getClass().getName()));
     }
-  }
-
-  private void writeList(List<?> list) {
-    RecordExtensions extensions = RecordExtensions.in(list);
-    if (!extensions.values().isEmpty()) {
-      begin(WireTypeTag.EXTENDED_LIST, 0);
-      write(extensions);
-    }
-    writeAll(WireTypeTag.LIST, list);
   }
 
   private void writeAll(WireTypeTag type, Collection<?> values) {

@@ -17,6 +17,5 @@ enum WireTypeTag {
   ENUM,
   PATH,
   DOMAINS,
-  EXTENDED_LIST,
   RECORD
 }

@@ -77,7 +77,7 @@ class ProgramDiagnosticsTest {
   void aLivenessFailureShowsWhatDiffersFromAHealthyRun() {
     RunResult result = run("faults=[{at: 1s, for: 1s, kill: {target: all}}]");
     assertThat(result.violations()).extracting("check").containsExactly("liveness");
-    assertThat(result.diagnosis())
+    assertThat(result.notes().diagnosis())
         .contains(
             "first unusual exception: n1 at 2.000 s",
             "stale lock",
@@ -89,7 +89,7 @@ class ProgramDiagnosticsTest {
 
   @Test
   void aRunWithProgressHasNoDiagnosis() {
-    assertThat(run().diagnosis()).isEmpty();
+    assertThat(run().notes().diagnosis()).isEmpty();
   }
 
   @Test
@@ -99,11 +99,11 @@ class ProgramDiagnosticsTest {
     };
     String reason =
         "n1 never started: it waits for db: n2 does not listen on port 7001, only on 7000";
-    assertThat(run(waiting).diagnosis()).startsWith(reason);
+    assertThat(run(waiting).notes().diagnosis()).startsWith(reason);
     RunResult unchecked = run(waiting[0], waiting[1], "recovery=false");
     assertThat(unchecked.verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(unchecked.undecided()).startsWith(reason);
-    assertThat(unchecked.diagnosis()).contains("every start");
+    assertThat(unchecked.notes().diagnosis()).contains("every start");
   }
 
   @Test

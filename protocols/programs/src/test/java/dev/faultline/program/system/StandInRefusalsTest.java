@@ -65,7 +65,7 @@ class StandInRefusalsTest {
     assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
     assertThat(result.violations()).isEmpty();
     assertThat(result.checks()).noneMatch(check -> check.verdict() == Verdict.VIOLATION);
-    assertThat(result.diagnosis()).contains("PROBE", "the job never ran");
+    assertThat(result.notes().diagnosis()).contains("PROBE", "the job never ran");
     assertThat(result.end()).as("one refusal shortens no wait").isGreaterThan(180 * SECOND);
   }
 

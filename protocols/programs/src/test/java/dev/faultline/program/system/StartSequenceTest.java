@@ -108,7 +108,7 @@ class StartSequenceTest {
   @Test
   void aFailedStepIsNamed() {
     ProgramRun failed = run(".init={main: @, args: [say wrong format, exit 3]}");
-    assertThat(failed.result().diagnosis()).contains("wrong format");
+    assertThat(failed.result().notes().diagnosis()).contains("wrong format");
     Violation exit = failed.violation();
     assertThat(exit.check()).isEqualTo("program/exit");
     assertThat(exit.message())

@@ -97,7 +97,7 @@ record FailingRun(
 
   /** Returns the scenario with additional forks. */
   Scenario forked(List<EventFork> forks) {
-    Chance chance = EventFork.append(scenario.chance().orElse(Chance.PLAIN), forks);
+    Chance chance = scenario.chance().orElse(Chance.PLAIN).withForks(forks);
     return scenario.edited(draft -> draft.chance = Optional.of(chance));
   }
 

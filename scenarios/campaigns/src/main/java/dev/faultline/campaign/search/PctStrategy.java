@@ -32,7 +32,8 @@ record PctStrategy(LongFunction<Scenario> swarm) implements Strategy {
     long length = drawn.duration().toNanos();
     List<Duration> changes =
         Stream.generate(() -> Duration.ofNanos(random.nextLong(length))).limit(depth).toList();
-    Chance chance = new Chance(List.of(), Optional.of(new Chance.Priorities(salt, changes)));
+    Chance chance =
+        new Chance(List.of(), Optional.of(new Chance.Priorities(salt, changes)), List.of());
     return Trial.of(drawn.edited(draft -> draft.chance = Optional.of(chance)));
   }
 

@@ -78,6 +78,6 @@ final class ScenarioMutator {
     Stream<Salt> earlier = chance.salts().stream().filter(salt -> salt.from().compareTo(from) < 0);
     List<Salt> salts =
         Stream.concat(earlier, Stream.of(new Salt(from, random.nextLong()))).toList();
-    return new Chance(salts, chance.priorities());
+    return new Chance(salts, chance.priorities(), List.of());
   }
 }

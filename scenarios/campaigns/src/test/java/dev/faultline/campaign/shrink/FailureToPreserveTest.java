@@ -67,7 +67,7 @@ class FailureToPreserveTest {
             List.of());
     return new Violation(
         model.key(),
-        "a cycle",
+        ViolationMessage.ofText("a cycle"),
         0,
         0,
         List.of(),
@@ -81,7 +81,7 @@ class FailureToPreserveTest {
   private static Violation stall(Lead lead, String... messages) {
     return new Violation(
         "liveness",
-        "stuck",
+        ViolationMessage.ofText("stuck"),
         0,
         0,
         List.of(),

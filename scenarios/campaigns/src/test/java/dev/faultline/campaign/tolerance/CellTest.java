@@ -13,6 +13,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.RunNotes;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Share;
 import java.util.Arrays;
@@ -55,7 +56,8 @@ class CellTest {
             List.of(),
             List.of(),
             List.of(),
-            Readings.NONE);
+            Readings.NONE,
+            RunNotes.NONE);
     return new SeedRun(scenario, result, new Census(List.of()));
   }
 

@@ -13,6 +13,7 @@ import dev.faultline.values.PropertySection;
 import dev.faultline.values.RecordShape;
 import dev.faultline.values.RelativeToScenario;
 import dev.faultline.values.UnknownKeyHint;
+import dev.faultline.values.WithoutKey;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -85,11 +87,14 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     static Layout of(Class<?> type) {
       RenamedScenarioKeys renamed = RenamedScenarioKeys.of(type);
       List<Component> components = new ArrayList<>();
-      for (RecordComponent declared : RecordShape.of(type).components()) {
+      List<RecordComponent> all = RecordShape.of(type).components();
+      for (int index = 0; index < all.size(); index++) {
+        RecordComponent declared = all.get(index);
+        if (declared.isAnnotationPresent(WithoutKey.class)) {
+          continue;
+        }
         String key = renamed.current(RecordShape.key(declared));
-        components.add(
-            new Component(
-                declared, components.size(), key, AcceptedConfigKeys.valueType(declared)));
+        components.add(new Component(declared, index, key, AcceptedConfigKeys.valueType(declared)));
       }
       return new Layout(
           renamed, List.copyOf(components), components.stream().map(Component::key).toList());
@@ -228,11 +233,23 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   @Override
   public R read(Value value) {
     Keys keys = keys(value);
-    List<Object> components = new ArrayList<>();
+    Object[] values = new Object[shape.size()];
     for (Component component : layout.components()) {
-      components.add(read(component, keys));
+      values[component.index()] = read(component, keys);
     }
-    return keys.mapping().checked(() -> make(components.toArray()));
+    for (int index = 0; index < values.length; index++) {
+      if (values[index] == null) {
+        values[index] = withoutKey(index);
+      }
+    }
+    return keys.mapping().checked(() -> make(values));
+  }
+
+  private Object withoutKey(int index) {
+    Object known = alreadyRead.get(shape.key(index));
+    return known != null
+        ? known
+        : Objects.requireNonNull(shape.read(Objects.requireNonNull(usual), index));
   }
 
   private Object read(Component component, Keys keys) {

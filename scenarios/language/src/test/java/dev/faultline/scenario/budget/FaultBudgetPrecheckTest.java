@@ -24,6 +24,7 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
+import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,7 +141,8 @@ class FaultBudgetPrecheckTest {
             Healing.ALL,
             RunSettings.Bounds.DEFAULT,
             Duration.ZERO,
-            Retention.FULL);
+            Retention.FULL,
+            RecordExtensions.NONE);
     return FaultBudgetPrecheck.warnings(
         settings,
         "raft",

@@ -103,14 +103,14 @@ public final class ResultJson {
     json.writeNumberProperty("messages", result.messages());
     operations(result.traffic().outcomes());
     ledger(result.traffic());
-    result.schedule().ifPresentOrElse(this::schedule, this::figures);
+    result.notes().schedule().ifPresentOrElse(this::schedule, this::figures);
     JsonHelpers.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
     JsonHelpers.objects(json, "violations", result.violations(), this::violation);
     if (!result.undecided().isEmpty()) {
       JsonHelpers.strings(json, UNDECIDED, result.undecided());
     }
-    if (!result.diagnosis().isEmpty()) {
-      json.writeStringProperty("diagnosis", result.diagnosis());
+    if (!result.notes().diagnosis().isEmpty()) {
+      json.writeStringProperty("diagnosis", result.notes().diagnosis());
     }
     JsonHelpers.objects(json, "checks", result.checks(), this::check);
     json.writeStringProperty("replay", replay);
@@ -163,7 +163,7 @@ public final class ResultJson {
       json.writeNumberProperty(type.key(), counts.of(type));
     }
     json.writeEndObject();
-    if (counts.hasBusinessOutcomes() && result.schedule().isEmpty()) {
+    if (counts.hasBusinessOutcomes() && result.notes().schedule().isEmpty()) {
       businessOutcomes(traffic);
     }
     if (!traffic.answers().isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.faultline.cli.terminal;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.ConsistencyRemarks;
+import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
@@ -161,7 +161,9 @@ record CheckListPrinter(Rows rows, CompletedRun run, Ink ink) {
 
   /** Returns lines on the anomalies that a check found, but that its model allows. */
   static List<String> allowedAnomalies(CheckResult check, int width) {
-    return ConsistencyRemarks.of(check).allowed().stream()
+    return check.why().stream()
+        .filter(why ->
+            check.verdict() == Verdict.PASS && ConsistencyModel.named(check.name()).isPresent())
         .flatMap(why -> Rows.wrap(check.name() + ": " + why, width).stream())
         .toList();
   }

@@ -95,7 +95,7 @@ public final class ConciseRunSummary {
       });
     } else {
       layout.evidence(this::checks);
-      if (result.schedule().isEmpty()) {
+      if (result.notes().schedule().isEmpty()) {
         layout.evidence(this::faults).evidence(this::figures);
       }
     }
@@ -107,7 +107,7 @@ public final class ConciseRunSummary {
     rows.sentences(
         "undecided",
         result.undecided().stream().skip(result.violations().isEmpty() ? 1 : 0).toList());
-    ProgramOutputFormatter.diagnosis(rows, 4, result.diagnosis());
+    ProgramOutputFormatter.diagnosis(rows, 4, result.notes().diagnosis());
   }
 
   private void faults(Rows rows) {

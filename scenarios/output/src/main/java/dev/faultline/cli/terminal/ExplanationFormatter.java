@@ -90,7 +90,7 @@ public final class ExplanationFormatter {
   private void stack(RunResult result) {
     if (result.violations().stream().limit(1).anyMatch(Violation::isOfNodeFailure)) {
       ProgramOutputFormatter.stacks(rows, 2, story.stack());
-    } else if (!result.diagnosis().isEmpty()) {
+    } else if (!result.notes().diagnosis().isEmpty()) {
       ProgramOutputFormatter.diagnosis(rows, 2, story.stack());
     } else if (!story.stack().isEmpty()) {
       rows.gap();

@@ -121,7 +121,7 @@ public record FailureSummary(
 
   /** A schedule has only an order, so its times would mislead. */
   private String moment(Story.Step step) {
-    return result.schedule().isPresent() ? "-" : NumberFormats.moment(step.time());
+    return result.notes().schedule().isPresent() ? "-" : NumberFormats.moment(step.time());
   }
 
   private void steps(Rows rows, List<Story.Step> steps, Ink ink) {
@@ -149,11 +149,12 @@ public record FailureSummary(
     } else {
       stack.lines().limit(SHOWN_FRAMES).forEach(line -> rows.line(2, line));
     }
-    ProgramOutputFormatter.diagnosis(rows, 2, result.diagnosis());
+    ProgramOutputFormatter.diagnosis(rows, 2, result.notes().diagnosis());
   }
 
   private void loggedErrors(Rows rows) {
-    String shown = violation().message() + violation().stack().orElse("") + result.diagnosis();
+    String shown =
+        violation().message() + violation().stack().orElse("") + result.notes().diagnosis();
     errors.stream()
         .filter(error -> !shown.contains(error.entries().getFirst().line().text().strip()))
         .limit(SHOWN_ERRORS)

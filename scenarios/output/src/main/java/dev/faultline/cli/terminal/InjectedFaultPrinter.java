@@ -71,7 +71,7 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
    */
   String when(FaultSpan fault) {
     if (!fault.skipped().isEmpty()
-        || (result.schedule().isPresent() && fault.to() == fault.from())) {
+        || (result.notes().schedule().isPresent() && fault.to() == fault.from())) {
       return "at " + NumberFormats.since(fault.from());
     }
     return fault.spent() > result.end() || (fault.isOrder() && fault.to() >= result.duration())

@@ -27,6 +27,7 @@ public final class MainFigures {
 
   public static SequencedMap<String, String> of(CompletedRun run) {
     return run.result()
+        .notes()
         .schedule()
         .map(schedule -> of(run, schedule))
         .orElseGet(() -> of(new Side("", run)));

@@ -26,7 +26,7 @@ public final class MomentFormatter {
   public static boolean appliesTo(Account account) {
     return account.violation().isEmpty()
         && !account.hasSchedule()
-        && account.result().diagnosis().isEmpty();
+        && account.result().notes().diagnosis().isEmpty();
   }
 
   /** Lists the key moments of a run, and tells the first, or all if it is verbose. */

@@ -95,7 +95,7 @@ public final class RunSummaryFormatter {
     }
     new ViolationPrinter(rows, result.violations()).write();
     if (result.verdict() != Verdict.UNDECIDED) {
-      ProgramOutputFormatter.diagnosis(rows, 4, result.diagnosis());
+      ProgramOutputFormatter.diagnosis(rows, 4, result.notes().diagnosis());
     }
   }
 
@@ -121,9 +121,9 @@ public final class RunSummaryFormatter {
   private void writeDetails() {
     rows.gap();
     Diagnostics diagnostics = run.diagnosticsBesideProblems();
-    if (result.schedule().isPresent()) {
+    if (result.notes().schedule().isPresent()) {
       DiagnosticPrinter.writeAll(rows, diagnostics);
-      writeDetails(result.schedule().get());
+      writeDetails(result.notes().schedule().get());
       return;
     }
     DiagnosticPrinter.write(rows, diagnostics, Severity.ERROR);
@@ -179,8 +179,8 @@ public final class RunSummaryFormatter {
         }
       }
       rows.sentences("undecided", why);
-      if (!result.diagnosis().isEmpty()) {
-        ProgramOutputFormatter.diagnosis(rows, 4, result.diagnosis());
+      if (!result.notes().diagnosis().isEmpty()) {
+        ProgramOutputFormatter.diagnosis(rows, 4, result.notes().diagnosis());
         rows.gap();
       }
     }

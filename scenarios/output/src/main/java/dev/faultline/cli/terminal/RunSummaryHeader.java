@@ -101,8 +101,8 @@ record RunSummaryHeader(CompletedRun run, UncheckedProblems problems, Ink ink) {
   private String statistics(String wallTime) {
     RunResult result = run.result();
     String events = " · " + NumberFormats.count(result.events(), "event");
-    if (result.schedule().isPresent()) {
-      ScheduleProgress schedule = result.schedule().get();
+    if (result.notes().schedule().isPresent()) {
+      ScheduleProgress schedule = result.notes().schedule().get();
       String taken =
           schedule.taken() < schedule.steps() ? NumberFormats.count(schedule.taken()) + " of " : "";
       return taken + NumberFormats.count(schedule.steps(), "step") + " in " + wallTime + events;

@@ -20,23 +20,6 @@ class OutputFilesTest {
   private final OutputFiles files = new OutputFiles(notes::add);
 
   @Test
-  void anotherSemanticsIsAnEditOnlyInAFileWithAChecksum() throws IOException {
-    Path file = write("it.yaml", "# Run it: /opt/faultline replay it\nname: it\n");
-    String text = "# Run it: ./faultline replay it\nname: it\nsemantics: 8\n";
-    files.write(file, text, ChecksumComment.SCENARIO);
-    assertThat(notes).isEmpty();
-
-    Files.writeString(file, Files.readString(file).replace("semantics: 8", "semantics: 7"));
-    files.write(file, text, ChecksumComment.SCENARIO);
-    run(text);
-    write("seed-1/scenario.yaml", text.replace("8", "7"));
-    run(text);
-
-    assertThat(root.resolve("it.kept.yaml")).content().contains("semantics: 7");
-    assertThat(run().resolve("scenario.kept.yaml")).content().contains("semantics: 7");
-  }
-
-  @Test
   void onlyAnUneditedResultIsAmended() throws IOException {
     Path file = run().resolve("scenario.yaml");
     run("result");

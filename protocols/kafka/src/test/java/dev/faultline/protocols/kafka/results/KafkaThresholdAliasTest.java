@@ -13,6 +13,7 @@ import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Symptoms;
+import dev.faultline.history.TypeCounts;
 import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.MetricThreshold;
@@ -155,7 +156,7 @@ class KafkaThresholdAliasTest {
             false,
             LedgerContext.none(),
             Optional.empty(),
-            Optional.empty(),
+            TypeCounts.NONE,
             figures.map(each ->
                 new MetricCollectorGroup(List.of(new Finished(each))).measure(seconds * SECOND)));
     return new Ending(

@@ -15,6 +15,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.Readings;
 import dev.faultline.history.Symptoms;
+import dev.faultline.history.TypeCounts;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
@@ -141,7 +142,7 @@ final class MonitoredRun {
             false,
             LedgerContext.none(),
             Optional.empty(),
-            Optional.empty(),
+            TypeCounts.NONE,
             figures.map(given -> new MetricCollectorGroup(List.of(new Given(given))).measure(end)));
     return new Ending(history, end, end, 0, 0, List.of(), readings, faults);
   }

@@ -140,7 +140,8 @@ record FuzzFailureWriter(
       FailureGroup group, Optional<Minimal> minimal, Path files, String replay) {
     Violation violation =
         minimal.map(Minimal::violation).orElseGet(() -> group.smallest().violation().orElseThrow());
-    String diagnosis = minimal.map(Minimal::result).orElseGet(group.smallest()::result).diagnosis();
+    String diagnosis =
+        minimal.map(Minimal::result).orElseGet(group.smallest()::result).notes().diagnosis();
     String name = group.fileName();
     Optional<FaultBudgetExcess> excess =
         FaultBudgetExcess.of(new FuzzFailure(group, minimal), protocols);

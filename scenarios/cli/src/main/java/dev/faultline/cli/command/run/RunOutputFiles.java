@@ -36,7 +36,8 @@ public record RunOutputFiles(CliEnvironment environment, NextSteps next, boolean
 
   /** Starts drawing the charts, unless the run has exhausted the memory or measured nothing. */
   public static Optional<ChartFiles> startCharts(CompletedRun run, ParallelTasks tasks) {
-    if (OutOfMemoryReserve.isNeededAfter(run.result()) || run.result().schedule().isPresent()) {
+    if (OutOfMemoryReserve.isNeededAfter(run.result())
+        || run.result().notes().schedule().isPresent()) {
       return Optional.empty();
     }
     Scenario scenario = run.scenario();
