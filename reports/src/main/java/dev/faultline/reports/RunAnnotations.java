@@ -224,9 +224,13 @@ record RunAnnotations(
     // A crash is labelled "crash n4", a partition only "n1 | n2 n3".
     String name = names.in(fault.title());
     return fault.skipped().isEmpty()
-        ? span(SpanType.FAULT, fault.kind(), name, fault.from(), fault.spent())
+        ? span(SpanType.FAULT, fault.kind().word(), name, fault.from(), fault.spent())
         : span(
-            SpanType.SKIPPED_FAULT, fault.kind(), name + " (skipped)", fault.from(), fault.from());
+            SpanType.SKIPPED_FAULT,
+            fault.kind().word(),
+            name + " (skipped)",
+            fault.from(),
+            fault.from());
   }
 
   /** Returns one span per failed check, at its first violation. */

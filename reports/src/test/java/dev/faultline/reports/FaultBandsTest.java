@@ -4,7 +4,7 @@ import static dev.faultline.reports.SampleRun.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Affected;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultLabelDetails;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.reports.FaultBands.Band;
@@ -47,7 +47,7 @@ class FaultBandsTest {
   @Test
   void whatIsSkippedOrAfterTheEndIsNotShown() {
     FaultSpan skipped =
-        new FaultSpan("f", "crash", "crash", List.of(), SECONDS, 2 * SECONDS, "no leader");
+        new FaultSpan("f", FaultKind.CRASH, "crash", List.of(), SECONDS, 2 * SECONDS, "no leader");
     assertThat(bands(skipped, fault(ChartStyle.PLOT_WIDTH + 5, ChartStyle.PLOT_WIDTH + 6)))
         .isEmpty();
   }
@@ -57,14 +57,14 @@ class FaultBandsTest {
     FaultSpan drop =
         new FaultSpan(
             "f",
-            "drop",
+            FaultKind.DROP,
             "drop",
             List.of(),
             10 * SECONDS,
             END,
             "",
             12 * SECONDS,
-            new Affected(List.of(), EffectKind.of("drop") == EffectKind.PARTITION),
+            new Affected(List.of(), false),
             FaultLabelDetails.NONE,
             12 * SECONDS,
             false,
@@ -106,6 +106,7 @@ class FaultBandsTest {
   }
 
   private static FaultSpan fault(long from, long to) {
-    return new FaultSpan("f", "crash", "crash", List.of(), from * SECONDS, to * SECONDS, "");
+    return new FaultSpan(
+        "f", FaultKind.CRASH, "crash", List.of(), from * SECONDS, to * SECONDS, "");
   }
 }

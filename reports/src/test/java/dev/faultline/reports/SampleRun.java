@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LedgerContext;
@@ -22,6 +23,7 @@ import dev.faultline.work.Period;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -69,7 +71,15 @@ public final class SampleRun {
 
   SampleRun fault(String kind, String label, long from, long to, String skipped) {
     List<NodeId> nodes = List.of(NodeId.of("n1"));
-    faults.add(new FaultSpan("f" + (faults.size() + 1), kind, label, nodes, from, to, skipped));
+    faults.add(
+        new FaultSpan(
+            "f" + (faults.size() + 1),
+            FaultKind.valueOf(kind.toUpperCase(Locale.ROOT)),
+            label,
+            nodes,
+            from,
+            to,
+            skipped));
     return this;
   }
 

@@ -16,7 +16,6 @@ import dev.faultline.documentation.Modules;
 import dev.faultline.node.Node;
 import dev.faultline.outside.NondeterminismDetector;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.trace.Fact;
@@ -185,33 +184,18 @@ class ArchitectureTest {
     noMembers().should().beAnnotatedWith(Deprecated.class).check(CLASSES);
   }
 
-  /**
-   * These keep data in a subclass of {@code List}, which a copy of that list loses. Do not add one:
-   * a new stable type that may grow is a final class with a builder and private fields.
-   */
+  /** A copy of a list loses whatever a subclass keeps beside the elements. */
   @Test
-  void noFurtherRecordHasHiddenState() {
-    assertThat(HiddenState.carriers(CLASSES))
-        .containsExactly(
-            "Chance",
-            "Cut",
-            "Effect",
-            "FaultSpan",
-            "NetworkSection",
-            "RunSettings",
-            "Scenario",
-            "Tally",
-            "Violation");
+  void noClassImplementsList() {
+    noClasses().should().beAssignableTo(List.class).check(CLASSES);
   }
 
-  /** {@link Shape} derives the default signature; {@link FaultKind} reads the key of a fault. */
+  /**
+   * {@link Shape} is the exception: it derives a violation's default signature from the message.
+   */
   @Test
   void messagesAndLabelsAreNotParsed() {
-    Rules.textIsNotParsed()
-        .check(
-            CLASSES.that(
-                DescribedPredicate.not(
-                    equivalentTo(Shape.class).or(equivalentTo(FaultKind.class)))));
+    Rules.textIsNotParsed().check(CLASSES.that(DescribedPredicate.not(equivalentTo(Shape.class))));
   }
 
   @Test

@@ -210,7 +210,7 @@ final class Rules {
   }
 
   /**
-   * Messages and labels may be reworded, and {@code EffectKind} answers questions about faults. The
+   * Messages and labels may be reworded, and {@code FaultKind} answers questions about faults. The
    * rule finds a line that both reads such a text and inspects a string.
    */
   static ArchRule textIsNotParsed() {

@@ -14,7 +14,6 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricUnit;
-import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.LanguageExtensions;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -30,14 +29,13 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.Leadership;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,35 +92,17 @@ class ExtensionsTest {
     }
   }
 
-  @About("Pauses nodes.")
-  public record Freeze(@About("The nodes.") Target target, @About("For the label.") String why)
-      implements CustomFaultEffect {
-    @Override
-    public String kind() {
-      return "freeze";
-    }
-
-    @Override
-    public String label(String names) {
-      return "freeze " + names + " for " + why;
-    }
-
-    @Override
-    public Effects.Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
-      return world.pause(nodes);
-    }
-  }
-
-  @About("A limit on the number of freezes.")
-  public record Freezes(@About("The limit.") int atMost) implements Validation {
+  @About("A limit on the number of pauses.")
+  public record Pauses(@About("The limit.") int atMost) implements Validation {
     @Override
     public String name() {
-      return "freezes";
+      return "pauses";
     }
 
     @Override
     public Judgement judge(Ending ending) {
-      long count = ending.faults().stream().filter(span -> span.kind().equals("freeze")).count();
+      long count =
+          ending.faults().stream().filter(span -> span.kind().word().equals("pause")).count();
       Optional<Violation> violation =
           Optional.of(
                   new Violation(
@@ -143,12 +123,11 @@ class ExtensionsTest {
           .with(
               LanguageExtensions.BUILT_IN
                   .withSection("lateTerms", LateTerms.class)
-                  .withFault("freeze", Freeze.class)
-                  .withGate("freezes", Freezes.class));
+                  .withGate("pauses", Pauses.class));
   private static final ScenarioLoader LOADER = new ScenarioLoader(PROTOCOLS);
   private static final ScenarioWriter WRITER = new ScenarioWriter(PROTOCOLS);
 
-  /** The first freeze causes an election, whose winner triggers the second. */
+  /** The first pause causes an election, whose winner triggers the second. */
   private static final String YAML =
       """
       duration: 5s
@@ -156,9 +135,9 @@ class ExtensionsTest {
       workload: { clients: 1, rate: 5/s }
       lateTerms: { from: 2 }
       faults:
-        - { at: 1s, for: 1s, freeze: { target: leader, why: a backup } }
-        - { on: { fact: LateLeader, after: 1s }, for: 1s, freeze: { target: reporter, why: a scan } }
-      checks: [linearizable, raft, { freezes: { atMost: 2 } }, { figure: { lateLeaders: { atLeast: 2 } } }]
+        - { at: 1s, for: 1s, pause: { target: leader } }
+        - { on: { fact: LateLeader, after: 1s }, for: 1s, pause: { target: reporter } }
+      checks: [linearizable, raft, { pauses: { atMost: 2 } }, { figure: { lateLeaders: { atLeast: 2 } } }]
       """;
 
   private static Scenario load(String... overrides) {
@@ -179,7 +158,7 @@ class ExtensionsTest {
     assertThat(second).isNotEqualTo(first);
     assertThat(result.faults())
         .map(FaultSpan::label)
-        .containsExactly("freeze " + first + " for a backup", "freeze " + second + " for a scan");
+        .containsExactly("pause " + first, "pause " + second);
     assertThat(result.faults().getFirst().affected().nodes()).containsExactly(first);
     assertThat(result.verdict()).isEqualTo(Verdict.PASS);
   }
@@ -191,7 +170,7 @@ class ExtensionsTest {
 
     assertThat(early.measurements().values()).containsExactly(LATE_LEADERS.exactly(2));
     assertThat(never.measurements().values()).containsExactly(LATE_LEADERS.exactly(0));
-    assertThat(never.idleFaults()).map(IdleFault::id).containsExactly("freeze-LateLeader");
+    assertThat(never.idleFaults()).map(IdleFault::id).containsExactly("pause-LateLeader");
     assertThat(never.verdict()).as("the gate on the figure").isEqualTo(Verdict.VIOLATION);
   }
 
@@ -217,7 +196,7 @@ class ExtensionsTest {
   }
 
   @Test
-  void aCampaignUsesAStatedFaultOfANewKindAndItsTrigger() {
+  void aCampaignUsesAStatedFaultWithANewTrigger() {
     assertThat(new Swarm(PROTOCOLS).neverDrawn(load())).isEmpty();
   }
 
@@ -231,18 +210,18 @@ class ExtensionsTest {
   void aViolationOfAGateShrinksToOneFault() {
     Scenario minimal =
         new Shrinker(PROTOCOLS, "1.0", new Effort(1_500, Duration.ofMinutes(10)))
-            .shrink(load("workload.rate=1/s", "checks=[{ freezes: { atMost: 0 } }]"))
+            .shrink(load("workload.rate=1/s", "checks=[{ pauses: { atMost: 0 } }]"))
             .orElseThrow()
             .scenario();
 
     Scenario read = LOADER.parse(WRITER.printBriefly(minimal), "minimal", List.of());
-    assertThat(read.faults()).map(fault -> fault.effect().kind()).containsExactly("freeze");
-    assertThat(run(read).violations()).map(Violation::check).containsExactly("freezes");
+    assertThat(read.faults()).map(fault -> fault.effect().kind().word()).containsExactly("pause");
+    assertThat(run(read).violations()).map(Violation::check).containsExactly("pauses");
   }
 
   @Test
   void copiesAndGeneratedScenariosKeepTheSections() {
-    RecordExtensions sections = RecordExtensions.NONE.with(new LateTerms(2));
+    Sections sections = Sections.NONE.with(new LateTerms(2));
     RunSettings settings = load().prepare(PROTOCOLS).settings();
 
     assertThat(load().edited(draft -> draft.operations = List.of()).extensions())
@@ -255,49 +234,15 @@ class ExtensionsTest {
   @Test
   void recordsThatDifferOnlyInAnExtensionAreNotEqual() {
     RunSettings settings = load().prepare(PROTOCOLS).settings();
-    Target all = new Target.All();
 
     assertThat(load()).isEqualTo(load()).hasSameHashCodeAs(load());
     assertThat(load()).isNotEqualTo(load("lateTerms.from=3"));
-    assertThat(settings).isNotEqualTo(settings.with(RecordExtensions.NONE));
-    assertThat(new Freeze(all, "a").asEffect())
-        .isEqualTo(new Freeze(all, "a").asEffect())
-        .isNotEqualTo(new Freeze(all, "b").asEffect());
-  }
-
-  @Test
-  void recordsThatDifferOnlyInAnExtensionPrintDifferently() {
-    RunSettings settings = load().prepare(PROTOCOLS).settings();
-
-    assertThat(load().toString())
-        .startsWith("Scenario[name=extended, about=, ")
-        .endsWith("found=Optional.empty, extensions=[LateTerms[from=2]]]");
-    assertThat(settings.toString()).contains("LateTerms[from=2]");
-    assertThat(settings.with(RecordExtensions.NONE).toString()).doesNotContain("extensions");
-  }
-
-  @Test
-  void aPatternSeesANetworkFaultThatOverridesNothing() {
-    Fault fault = load().faults().getFirst();
-
-    assertThat(fault.effect())
-        .isInstanceOfSatisfying(
-            Effect.Noise.class,
-            noise ->
-                assertThat(
-                        List.of(
-                            noise.latency(),
-                            noise.loss(),
-                            noise.duplicate(),
-                            noise.corrupt(),
-                            noise.burst()))
-                    .containsOnly(Optional.empty()));
-    assertThat(fault.effect().aim()).contains(new Target.Leader());
+    assertThat(settings).isNotEqualTo(settings.with(Sections.NONE));
   }
 
   @Test
   void misspeltNamesGetTheNearestValidOne() {
-    Map.of("lateTerms", "lateTerm", "freeze", "freez", "LateLeader", "LateLeadr")
+    Map.of("lateTerms", "lateTerm", "pauses", "pausess", "LateLeader", "LateLeadr")
         .forEach((valid, misspelt) ->
             assertThatThrownBy(() -> LOADER.parse(YAML.replace(valid, misspelt), "bad", List.of()))
                 .hasMessageFindingMatch("did you mean '?" + valid));
@@ -309,6 +254,6 @@ class ExtensionsTest {
 
     assertThat(schema.at("/definitions/Scenario/properties").has("lateTerms")).isTrue();
     assertThat(schema.get("definitions").propertyNames())
-        .contains("ExtensionsTest.LateTerms", "ExtensionsTest.Freeze", "ExtensionsTest.Freezes");
+        .contains("ExtensionsTest.LateTerms", "ExtensionsTest.Freeze", "ExtensionsTest.Pauses");
   }
 }

@@ -48,8 +48,8 @@ class LinkTargetsTest {
     for (int i = 0; i < 3; i++) {
       NodeId leader = leaderAt(result, result.faults().get(i).from());
       Cut.OneWay cut = cut(result.actions().get(i));
-      assertThat(cut.to()).containsExactly(leader);
-      assertThat(cut.from()).hasSize(2).doesNotContain(leader);
+      assertThat(cut.to().resolved()).containsExactly(leader);
+      assertThat(cut.from().resolved()).hasSize(2).doesNotContain(leader);
     }
     assertThat(cut(result.actions().get(1))).isNotEqualTo(cut(result.actions().get(0)));
   }
@@ -74,7 +74,7 @@ class LinkTargetsTest {
 
     Effect recorded = result.actions().getFirst().effect();
     assertThat(result.idleFaults()).isEmpty();
-    assertThat(LinkTargets.of(recorded)).isEmpty();
+    assertThat(LinkEnds.targets(recorded)).isEmpty();
     assertThat(recorded.named()).contains(leaderAt(result, result.faults().getFirst().from()));
   }
 
@@ -135,7 +135,7 @@ class LinkTargetsTest {
 
     assertThat(minimal.faults())
         .singleElement()
-        .matches(fault -> !LinkTargets.of(fault.effect()).isEmpty());
+        .matches(fault -> !LinkEnds.targets(fault.effect()).isEmpty());
     assertThat(Scenarios.run(minimal).violations()).isNotEmpty();
   }
 

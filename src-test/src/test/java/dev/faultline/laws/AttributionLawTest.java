@@ -4,7 +4,7 @@ import static dev.faultline.laws.CoreSystem.pick;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.ImpactReport;
@@ -167,7 +167,7 @@ class AttributionLawTest {
               assertThat(charges(impact))
                   .as("recover, lost and twice of %s", impact.inWords())
                   .isEqualTo(
-                      impact.fault().effectKind() == EffectKind.CLOCK
+                      impact.fault().kind() == FaultKind.CLOCK
                           ? List.of(0L, 0L, 0L)
                           : charges(expected)))
           .anyMatch(impact -> impact.recover().equals(expected.recover()));

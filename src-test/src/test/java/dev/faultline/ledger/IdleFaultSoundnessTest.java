@@ -43,7 +43,7 @@ class IdleFaultSoundnessTest {
               .filter(fault -> fault.skipped().isEmpty() && !fault.hasActed())
               // TCP discards a duplicate, but its rule can keep a message from another fault's
               // rule.
-              .filter(fault -> !fault.kind().equals("duplicate"))
+              .filter(fault -> !fault.kind().word().equals("duplicate"))
               .map(FaultSpan::id)
               .collect(Collectors.toSet());
       if (!idle.isEmpty()) {

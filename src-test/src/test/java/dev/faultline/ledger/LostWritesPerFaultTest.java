@@ -92,7 +92,7 @@ class LostWritesPerFaultTest {
         .filteredOn(impact -> impact.writesLost().orElseThrow() > 0)
         .singleElement()
         .satisfies(impact -> {
-          assertThat(impact.fault().kind()).isEqualTo("kill");
+          assertThat(impact.fault().kind().word()).isEqualTo("kill");
           assertThat(impact.writesLost().orElseThrow()).isCloseTo(total(result), within(5L));
         });
   }
@@ -126,7 +126,7 @@ class LostWritesPerFaultTest {
 
     assertThat(result.impacts())
         .filteredOn(impact -> impact.writesLost().orElseThrow() > 0)
-        .extracting(impact -> impact.fault().kind())
+        .extracting(impact -> impact.fault().kind().word())
         .containsExactly("crash", "crash", "crash");
   }
 
@@ -184,7 +184,7 @@ class LostWritesPerFaultTest {
     assertThat(result.impacts())
         .filteredOn(impact -> impact.writesLost().orElseThrow() > 0)
         .hasSizeGreaterThan(3)
-        .allMatch(impact -> impact.fault().kind().equals("crash"));
+        .allMatch(impact -> impact.fault().kind().word().equals("crash"));
   }
 
   private static RunResult run(String scenario, String faults) {

@@ -2,20 +2,19 @@ package dev.faultline.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +131,7 @@ class FaultMatrixTest {
   void everyKindOfFaultIsInTheMatrix() {
     assertThat(EFFECTS)
         .map(effect -> effect.substring(0, effect.indexOf(':')))
-        .containsAll(Arrays.stream(FaultKind.values()).map(FaultKind::word).toList());
+        .containsAll(FaultKind.ofEffects().stream().map(FaultKind::word).toList());
   }
 
   private static void assertNoDefects(Map<Outcome, List<String>> cells) {
@@ -235,7 +234,7 @@ class FaultMatrixTest {
   private static boolean followsTheManual(String effect, Run run) {
     FaultSpan fault = run.result().faults().getFirst();
     List<NodeId> hit = fault.nodes();
-    if (Set.of("crash", "wipe", "kill", "pause").contains(fault.kind())
+    if (Set.of("crash", "wipe", "kill", "pause").contains(fault.kind().word())
         && !effect.startsWith("rolling")) {
       return hit.stream().noneMatch(run.trace().acting()::contains);
     }

@@ -14,7 +14,7 @@ import dev.faultline.scenario.ScenarioSchema;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.FaultBudgetPrecheck;
 import dev.faultline.scenario.budget.FaultIntervalFinder;
-import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.PlannedFaults;
@@ -202,7 +202,7 @@ class PlannedFaultsTest {
   }
 
   private static boolean stops(Effect effect) {
-    return FaultDescriptor.of(effect).stops(effect);
+    return FaultDescriptors.of(effect).stops(effect);
   }
 
   private static boolean blocksLinks(Effect effect) {

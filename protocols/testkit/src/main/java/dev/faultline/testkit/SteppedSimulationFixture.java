@@ -8,8 +8,10 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.history.Operation;
 import dev.faultline.simulation.Deployment;
@@ -127,7 +129,11 @@ public abstract class SteppedSimulationFixture<S extends SteppedSimulationFixtur
   /** Injects a fault when a server reports its n-th fact of a class. */
   public S when(Class<? extends Fact> fact, String server, int nth, Effect effect) {
     Anchor anchor =
-        new Anchor.OnFact(fact.getSimpleName(), Optional.of(NodeId.of(server)), nth, Duration.ZERO);
+        new Anchor.OnEvent(
+            new FactTrigger(fact.getSimpleName()),
+            Optional.of(NodeId.of(server)),
+            nth,
+            Duration.ZERO);
     planned.add(new FaultAction("planned" + planned.size(), anchor, Optional.empty(), effect));
     return self();
   }
@@ -242,8 +248,8 @@ public abstract class SteppedSimulationFixture<S extends SteppedSimulationFixtur
         millis,
         new Effect.MessageFault(
             fate,
-            List.of(NodeId.of(from)),
-            List.of(NodeId.of(to)),
+            LinkEnd.of(NodeId.of(from)),
+            LinkEnd.of(NodeId.of(to)),
             Optional.of(type.getSimpleName()),
             1));
   }

@@ -7,7 +7,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.LeaderSpan;
@@ -253,7 +253,7 @@ final class RunPageDataBuilder {
 
   private ReportPageData.Fault fault(FaultSpan fault, Optional<FaultImpactData> impact) {
     return new ReportPageData.Fault(
-        fault.kind(),
+        fault.kind().word(),
         run.names().in(fault.label()),
         nodes.of(fault.nodes()),
         PartitionSideFinder.of(account, fault).stream().map(nodes::of).toList(),
@@ -268,7 +268,7 @@ final class RunPageDataBuilder {
 
   /** Returns when each node of a {@code stop} fault exited; it keeps working until then. */
   private List<Long> exits(FaultSpan fault) {
-    if (fault.effectKind() != EffectKind.STOP) {
+    if (fault.kind() != FaultKind.STOP) {
       return List.of();
     }
     List<Recording.Stop> stops = RestartTimeFinder.before(recording, fault);

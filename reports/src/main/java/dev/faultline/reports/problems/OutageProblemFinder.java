@@ -162,7 +162,7 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
 
   private static String fault(FaultImpact impact) {
     return "the "
-        + impact.fault().kind()
+        + impact.fault().kind().word()
         + " fault at "
         + Durations.words(Duration.ofNanos(impact.fault().from()));
   }

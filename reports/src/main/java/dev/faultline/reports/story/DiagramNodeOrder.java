@@ -41,7 +41,7 @@ public final class DiagramNodeOrder {
   /** Returns the diagram's rows, with the servers on each side of the first partition adjacent. */
   List<NodeId> lanes(List<FaultSpan> faults) {
     faults.stream()
-        .filter(fault -> fault.effectKind().haltsNodes())
+        .filter(fault -> fault.kind().haltsNodes())
         .filter(fault -> account.minimal() || fault.nodes().stream().noneMatch(nodes::contains))
         .forEach(fault -> nodes.addAll(fault.nodes()));
     List<List<NodeId>> sides =

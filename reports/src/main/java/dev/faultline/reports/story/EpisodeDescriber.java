@@ -1,6 +1,6 @@
 package dev.faultline.reports.story;
 
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
@@ -217,13 +217,12 @@ final class EpisodeDescriber {
             .filter(fault ->
                 fault.nodes().isEmpty() || fault.nodes().stream().anyMatch(nodes::contains))
             .filter(fault ->
-                fault.effectKind() != EffectKind.DROP
-                    || !sentences.receiversOfLostMessages().isEmpty());
+                fault.kind() != FaultKind.DROP || !sentences.receiversOfLostMessages().isEmpty());
     // The occurrences of a rule that drops messages overlap, and would all read the same.
     Set<String> drops = new HashSet<>();
     return Stream.concat(Stream.ofNullable(episode.fault), others)
         .distinct()
-        .filter(fault -> fault.effectKind() != EffectKind.DROP || drops.add(fault.title()))
+        .filter(fault -> fault.kind() != FaultKind.DROP || drops.add(fault.title()))
         .toList();
   }
 

@@ -2,7 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
@@ -163,13 +163,13 @@ final class FactConflictExplainer {
             .filter(step -> !step.isFault() && fault.nodes().contains(step.node()))
             .map(Step::time)
             .toList();
-    return fault.effectKind() == EffectKind.PAUSE
+    return fault.kind() == FaultKind.PAUSE
         && times.stream().anyMatch(time -> time <= fault.from())
         && times.stream().anyMatch(time -> time >= fault.to());
   }
 
   private Priority priority(FaultSpan fault, List<Reported> about) {
-    if (fault.effectKind() == EffectKind.TRAITOR) {
+    if (fault.kind() == FaultKind.TRAITOR) {
       return Priority.CAUSE;
     }
     return RestartTimeFinder.areNeededAfter(fault) && isFollowedByActivity(fault, about)

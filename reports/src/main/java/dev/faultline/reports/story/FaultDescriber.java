@@ -2,7 +2,7 @@ package dev.faultline.reports.story;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultLabelDetails;
 import dev.faultline.fault.FaultLabels;
 import dev.faultline.fault.FaultSpan;
@@ -26,11 +26,11 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
 
   String text() {
     String names = NodeListFormatter.joined(fault.nodes()) + domains();
-    if (fault.takesNodesDown() && fault.effectKind() != EffectKind.UPGRADE && wereAlreadyDown()) {
+    if (fault.takesNodesDown() && fault.kind() != FaultKind.UPGRADE && wereAlreadyDown()) {
       return names + whileDown() + lostWrites() + restart();
     }
     String length = " for " + Durations.format(rounded(fault.to() - fault.from()));
-    return switch (fault.effectKind()) {
+    return switch (fault.kind()) {
       case PARTITION -> partition(NodeListFormatter.joined(fault.nodes())) + end();
       case CRASH -> names + verb(" crashes", " crash") + site() + lostWrites() + restart();
       case KILL -> names + verb(" is killed", " are killed") + site() + restart();
@@ -48,10 +48,22 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
       case STALL -> "A thread of " + names + " stalls" + length + site();
       case TRAITOR -> names + verb(" becomes a traitor", " become traitors") + lies();
       case UPGRADE -> names + verb(" is upgraded", " are upgraded") + site();
-      case ADD, REMOVE, REPLACE, MEMBERS, TRANSFER, ROLLOUT, DRAIN ->
+      case ADD, REMOVE, REPLACE, MEMBERS, TRANSFER, ROLLOUT, DRAIN, ADD_PARTITIONS ->
           "Admin command: " + fault.label();
       case NETWORK -> "A fault: " + fault.label() + impairments() + end();
-      case CLOG, DROP, DELAY, DUPLICATE, CORRUPT, RESET, SLOW, DISK, CLOCK, ERRORS, OTHER ->
+      case CLOG,
+          DROP,
+          DELAY,
+          DUPLICATE,
+          CORRUPT,
+          RESET,
+          SLOW,
+          DISK,
+          CLOCK,
+          ERRORS,
+          ROLLING_RESTART,
+          PARTITION_NEMESIS,
+          ABANDON ->
           account.hasSchedule() ? fault.label() : "A fault: " + fault.label() + end();
     };
   }
@@ -76,9 +88,9 @@ record FaultDescriber(Account account, FaultSpan fault, long until) {
   }
 
   private String whileDown() {
-    return fault.effectKind() == EffectKind.WIPE
+    return fault.kind() == FaultKind.WIPE
         ? verb(" loses its disk while it is down", " lose their disks while they are down")
-        : verb(" is", " are") + " already down when a " + fault.kind() + " fault begins";
+        : verb(" is", " are") + " already down when a " + fault.kind().word() + " fault begins";
   }
 
   /** Says what a network fault changes. */

@@ -26,7 +26,7 @@ record MessageFaultDescriber(Recording recording, Set<NodeId> nodes, long from, 
 
   /** Returns the messages that a fault of this kind affected, in time order. */
   List<AffectedMessage> of(FaultSpan fault) {
-    return switch (fault.effectKind()) {
+    return switch (fault.kind()) {
       case DROP -> orRetransmitted(lost("dropped", " is lost"), fault);
       case CORRUPT ->
           orRetransmitted(lost("corrupt", " arrives damaged and is thrown away"), fault);

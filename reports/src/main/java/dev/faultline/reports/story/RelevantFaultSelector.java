@@ -1,7 +1,7 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Recording;
 import dev.faultline.recording.Recording.Wait;
@@ -68,7 +68,7 @@ public final class RelevantFaultSelector {
             .filter(fault ->
                 account.minimal()
                     || fault.to() >= this.from
-                    || fault.effectKind() == EffectKind.WIPE
+                    || fault.kind() == FaultKind.WIPE
                     || isRareAdminCommand(fault))
             .toList();
     this.faults =
@@ -84,13 +84,13 @@ public final class RelevantFaultSelector {
 
   /** An admin command ends at once, but what it has changed stays. */
   private boolean isRareAdminCommand(FaultSpan fault) {
-    return fault.effectKind().isAdminCommand()
+    return fault.kind().isAdminCommand()
         && (affectsStoryNode(fault) || nodes.contains(Simulation.ADMINISTRATOR))
         && account.faults().size() <= FEW_FAULTS;
   }
 
   private boolean isRelevant(FaultSpan fault, List<FaultSpan> meanwhile) {
-    return switch (fault.effectKind()) {
+    return switch (fault.kind()) {
       case PARTITION -> hasLost(fault, Set.of("cut")) || hasStalled(fault);
       case NETWORK ->
           hasLost(fault, Set.of("lost", "corrupt"))
@@ -120,7 +120,10 @@ public final class RelevantFaultSelector {
           ROLLOUT,
           DRAIN,
           ERRORS,
-          OTHER ->
+          ROLLING_RESTART,
+          ADD_PARTITIONS,
+          PARTITION_NEMESIS,
+          ABANDON ->
           affectsStoryNode(fault) && (fault.from() >= from || hasLastingEffect(fault));
     };
   }
@@ -131,7 +134,7 @@ public final class RelevantFaultSelector {
    */
   private static boolean isFirstOfItsKind(FaultSpan fault, List<FaultSpan> meanwhile) {
     return meanwhile.stream()
-        .filter(other -> other.effectKind() == fault.effectKind())
+        .filter(other -> other.kind() == fault.kind())
         .findFirst()
         .equals(Optional.of(fault));
   }
@@ -158,8 +161,8 @@ public final class RelevantFaultSelector {
         .filter(effect ->
             effect instanceof Effect.Noise noise
                 && noise.latency().isPresent()
-                && (noise.from().isEmpty() || includesStoryNode(noise.from()))
-                && (noise.to().isEmpty() || includesStoryNode(noise.to())))
+                && (noise.from().isAny() || includesStoryNode(noise.from().listed()))
+                && (noise.to().isAny() || includesStoryNode(noise.to().listed())))
         .isPresent();
   }
 

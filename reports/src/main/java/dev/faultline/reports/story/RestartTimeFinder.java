@@ -1,6 +1,6 @@
 package dev.faultline.reports.story;
 
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
@@ -21,7 +21,7 @@ public final class RestartTimeFinder {
   /** Returns how each server that a fault took down stopped, with the messages and writes lost. */
   public static List<Stop> before(Recording recording, FaultSpan fault) {
     // A graceful stop may take until the end of the fault.
-    long latest = fault.effectKind() == EffectKind.STOP ? fault.to() : fault.from();
+    long latest = fault.kind() == FaultKind.STOP ? fault.to() : fault.from();
     return recording.stops().stream()
         .filter(stop -> stop.time() >= fault.from() && stop.time() <= latest)
         .filter(stop -> fault.nodes().contains(stop.node()))

@@ -1,7 +1,7 @@
 package dev.faultline.reports.story;
 
 import dev.faultline.check.Violation;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.reports.story.CausalSlice.Criterion;
@@ -103,7 +103,7 @@ record ScheduleEndExplainer(Account account) {
                 .noneMatch(fault ->
                     fault.from() == end
                         && fault.nodes().contains(operation.client())
-                        && fault.effectKind() != EffectKind.PAUSE))
+                        && fault.kind() != FaultKind.PAUSE))
         .toList();
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.reports.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
@@ -34,7 +35,8 @@ class PageEventSelectorTest {
   }
 
   private static FaultSpan crash(int at) {
-    return new FaultSpan("f", "crash", "crash n1", List.of(N1), at * 1_000L, at * 2_000L, "");
+    return new FaultSpan(
+        "f", FaultKind.CRASH, "crash n1", List.of(N1), at * 1_000L, at * 2_000L, "");
   }
 
   private static Story story(Long... events) {

@@ -2,6 +2,8 @@ package dev.faultline.reports.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.fault.Affected;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultLabelDetails;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.recording.Recording;
@@ -12,8 +14,8 @@ import dev.faultline.trace.EventKind;
 import dev.faultline.trace.LogLine;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.DisplayName;
@@ -76,7 +78,14 @@ class FaultDescriberTest {
         (kind, from) ->
             new FaultDescriber(
                     restarted,
-                    new FaultSpan("f", kind, kind + " n1", List.of(node), from, 9_000, ""),
+                    new FaultSpan(
+                        "f",
+                        FaultKind.valueOf(kind.toUpperCase(Locale.ROOT)),
+                        kind + " n1",
+                        List.of(node),
+                        from,
+                        9_000,
+                        ""),
                     Long.MAX_VALUE)
                 .text();
 
@@ -95,10 +104,24 @@ class FaultDescriberTest {
     FaultLabelDetails details =
         new FaultLabelDetails(
             List.of(), List.of(), "", Optional.of(new CodeProfile.Visit(site, node, 0)), List.of());
-    List<NodeId> nodes = RecordExtensions.NONE.with(details).storedIn(List.of(node));
+    List<NodeId> nodes = List.of(node);
 
     for (String kind : List.of("crash", "kill", "stop", "wipe", "pause", "stall", "upgrade")) {
-      FaultSpan fault = new FaultSpan("f", kind, kind + " n1", nodes, 0, 1_000, "");
+      FaultSpan fault =
+          new FaultSpan(
+              "f",
+              FaultKind.valueOf(kind.toUpperCase(Locale.ROOT)),
+              kind + " n1",
+              nodes,
+              0,
+              1_000,
+              "",
+              1_000,
+              new Affected(nodes, false),
+              details,
+              1_000,
+              false,
+              Optional.empty());
       assertThat(new FaultDescriber(account, fault, Long.MAX_VALUE).text())
           .endsWith(" just before a sync in Log.add:7");
     }
@@ -118,12 +141,20 @@ class FaultDescriberTest {
             false,
             List.of(),
             Optional.empty());
-    FaultSpan fault = new FaultSpan("f", "crash", "crash n1", List.of(node), 0, nanos, "");
+    FaultSpan fault = new FaultSpan("f", FaultKind.CRASH, "crash n1", List.of(node), 0, nanos, "");
     return new FaultDescriber(restarted, fault, Long.MAX_VALUE).text();
   }
 
   private String sentence(String kind) {
-    FaultSpan fault = new FaultSpan("f", kind, kind + " n1", List.of(NodeId.of("n1")), 0, 1, "");
+    FaultSpan fault =
+        new FaultSpan(
+            "f",
+            FaultKind.valueOf(kind.toUpperCase(Locale.ROOT)),
+            kind + " n1",
+            List.of(NodeId.of("n1")),
+            0,
+            1,
+            "");
     return new FaultDescriber(account, fault, 1).text();
   }
 }

@@ -26,7 +26,7 @@ public final class SeedOutcomeCounter {
     coverage.add(run);
     for (FaultSpan fault : run.result().faults()) {
       if (fault.skipped().isEmpty()) {
-        faults.merge(fault.kind(), 1L, Long::sum);
+        faults.merge(fault.kind().word(), 1L, Long::sum);
       }
     }
     if (run.outcome() == SeedOutcome.UNDECIDED) {

@@ -2,7 +2,7 @@ package dev.faultline.execution;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.LinkTargets;
+import dev.faultline.fault.LinkEnds;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -22,20 +22,23 @@ record FaultShape(String kind, Class<?> type, Set<Set<NodeId>> groups, Set<NodeI
   private record Position(Map<String, Long> peers, boolean isReceiver) {}
 
   static FaultShape of(Effect effect) {
-    Optional<LinkTargets.Ends> ends = LinkTargets.ends(effect);
+    Optional<LinkEnds> ends = LinkEnds.of(effect);
     Stream<List<NodeId>> groups =
         switch (effect) {
           case Effect.Partition(Cut.Groups cut) -> cut.groups().stream();
           case Effect.Partition(Cut.Isolate cut) -> effect.named().stream().map(List::of);
           case Effect.Partition(Cut.Links cut) ->
-              cut.links().stream().map(link -> List.of(link.a(), link.b()));
-          default -> Stream.of(ends.map(LinkTargets.Ends::from).orElseGet(effect::named));
+              cut.links().stream()
+                  .map(link ->
+                      Stream.concat(link.a().listed().stream(), link.b().listed().stream())
+                          .toList());
+          default -> Stream.of(ends.map(each -> each.from().listed()).orElseGet(effect::named));
         };
     return new FaultShape(
-        effect.kind(),
+        effect.kind().word(),
         effect instanceof Effect.Partition(Cut cut) ? cut.getClass() : effect.getClass(),
         groups.map(Set::copyOf).collect(Collectors.toSet()),
-        Set.copyOf(ends.map(LinkTargets.Ends::to).orElse(List.of())));
+        Set.copyOf(ends.map(each -> each.to().listed()).orElse(List.of())));
   }
 
   /**

@@ -19,7 +19,7 @@ import dev.faultline.simulation.Simulation;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -71,7 +71,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
           draft.history = Optional.empty();
           draft.system = written.system().withServiceTime(Optional.empty());
           draft.extensions =
-              new RecordExtensions(
+              new Sections(
                   written.extensions().all(Schedule.class).stream()
                       .map(Record.class::cast)
                       .toList());
@@ -193,7 +193,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
           draft.faults = List.of();
           draft.recorded = Optional.empty();
           draft.duration = MAX_DRAWING_TIME;
-          draft.extensions = RecordExtensions.NONE;
+          draft.extensions = Sections.NONE;
           draft.history = Optional.empty();
         });
     // A hang is reported with the scenario that the user knows.
@@ -282,7 +282,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
               scenario.operations().stream()
                   .map(each -> new PlannedOperation(Duration.ZERO, each.client(), each.operation()))
                   .toList();
-          draft.extensions = RecordExtensions.NONE.with(schedule);
+          draft.extensions = Sections.NONE.with(schedule);
           draft.recovery = Healing.NONE;
           draft.expect = new Expectation.Pass();
           List<Check> applicable = scenario.workload().isPresent() ? checks : invariants(checks);

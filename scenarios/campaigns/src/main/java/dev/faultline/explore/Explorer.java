@@ -14,7 +14,6 @@ import dev.faultline.explore.search.SearchLimits;
 import dev.faultline.explore.search.SearchListener;
 import dev.faultline.explore.search.SearchResult;
 import dev.faultline.explore.search.StateSpace;
-import dev.faultline.fault.EffectKind;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -67,8 +66,7 @@ public final class Explorer {
     this.policy = DiagnosticPolicy.in(scenario.extensions());
     this.bounded = BoundedScenario.of(scenario, protocols, watchdog);
     this.omitsAdminCommands =
-        scenario.faults().stream()
-            .anyMatch(fault -> EffectKind.of(fault.effect().kind()).isAdminCommand());
+        scenario.faults().stream().anyMatch(fault -> fault.effect().kind().isAdminCommand());
     this.omitsOperations = scenario.operations().size() > bounded.scenario().operations().size();
     this.run = bounded.scenario().prepare(protocols);
     Explorability.require(scenario, run, beyondBudget);

@@ -19,7 +19,7 @@ import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -328,7 +328,7 @@ final class NaiveSearch {
     Simulation simulation =
         new Simulation(
             run.deployment(),
-            run.settings().with(RecordExtensions.NONE.with(schedule)),
+            run.settings().with(Sections.NONE.with(schedule)),
             Options.DEFAULT.taping(path.seen).keepGoing(true));
     simulation.runUntil(schedule.duration());
     path.inFlight.addAll(path.seen.sent.subList(sentBefore, path.seen.sent.size()));

@@ -10,6 +10,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.fault.JepsenPartitions;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.history.Operation;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.simulation.RunResult;
@@ -124,8 +125,9 @@ class JepsenScheduleTest {
   }
 
   private static boolean isCut(List<Cut> cuts, NodeId from, NodeId to) {
-    return cuts.contains(new Cut.OneWay(List.of(from), List.of(to)))
+    return cuts.contains(new Cut.OneWay(LinkEnd.of(from), LinkEnd.of(to)))
         || (cuts.getFirst() instanceof Cut.Links(List<Cut.Link> links)
-            && (links.contains(new Cut.Link(from, to)) || links.contains(new Cut.Link(to, from))));
+            && (links.contains(new Cut.Link(LinkEnd.of(from), LinkEnd.of(to)))
+                || links.contains(new Cut.Link(LinkEnd.of(to), LinkEnd.of(from)))));
   }
 }

@@ -6,7 +6,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.simulation.Upgradable;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -237,8 +237,7 @@ class OwnFiguresTest {
         protocol.deploy(protocol.defaults(), List.of(NodeId.of("n1")), Optional.empty());
 
     assertThat(
-            MetricCollectorLookup.of(
-                Upgradable.of(system, system), RecordExtensions.NONE, 0, 1, List.of()))
+            MetricCollectorLookup.of(Upgradable.of(system, system), Sections.NONE, 0, 1, List.of()))
         .isNotEmpty();
   }
 

@@ -7,8 +7,10 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LeaderTargetFinder;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.fault.ThreadStall;
 import dev.faultline.program.config.ProgramConfig;
@@ -19,8 +21,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
-import dev.faultline.scenario.fault.FaultDescriptor;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import dev.faultline.workload.WorkloadSettings;
@@ -215,8 +216,9 @@ class ProgramDrawsTest {
         fault ->
             fault.effect().equals(new Effect.Partition(new Cut.Isolate(new Target.Reporter())))
                 && fault instanceof Fault.Repeated(FaultRule rule)
-                && ((FaultRule.Each) rule.schedule()).trigger() instanceof FaultRule.FactReported on
-                && on.fact().equals("BecameLeader");
+                && ((FaultRule.Each) rule.schedule()).trigger()
+                    instanceof FaultRule.EventOccurred on
+                && on.event().name().equals("BecameLeader");
     String leaders = "system.config.facts={leader: x}";
 
     assertThat(drawn(leaders)).flatMap(Scenario::faults).anyMatch(cutsOffNewLeader);
@@ -230,8 +232,8 @@ class ProgramDrawsTest {
     assertThat(effects(drawn()))
         .anyMatch(effect ->
             effect instanceof Effect.Clog clog
-                && clog.from().size() == 2
-                && clog.to().equals(List.of(NodeId.of("c1"))));
+                && clog.from().listed().size() == 2
+                && clog.to().equals(LinkEnd.of(NodeId.of("c1"))));
   }
 
   @Test
@@ -240,7 +242,7 @@ class ProgramDrawsTest {
         .containsSequence(
             new Effect.Kill(new Target.Reporter()),
             new Effect.Crash(new Target.Named(List.of(NodeId.of("n1"))), false),
-            new ThreadStall(new Target.Reporter()).asEffect());
+            new ThreadStall(new Target.Reporter()));
   }
 
   @Test
@@ -258,7 +260,7 @@ class ProgramDrawsTest {
     for (Scenario scenario : drawn("workload.timeout=6s", "fuzz.faults=[crash, stall]")) {
       for (int i = 1; i < scenario.faults().size(); i++) {
         if (scenario.faults().get(i - 1) instanceof Fault.Once(FaultAction crash)
-            && FaultKind.of(scenario.faults().get(i).effect()) == FaultKind.STALL) {
+            && scenario.faults().get(i).effect().kind() == FaultKind.STALL) {
           Duration down = crash.lasts().orElseThrow();
           downtimes.add(down);
           assertThat(((Anchor.At) crash.anchor()).time().plus(down))
@@ -286,7 +288,7 @@ class ProgramDrawsTest {
   void faultsSuitPrograms() {
     assertThat(effects(drawn()))
         .noneMatch(LeaderTargetFinder::areIn)
-        .extracting(Effect::kind)
+        .extracting(each -> each.kind().word())
         .containsOnly(
             "crash",
             "kill",
@@ -301,7 +303,7 @@ class ProgramDrawsTest {
     assertThat(effects(drawn("system.config.facts={leader: x}")))
         .anyMatch(LeaderTargetFinder::areIn);
     assertThat(effects(drawn("fuzz.faults=[clock]")))
-        .extracting(Effect::kind)
+        .extracting(each -> each.kind().word())
         .containsOnly("clock");
   }
 
@@ -310,12 +312,12 @@ class ProgramDrawsTest {
     List<Fault> noisy =
         drawn().stream()
             .flatMap(scenario -> scenario.faults().stream())
-            .filter(fault -> FaultKind.of(fault.effect()) == FaultKind.NETWORK)
+            .filter(fault -> fault.effect().kind() == FaultKind.NETWORK)
             .toList();
 
     assertThat(noisy)
         .map(fault -> ((FaultRule.Each) ((Fault.Repeated) fault).rule().schedule()).trigger())
-        .map(trigger -> ((FaultRule.FactReported) trigger).fact())
+        .map(trigger -> ((FaultRule.EventOccurred) trigger).event().name())
         .containsOnly("sent Datagram");
     assertThat(noisy)
         .map(fault -> ((Fault.Repeated) fault).rule().schedule().from())
@@ -354,7 +356,7 @@ class ProgramDrawsTest {
   void faultsStayWithinMaxDown() {
     assertThat(effects(drawn("system.config.maxDown=0")))
         .isNotEmpty()
-        .noneMatch(effect -> FaultDescriptor.of(effect).stops(effect));
+        .noneMatch(effect -> FaultDescriptors.of(effect).stops(effect));
     assertThat(
             drawn(
                 "system.config.maxDown=1", "fuzz.faults=[stop]", "system.config.startsWithin=20s"))

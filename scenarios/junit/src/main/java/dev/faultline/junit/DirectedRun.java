@@ -116,7 +116,7 @@ final class DirectedRun {
   List<String> begin(List<Effect> effects, Optional<Duration> lasts) {
     List<FaultAction> added = new ArrayList<>();
     for (Effect effect : effects) {
-      String id = effect.kind() + "-" + (faults.size() + added.size() + 1);
+      String id = effect.kind().word() + "-" + (faults.size() + added.size() + 1);
       added.add(new FaultAction(id, new Anchor.At(nextInstant()), lasts, effect));
     }
     validator.requireValid(added);

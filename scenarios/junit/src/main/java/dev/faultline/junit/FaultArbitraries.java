@@ -5,6 +5,7 @@ import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Lie;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.budget.Budgets;
@@ -98,7 +99,7 @@ final class FaultArbitraries {
     kinds.add(cuts().map(cut -> new Kind("partition", new Effect.Partition(cut))));
     kinds.add(
         Combinators.combine(node(), node())
-            .as((from, to) -> new Kind("clog", new Effect.Clog(List.of(from), List.of(to)))));
+            .as((from, to) -> new Kind("clog", new Effect.Clog(LinkEnd.of(from), LinkEnd.of(to)))));
     kinds.add(
         Combinators.combine(targets(), Arbitraries.integers().between(2, MAX_SLOWDOWN))
             .as((target, factor) ->
@@ -131,8 +132,8 @@ final class FaultArbitraries {
             new Kind(
                 "noise",
                 new Effect.Noise(
-                    List.of(),
-                    List.of(),
+                    LinkEnd.ANY,
+                    LinkEnd.ANY,
                     Optional.empty(),
                     Optional.of(loss),
                     duplicate,
@@ -151,7 +152,8 @@ final class FaultArbitraries {
         .as((fate, from, count) ->
             new Kind(
                 "message",
-                new Effect.MessageFault(fate, List.of(from), List.of(), Optional.empty(), count)));
+                new Effect.MessageFault(
+                    fate, LinkEnd.of(from), LinkEnd.ANY, Optional.empty(), count)));
   }
 
   private Arbitrary<Cut> cuts() {
@@ -159,7 +161,7 @@ final class FaultArbitraries {
         targets().map(Cut.Isolate::new),
         targets().map(Cut.Split::new),
         Combinators.combine(node(), node())
-            .as((from, to) -> new Cut.OneWay(List.of(from), List.of(to))));
+            .as((from, to) -> new Cut.OneWay(LinkEnd.of(from), LinkEnd.of(to))));
   }
 
   private Arbitrary<Target> targets() {

@@ -1,6 +1,7 @@
 package dev.faultline.junit;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.MessageClog;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -53,11 +54,12 @@ public final class Messages {
   }
 
   Effect held() {
-    return type.map(name -> new MessageClog(from, to, name).asEffect())
-        .orElseGet(() -> new Effect.Clog(from, to));
+    return type.<Effect>map(name -> new MessageClog(LinkEnd.of(from), LinkEnd.of(to), name))
+        .orElseGet(() -> new Effect.Clog(LinkEnd.of(from), LinkEnd.of(to)));
   }
 
   Effect dropped() {
-    return new Effect.MessageFault(new Effect.Fate.Drop(), from, to, type, Integer.MAX_VALUE);
+    return new Effect.MessageFault(
+        new Effect.Fate.Drop(), LinkEnd.of(from), LinkEnd.of(to), type, Integer.MAX_VALUE);
   }
 }

@@ -1,6 +1,5 @@
 package dev.faultline.junit;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.scenario.Fault;
@@ -57,7 +56,7 @@ record StepValidator(Scenario base, Protocols protocols, PreparedRun prepared) {
 
   void requireValid(List<FaultAction> faults) {
     for (FaultAction fault : faults) {
-      if (CustomFaultEffect.unwrap(fault.effect()) instanceof PartitionNemesis) {
+      if (fault.effect() instanceof PartitionNemesis) {
         throw new IllegalArgumentException(
             "heal could not end the random partitions of partitionNemesis; use partition, or continuations");
       }

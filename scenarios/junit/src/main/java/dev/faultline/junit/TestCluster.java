@@ -5,7 +5,6 @@ import dev.faultline.cli.record.ChecksumComment;
 import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
@@ -96,7 +95,7 @@ public final class TestCluster {
 
   /** Ends all partitions, holds, drops and other faults on links. */
   public void heal() {
-    run.end(fault -> EffectKind.of(fault.effect().kind()).isOnLinks());
+    run.end(fault -> fault.effect().kind().isOnLinks());
   }
 
   /** Crashes nodes, as a power loss does: they lose what they have not synced. */

@@ -3,16 +3,17 @@ package dev.faultline.scenario;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultRule.AtRandom;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Schedule;
-import dev.faultline.fault.LinkTargets;
+import dev.faultline.fault.LinkEnds;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.TriggerKeys.RecurringTrigger;
 import dev.faultline.scenario.fault.FaultDescriptor;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
@@ -78,9 +79,7 @@ final class FaultCodec implements Codec<Fault> {
         new TriggerCodecs(vocabulary.factName(), vocabulary.messageName(), codecs);
     this.on = triggers.once();
     this.each = triggers.recurring();
-    this.effects =
-        language.addFaultsTo(
-            FaultKind.codecs(vocabulary.messages(), capabilities.lieNames(), codecs), codecs);
+    this.effects = FaultDescriptors.codec(vocabulary.messages(), capabilities.lieNames(), codecs);
     this.known =
         Stream.of(List.of("id"), STARTS, RECURRING_KEYS, List.of("for"), effects.keys())
             .flatMap(List::stream)
@@ -97,10 +96,10 @@ final class FaultCodec implements Codec<Fault> {
     Keys keys = Keys.of(value, known, this);
     String id = keys.read("id", FaultIds.CODEC).orElse("");
     Effect effect = effects.readOnly(keys);
-    Value written = keys.get(effect.kind()).orElseThrow();
+    Value written = keys.get(effect.kind().word()).orElseThrow();
     rejectUnsupported(effect, written);
     String start = start(keys);
-    if (LinkTargets.uses(effect, new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
+    if (LinkEnds.uses(effect, new Target.Reporter()) && !WITH_REPORTER.contains(start)) {
       throw written.error("the target 'reporter' can be used only with the trigger 'on' or 'each'");
     }
     checkCallTrigger(keys.get(start).orElseThrow().get("call"), effect, written);
@@ -124,7 +123,7 @@ final class FaultCodec implements Codec<Fault> {
   }
 
   private void rejectUnsupported(Effect effect, Value written) {
-    FaultDescriptor<?> kind = FaultDescriptor.of(effect);
+    FaultDescriptor<?> kind = FaultDescriptors.of(effect);
     if (!capabilities.supports().test(kind)) {
       throw written.error(kind.whyNever(capabilities.protocol()));
     }
@@ -138,14 +137,14 @@ final class FaultCodec implements Codec<Fault> {
 
   /** Only a system whose threads can stall has call sites. */
   private void checkCallTrigger(Optional<Value> call, Effect effect, Value written) {
-    if (call.isPresent() && !capabilities.supports().test(FaultKind.STALL.descriptor())) {
+    if (call.isPresent() && !capabilities.supports().test(FaultDescriptors.of(FaultKind.STALL))) {
       throw call.get()
           .error(
               "can be used only with the protocol program; "
                   + capabilities.protocol()
                   + " has the triggers 'fact', 'message' and 'disk'");
     }
-    if (call.isEmpty() && FaultKind.of(effect) == FaultKind.STALL) {
+    if (call.isEmpty() && effect.kind() == FaultKind.STALL) {
       throw written.error(
           "must be triggered by a call, as in on: { call: switch-point, stack: [Store.put:41] }");
     }

@@ -3,11 +3,12 @@ package dev.faultline.scenario;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.CallTrigger;
+import dev.faultline.fault.EventTrigger;
 import dev.faultline.fault.FaultRule.AtRandom;
 import dev.faultline.fault.FaultRule.DiskReached;
 import dev.faultline.fault.FaultRule.Each;
+import dev.faultline.fault.FaultRule.EventOccurred;
 import dev.faultline.fault.FaultRule.Every;
-import dev.faultline.fault.FaultRule.FactReported;
 import dev.faultline.fault.FaultRule.Trigger;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -62,7 +63,8 @@ final class FaultIds {
     for (Fault fault : faults) {
       Fault named =
           fault.id().isEmpty()
-              ? fault.named(unusedId(fault.effect().kind() + baseName(fault), taken, lastSuffix))
+              ? fault.named(
+                  unusedId(fault.effect().kind().word() + baseName(fault), taken, lastSuffix))
               : fault;
       taken.add(named.id());
       complete.add(named);
@@ -136,27 +138,30 @@ final class FaultIds {
   private static String baseName(Anchor anchor) {
     return switch (anchor) {
       case Anchor.At at -> "-" + Durations.format(at.time());
-      case Anchor.OnFact on -> baseName(on.node(), on.fact());
+      case Anchor.OnEvent on -> baseName(on.node(), word(on.event()));
       case Anchor.OnDisk on -> baseName(on.node(), word(on.point()));
     };
   }
 
   private static String baseName(Trigger trigger) {
     return switch (trigger) {
-      case FactReported on -> baseName(on.node(), on.fact());
+      case EventOccurred on -> baseName(on.node(), word(on.event()));
       case DiskReached on -> baseName(on.node(), word(on.point()));
     };
   }
 
   private static String baseName(Optional<NodeId> node, String what) {
-    String brief =
-        CallTrigger.named(what)
-            .map(call -> call.site().when().word() + " " + call.site().call().word())
-            .orElse(what);
-    return node.map(name -> "-" + name).orElse("") + "-" + brief.replace(' ', '-');
+
+    return node.map(name -> "-" + name).orElse("") + "-" + what.replace(' ', '-');
   }
 
   private static String word(DiskPoint point) {
     return point.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static String word(EventTrigger event) {
+    return event instanceof CallTrigger call
+        ? call.site().when().word() + " " + call.site().call().word()
+        : event.name();
   }
 }

@@ -2,8 +2,9 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Invariant;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
@@ -40,8 +41,8 @@ public final class Glossary {
   /** Returns the description of each fault kind, by key. */
   public static SequencedMap<String, String> faults() {
     SequencedMap<String, String> faults = new LinkedHashMap<>();
-    for (FaultKind kind : FaultKind.values()) {
-      faults.put(kind.word(), kind.descriptor().about());
+    for (FaultKind kind : FaultKind.ofEffects()) {
+      faults.put(kind.word(), FaultDescriptors.of(kind).about());
     }
     return faults;
   }

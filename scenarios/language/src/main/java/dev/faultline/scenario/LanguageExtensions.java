@@ -2,11 +2,6 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.Validation;
 import dev.faultline.diagnostic.DiagnosticPolicy;
-import dev.faultline.fault.AddPartitions;
-import dev.faultline.fault.CustomFaultEffect;
-import dev.faultline.fault.Effect;
-import dev.faultline.fault.PartitionNemesis;
-import dev.faultline.scenario.fault.CustomFaultEffectCodec;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
@@ -18,7 +13,7 @@ import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Prefix;
 import dev.faultline.values.About;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.workload.Pacing;
 import java.util.List;
 import java.util.Map;
@@ -27,15 +22,14 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The sections, faults and gates that are added to the scenario language without a new component or
- * subtype of a stable type. Each has a key, and a record whose {@link About} describes it.
+ * The optional sections of a scenario, and the gates that plugins add to the language. Each has a
+ * key, and a record whose {@link About} describes it.
  */
 public final class LanguageExtensions {
   /** Those of every {@link Protocols}. */
   public static final LanguageExtensions BUILT_IN = builtIn();
 
   private final List<Entry<Record>> sections;
-  private final List<Entry<Effect>> faults;
   private final List<Entry<Validation>> gates;
 
   private record Entry<T>(String key, Class<?> type, Function<Codecs, Codec<T>> codec) {
@@ -44,16 +38,15 @@ public final class LanguageExtensions {
     }
   }
 
-  private LanguageExtensions(
-      List<Entry<Record>> sections, List<Entry<Effect>> faults, List<Entry<Validation>> gates) {
+  private LanguageExtensions(List<Entry<Record>> sections, List<Entry<Validation>> gates) {
     this.sections = sections;
-    this.faults = faults;
+
     this.gates = gates;
   }
 
   private static LanguageExtensions builtIn() {
     LanguageExtensions all =
-        new LanguageExtensions(List.of(), List.of(), List.of())
+        new LanguageExtensions(List.of(), List.of())
             .withSection(SloSectionValidator.KEY, ServiceLevelObjective.class)
             .withSection(Pacing.KEY, Pacing.class)
             .withSection(Prefix.KEY, Prefix.class)
@@ -67,9 +60,7 @@ public final class LanguageExtensions {
                         .orElse("error", List.of()))
             .withSection(SkippedChecks.KEY, SkippedChecks.class, codecs -> SkippedChecks.CODEC)
             .withSection(ExploreSection.KEY, ExploreSection.class, ExploreSection::codec)
-            .withSection(Schedule.KEY, Schedule.class, ScheduleCodec::of)
-            .withFault(AddPartitions.KEY, AddPartitions.class)
-            .withFault(PartitionNemesis.KEY, PartitionNemesis.class);
+            .withSection(Schedule.KEY, Schedule.class, ScheduleCodec::of);
     for (ScenarioLanguagePlugin plugin : PluginLoader.providers(ScenarioLanguagePlugin.class)) {
       all = plugin.extend(all);
     }
@@ -86,14 +77,7 @@ public final class LanguageExtensions {
       String key, Class<R> type, Function<Codecs, Codec<R>> codec) {
     Entry<Record> section =
         new Entry<>(key, type, codecs -> codec.apply(codecs).as(read -> read, type::cast));
-    return new LanguageExtensions(append(sections, section), faults, gates);
-  }
-
-  /** Returns a copy with a fault; the key must be its {@link CustomFaultEffect#kind}. */
-  public <E extends Record & CustomFaultEffect> LanguageExtensions withFault(
-      String key, Class<E> type) {
-    Entry<Effect> fault = new Entry<>(key, type, codecs -> CustomFaultEffectCodec.of(type, codecs));
-    return new LanguageExtensions(sections, append(faults, fault), gates);
+    return new LanguageExtensions(append(sections, section), gates);
   }
 
   /** Returns a copy with a gate, read into a {@link Check.Limit}. */
@@ -106,7 +90,7 @@ public final class LanguageExtensions {
       String key, Class<V> type, Function<Codecs, Codec<V>> codec) {
     Entry<Validation> gate =
         new Entry<>(key, type, codecs -> codec.apply(codecs).as(read -> read, type::cast));
-    return new LanguageExtensions(sections, faults, append(gates, gate));
+    return new LanguageExtensions(sections, append(gates, gate));
   }
 
   private static <T> List<T> append(List<T> list, T last) {
@@ -117,8 +101,8 @@ public final class LanguageExtensions {
     return sections.stream().map(Entry::key).toList();
   }
 
-  RecordExtensions readSections(Keys scenario, Codecs codecs) {
-    return new RecordExtensions(
+  Sections readSections(Keys scenario, Codecs codecs) {
+    return new Sections(
         sections.stream()
             .flatMap(
                 section -> scenario.read(section.key(), section.codec().apply(codecs)).stream())
@@ -126,7 +110,7 @@ public final class LanguageExtensions {
   }
 
   /** Writes the sections; throws rather than leave out one that has no key. */
-  List<Tree.Entry> writeSections(RecordExtensions values, Codecs codecs) {
+  List<Tree.Entry> writeSections(Sections values, Codecs codecs) {
     return values.values().stream()
         .map(value ->
             sections.stream()
@@ -146,32 +130,15 @@ public final class LanguageExtensions {
     }
   }
 
-  OneOfCodec<Effect> addFaultsTo(OneOfCodec<Effect> effects, Codecs codecs) {
-    return addTo(effects, faults, CustomFaultEffect::unwrap, codecs);
-  }
-
   /** Adds the description of each gate, by its key. */
   void describeGates(Map<String, String> descriptions) {
     gates.forEach(gate -> descriptions.put(gate.key(), gate.about()));
   }
 
   OneOfCodec<Validation> addGatesTo(OneOfCodec<Validation> limits, Codecs codecs) {
-    return addTo(limits, gates, gate -> gate, codecs);
-  }
-
-  private static <T> OneOfCodec<T> addTo(
-      OneOfCodec<T> alternatives,
-      List<Entry<T>> entries,
-      Function<T, Object> unwrap,
-      Codecs codecs) {
-    OneOfCodec<T> all = alternatives;
-    for (Entry<T> entry : entries) {
-      all =
-          all.or(
-              entry.key(),
-              entry.about(),
-              value -> entry.type().isInstance(unwrap.apply(value)),
-              entry.codec().apply(codecs));
+    OneOfCodec<Validation> all = limits;
+    for (Entry<Validation> gate : gates) {
+      all = all.or(gate.key(), gate.about(), gate.type()::isInstance, gate.codec().apply(codecs));
     }
     return all;
   }

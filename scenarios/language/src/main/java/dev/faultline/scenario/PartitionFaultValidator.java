@@ -1,7 +1,6 @@
 package dev.faultline.scenario;
 
 import dev.faultline.fault.AddPartitions;
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.GatedRollingRestart;
 import dev.faultline.scenario.form.Value;
@@ -16,14 +15,14 @@ final class PartitionFaultValidator {
   /** Checks a fault, whose effect is written under its kind in {@code written}. */
   static void check(Effect effect, Value written, String protocol, Deployment<?> deployment) {
     Optional<PartitionedTopics> system = deployment.capability(PartitionedTopics.class);
-    Record parameters = CustomFaultEffect.unwrap(effect);
-    if (parameters instanceof GatedRollingRestart && system.isEmpty()) {
+
+    if (effect instanceof GatedRollingRestart && system.isEmpty()) {
       throw written
           .get("waitFor")
           .orElse(written)
           .error(protocol + " does not report in-sync replicas; use 'every' instead");
     }
-    if (parameters instanceof AddPartitions command) {
+    if (effect instanceof AddPartitions command) {
       written.checked(() -> {
         system
             .orElseThrow(() -> new IllegalArgumentException(protocol + " cannot add partitions"))

@@ -1,6 +1,6 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.Healing;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ public final class QuorumOnlyRecoveryValidator {
 
   /** Returns whether the faults change the membership, so that the quorum is not known. */
   public static boolean isUncertain(List<Fault> faults) {
-    return faults.stream().anyMatch(fault -> FaultDescriptor.of(fault.effect()).changesMembers());
+    return faults.stream().anyMatch(fault -> FaultDescriptors.of(fault.effect()).changesMembers());
   }
 
   /** Returns why {@code recovery: core} is invalid here; empty if it is valid or not requested. */

@@ -13,7 +13,7 @@ import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.About;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Semantics;
 import dev.faultline.values.WithoutKey;
 import dev.faultline.workload.PlannedOperation;
@@ -71,7 +71,7 @@ public record Scenario(
             "The settings that a campaign may randomize for each seed; a single run ignores this section.")
         Optional<FuzzSection> fuzz,
     @About("The bug that the scenario reproduces.") Optional<Found> found,
-    @WithoutKey RecordExtensions extensions) {
+    @WithoutKey Sections extensions) {
   public Scenario {
     operations = List.copyOf(operations);
     faults = List.copyOf(faults);

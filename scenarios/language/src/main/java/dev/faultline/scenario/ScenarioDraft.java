@@ -6,7 +6,7 @@ import dev.faultline.random.Chance;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunSettings.Bounds;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -39,7 +39,7 @@ public final class ScenarioDraft {
   public Optional<FuzzSection> fuzz;
   public Optional<Found> found;
 
-  public RecordExtensions extensions;
+  public Sections extensions;
 
   ScenarioDraft(Scenario from) {
     name = from.name();

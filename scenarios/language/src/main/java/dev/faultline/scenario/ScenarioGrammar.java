@@ -29,7 +29,7 @@ import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.simulation.TierNames;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -203,7 +203,7 @@ record ScenarioGrammar(
    * @param violationNames the codec for the name of a check whose violation can be expected
    * @param sections the scenario's extensions, which the caller reads and writes
    */
-  RecordCodec<Scenario> scenario(Codec<String> violationNames, RecordExtensions sections) {
+  RecordCodec<Scenario> scenario(Codec<String> violationNames, Sections sections) {
     Optional<Schedule> schedule = sections.get(Schedule.class);
     FaultCodec fault =
         new FaultCodec(capabilities, time, vocabulary.withTriggersOf(sections), language, codecs);

@@ -22,7 +22,7 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Semantics;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.WorkloadSettings;
@@ -152,7 +152,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     List<Check> checks =
         keys.read("checks", grammar.checks()).orElseGet(() -> grammar.available().usual(recovery));
     Deployment<?> deployment = protocols.deploy(system);
-    RecordExtensions sections = grammar.language().readSections(keys, grammar.codecs());
+    Sections sections = grammar.language().readSections(keys, grammar.codecs());
     RecordCodec<Scenario> scenario =
         grammar
             .scenario(
@@ -323,7 +323,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
               .orElseThrow()
               .items(Codecs.TEXT)
               .get(scenario.faults().indexOf(command))
-              .get(command.effect().kind())
+              .get(command.effect().kind().word())
               .orElseThrow()
               .error("this admin command would remove the last voter");
         });

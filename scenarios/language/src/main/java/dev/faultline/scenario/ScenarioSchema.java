@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.Schemas;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.util.List;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,7 +17,7 @@ public final class ScenarioSchema {
     ScenarioGrammar grammar = ScenarioGrammar.any(protocols);
     ObjectNode scenario =
         grammar
-            .scenario(ScenarioGrammar.CHECK_NAME, RecordExtensions.NONE)
+            .scenario(ScenarioGrammar.CHECK_NAME, Sections.NONE)
             .leftOut("name")
             .leftOut("checks")
             .schema(schemas);

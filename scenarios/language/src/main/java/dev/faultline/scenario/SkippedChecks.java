@@ -6,7 +6,7 @@ import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.values.About;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.SpellingSuggestion;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,12 +33,12 @@ public record SkippedChecks(List<String> names) {
   }
 
   /** Returns the section among those of a scenario; it is empty if there is none. */
-  public static SkippedChecks in(RecordExtensions sections) {
+  public static SkippedChecks in(Sections sections) {
     return sections.get(SkippedChecks.class).orElse(new SkippedChecks(List.of()));
   }
 
   /** Returns a copy of a scenario's sections in which these checks are skipped too. */
-  public static RecordExtensions add(RecordExtensions sections, List<String> more) {
+  public static Sections add(Sections sections, List<String> more) {
     return more.isEmpty()
         ? sections
         : sections.with(

@@ -2,8 +2,9 @@ package dev.faultline.scenario;
 
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.CallTrigger;
+import dev.faultline.fault.EventTrigger;
 import dev.faultline.fault.FaultRule.DiskReached;
-import dev.faultline.fault.FaultRule.FactReported;
+import dev.faultline.fault.FaultRule.EventOccurred;
 import dev.faultline.fault.MessageTrigger;
 import dev.faultline.fault.MessageTrigger.Point;
 import dev.faultline.scenario.TriggerKeys.EachCall;
@@ -49,7 +50,7 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
             .with("nth", NTH)
             .orElse("nth", 1)
             .orElse("after", Duration.ZERO)
-            .as(OnFact::anchor, anchor -> OnFact.of((Anchor.OnFact) anchor));
+            .as(OnFact::anchor, anchor -> OnFact.of((Anchor.OnEvent) anchor));
     Codec<Anchor> disk =
         codecs
             .record(OnDisk.class)
@@ -64,14 +65,14 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
             .orElse("when", Point.RECEIVED)
             .orElse("nth", 1)
             .orElse("after", Duration.ZERO)
-            .as(OnMessage::anchor, anchor -> OnMessage.of((Anchor.OnFact) anchor));
+            .as(OnMessage::anchor, anchor -> OnMessage.of((Anchor.OnEvent) anchor));
     Codec<Anchor> call =
         call(OnCall.class)
             .with("nth", NTH)
             .orElse("from", Duration.ZERO)
             .orElse("nth", 1)
             .orElse("after", Duration.ZERO)
-            .as(OnCall::anchor, anchor -> OnCall.of((Anchor.OnFact) anchor));
+            .as(OnCall::anchor, anchor -> OnCall.of((Anchor.OnEvent) anchor));
     return union(
         "a fact such as { fact: BecameLeader }, a message such as { message: RequestVote }, or a"
             + " disk point such as { disk: before-sync }",
@@ -79,7 +80,7 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
         message,
         call,
         disk,
-        anchor -> anchor instanceof Anchor.OnFact on ? Optional.of(on.fact()) : Optional.empty());
+        anchor -> anchor instanceof Anchor.OnEvent on ? Optional.of(on.event()) : Optional.empty());
   }
 
   /** Returns the codec of {@code each}, which fires repeatedly. */
@@ -92,7 +93,7 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
             .orElse("after", DurationRange.of(Duration.ZERO))
             .as(
                 EachFact::recurringTrigger,
-                each -> EachFact.of((FactReported) each.trigger(), each.chance()));
+                each -> EachFact.of((EventOccurred) each.trigger(), each.chance()));
     Codec<RecurringTrigger> disk =
         codecs
             .record(EachDisk.class)
@@ -109,14 +110,14 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
             .orElse("after", DurationRange.of(Duration.ZERO))
             .as(
                 EachMessage::recurringTrigger,
-                each -> EachMessage.of((FactReported) each.trigger(), each.chance()));
+                each -> EachMessage.of((EventOccurred) each.trigger(), each.chance()));
     Codec<RecurringTrigger> call =
         call(EachCall.class)
             .orElse("chance", Share.ALL)
             .orElse("after", DurationRange.of(Duration.ZERO))
             .as(
                 EachCall::recurringTrigger,
-                each -> EachCall.of((FactReported) each.trigger(), each.chance()));
+                each -> EachCall.of((EventOccurred) each.trigger(), each.chance()));
     return union(
         "a fact such as { fact: BecameLeader, chance: 10% }, a message such as"
             + " { message: RequestVote }, or a disk point such as { disk: before-sync, chance: 1% }",
@@ -125,7 +126,9 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
         call,
         disk,
         each ->
-            each.trigger() instanceof FactReported on ? Optional.of(on.fact()) : Optional.empty());
+            each.trigger() instanceof EventOccurred on
+                ? Optional.of(on.event())
+                : Optional.empty());
   }
 
   private <R extends Record> RecordCodec<R> call(Class<R> keys) {
@@ -137,33 +140,33 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
         .orElse("stack", List.of());
   }
 
-  /** Joins the notations; {@code name} is empty for a disk point. */
+  /** Joins the notations; {@code event} is empty for a disk point. */
   private static <T> Codec<T> union(
       String what,
       Codec<T> fact,
       Codec<T> message,
       Codec<T> call,
       Codec<T> disk,
-      Function<T, Optional<String>> name) {
+      Function<T, Optional<EventTrigger>> event) {
     Codec<T> named =
         new UnionCodec<>(
             what,
             fact,
             message,
             value -> value.get("message").isEmpty(),
-            trigger -> name.apply(trigger).flatMap(MessageTrigger::named).isEmpty());
+            trigger -> event.apply(trigger).filter(MessageTrigger.class::isInstance).isEmpty());
     Codec<T> ofAnySystem =
         new UnionCodec<>(
             what,
             named,
             disk,
             value -> value.get("disk").isEmpty(),
-            trigger -> name.apply(trigger).isPresent());
+            trigger -> event.apply(trigger).isPresent());
     return new UnionCodec<>(
         what,
         ofAnySystem,
         call,
         value -> value.get("call").isEmpty(),
-        trigger -> name.apply(trigger).flatMap(CallTrigger::named).isEmpty());
+        trigger -> event.apply(trigger).filter(CallTrigger.class::isInstance).isEmpty());
   }
 }

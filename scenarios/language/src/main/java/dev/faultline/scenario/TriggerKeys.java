@@ -3,8 +3,10 @@ package dev.faultline.scenario;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.CallTrigger;
+import dev.faultline.fault.EventTrigger;
+import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultRule.DiskReached;
-import dev.faultline.fault.FaultRule.FactReported;
+import dev.faultline.fault.FaultRule.EventOccurred;
 import dev.faultline.fault.FaultRule.Trigger;
 import dev.faultline.fault.MessageTrigger;
 import dev.faultline.fault.MessageTrigger.Point;
@@ -33,12 +35,12 @@ final class TriggerKeys {
       @About("Matches only facts that this server or client reports.") Optional<NodeId> node,
       @About("The occurrence that triggers the fault, counted from 1.") int nth,
       @About("The delay between the fact and the fault.") Duration after) {
-    static OnFact of(Anchor.OnFact anchor) {
-      return new OnFact(anchor.fact(), anchor.node(), anchor.nth(), anchor.offset());
+    static OnFact of(Anchor.OnEvent anchor) {
+      return new OnFact(anchor.event().name(), anchor.node(), anchor.nth(), anchor.offset());
     }
 
-    Anchor.OnFact anchor() {
-      return new Anchor.OnFact(fact, node, nth, after);
+    Anchor.OnEvent anchor() {
+      return new Anchor.OnEvent(new FactTrigger(fact), node, nth, after);
     }
   }
 
@@ -50,14 +52,14 @@ final class TriggerKeys {
           Optional<NodeId> node,
       @About("The occurrence that triggers the fault, counted from 1.") int nth,
       @About("The delay between the message and the fault.") Duration after) {
-    static OnMessage of(Anchor.OnFact anchor) {
-      MessageTrigger trigger = MessageTrigger.named(anchor.fact()).orElseThrow();
+    static OnMessage of(Anchor.OnEvent anchor) {
+      MessageTrigger trigger = (MessageTrigger) anchor.event();
       return new OnMessage(
           trigger.message(), trigger.point(), anchor.node(), anchor.nth(), anchor.offset());
     }
 
-    Anchor.OnFact anchor() {
-      return new Anchor.OnFact(new MessageTrigger(message, when).name(), node, nth, after);
+    Anchor.OnEvent anchor() {
+      return new Anchor.OnEvent(new MessageTrigger(message, when), node, nth, after);
     }
   }
 
@@ -87,7 +89,7 @@ final class TriggerKeys {
       @About("The occurrence that triggers the fault, counted from 1.") int nth,
       @About("How long the process is halted before the fault.") Duration after) {
 
-    static OnCall of(Anchor.OnFact anchor) {
+    static OnCall of(Anchor.OnEvent anchor) {
       CallTrigger trigger = CallTrigger.of(anchor).orElseThrow();
       CallSite site = trigger.site();
       return new OnCall(
@@ -100,9 +102,9 @@ final class TriggerKeys {
           anchor.offset());
     }
 
-    Anchor.OnFact anchor() {
-      String name = new CallTrigger(new CallSite(call, when, stack), from).name();
-      return new Anchor.OnFact(name, node, nth, after);
+    Anchor.OnEvent anchor() {
+      EventTrigger trigger = new CallTrigger(new CallSite(call, when, stack), from);
+      return new Anchor.OnEvent(trigger, node, nth, after);
     }
   }
 
@@ -116,15 +118,15 @@ final class TriggerKeys {
       @About("How long the process is halted before the fault; a range is sampled each time.")
           DurationRange after) {
 
-    static EachCall of(FactReported reported, Share chance) {
+    static EachCall of(EventOccurred reported, Share chance) {
       CallSite site = CallTrigger.of(reported).orElseThrow().site();
       return new EachCall(
           site.call(), site.when(), site.stack(), reported.node(), chance, reported.after());
     }
 
     RecurringTrigger recurringTrigger() {
-      String name = new CallTrigger(new CallSite(call, when, stack), Duration.ZERO).name();
-      return new RecurringTrigger(new FactReported(name, node, after), chance);
+      EventTrigger trigger = new CallTrigger(new CallSite(call, when, stack), Duration.ZERO);
+      return new RecurringTrigger(new EventOccurred(trigger, node, after), chance);
     }
   }
 
@@ -135,12 +137,12 @@ final class TriggerKeys {
       @About("The probability that each occurrence triggers the fault.") Share chance,
       @About("The delay between the fact and the fault; a range is sampled each time.")
           DurationRange after) {
-    static EachFact of(FactReported trigger, Share chance) {
-      return new EachFact(trigger.fact(), trigger.node(), chance, trigger.after());
+    static EachFact of(EventOccurred trigger, Share chance) {
+      return new EachFact(trigger.event().name(), trigger.node(), chance, trigger.after());
     }
 
     RecurringTrigger recurringTrigger() {
-      return new RecurringTrigger(new FactReported(fact, node, after), chance);
+      return new RecurringTrigger(new EventOccurred(new FactTrigger(fact), node, after), chance);
     }
   }
 
@@ -153,15 +155,15 @@ final class TriggerKeys {
       @About("The probability that each occurrence triggers the fault.") Share chance,
       @About("The delay between the message and the fault; a range is sampled each time.")
           DurationRange after) {
-    static EachMessage of(FactReported reported, Share chance) {
-      MessageTrigger trigger = MessageTrigger.named(reported.fact()).orElseThrow();
+    static EachMessage of(EventOccurred reported, Share chance) {
+      MessageTrigger trigger = (MessageTrigger) reported.event();
       return new EachMessage(
           trigger.message(), trigger.point(), reported.node(), chance, reported.after());
     }
 
     RecurringTrigger recurringTrigger() {
-      String name = new MessageTrigger(message, when).name();
-      return new RecurringTrigger(new FactReported(name, node, after), chance);
+      EventTrigger trigger = new MessageTrigger(message, when);
+      return new RecurringTrigger(new EventOccurred(trigger, node, after), chance);
     }
   }
 

@@ -20,7 +20,7 @@ import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.trace.SilentFact;
 import dev.faultline.values.BuiltInCode;
 import dev.faultline.values.ClassValues;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -132,7 +132,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   }
 
   /** Returns a copy that also has the triggers which these sections define. */
-  Vocabulary withTriggersOf(RecordExtensions sections) {
+  Vocabulary withTriggersOf(Sections sections) {
     Stream<String> defined =
         sections.all(TriggerDefinitions.class).stream()
             .flatMap(section -> section.triggers().keySet().stream());

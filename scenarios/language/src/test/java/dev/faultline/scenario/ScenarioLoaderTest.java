@@ -21,7 +21,7 @@ import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
 import dev.faultline.workload.PlannedOperation;
@@ -122,7 +122,7 @@ class ScenarioLoaderTest {
                 Bounds.DEFAULT,
                 Optional.empty(),
                 Optional.empty(),
-                RecordExtensions.NONE));
+                Sections.NONE));
   }
 
   @Test

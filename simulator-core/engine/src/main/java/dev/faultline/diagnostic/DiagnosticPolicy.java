@@ -1,7 +1,7 @@
 package dev.faultline.diagnostic;
 
 import dev.faultline.values.About;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +24,7 @@ public record DiagnosticPolicy(
   }
 
   /** Returns the policy among the sections of a scenario. */
-  public static DiagnosticPolicy in(RecordExtensions sections) {
+  public static DiagnosticPolicy in(Sections sections) {
     return sections.get(DiagnosticPolicy.class).orElse(DEFAULT);
   }
 
@@ -41,7 +41,7 @@ public record DiagnosticPolicy(
   }
 
   /** Returns a copy of a scenario's sections in which no diagnostic is an error. */
-  public static RecordExtensions withoutErrors(RecordExtensions sections) {
+  public static Sections withoutErrors(Sections sections) {
     List<String> ignored = in(sections).ignore();
     return ignored.isEmpty()
         ? sections.without(DiagnosticPolicy.class)

@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The admin command {@code kafka-topics --alter --partitions}. */
-@About("Admin command: raises the number of partitions of a topic.")
 public record AddPartitions(
     @About("The name of the topic.") String topic,
     @About("The number of partitions afterwards.") int to)
-    implements CustomFaultEffect {
-  public static final String KEY = "addPartitions";
+    implements Effect {
 
   /** An {@link Administrator} that also executes this command. */
   public interface Executor {
@@ -21,8 +19,8 @@ public record AddPartitions(
   }
 
   @Override
-  public String kind() {
-    return KEY;
+  public FaultKind kind() {
+    return FaultKind.ADD_PARTITIONS;
   }
 
   @Override

@@ -19,12 +19,12 @@ public record Affected(List<NodeId> nodes, boolean isolated) {
   }
 
   static Affected by(Effect effect, List<NodeId> targets) {
-    if (CustomFaultEffect.unwrap(effect) instanceof ConnectionReset reset) {
+    if (effect instanceof ConnectionReset reset) {
       return between(reset.from(), reset.to());
     }
-    Optional<LinkTargets.Ends> ends = LinkTargets.ends(effect);
+    Optional<LinkEnds> ends = LinkEnds.of(effect);
     if (ends.isPresent()) {
-      return between(ends.get().from(), ends.get().to());
+      return between(ends.get().from().resolved(), ends.get().to().resolved());
     }
     return switch (effect) {
       case Effect.Partition(Cut.Bridge cut) -> new Affected(List.of(), true);

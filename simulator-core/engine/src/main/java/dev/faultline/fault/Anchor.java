@@ -15,15 +15,15 @@ public sealed interface Anchor {
   }
 
   /**
-   * Triggers when a fact is reported.
+   * Triggers on a fact, a message or a call.
    *
-   * @param fact the simple name of the fact's class: {@code BecameLeader}
-   * @param node if present, only reports by this node count
+   * @param node if present, only the events of this node count
    * @param nth the occurrence that triggers the fault, from 1
-   * @param offset the delay between the report and the fault
+   * @param offset the delay between the event and the fault
    */
-  record OnFact(String fact, Optional<NodeId> node, int nth, Duration offset) implements Anchor {
-    public OnFact {
+  record OnEvent(EventTrigger event, Optional<NodeId> node, int nth, Duration offset)
+      implements Anchor {
+    public OnEvent {
       Require.atLeast(1, "nth", nth);
       Require.notNegative("offset", offset);
     }

@@ -31,14 +31,14 @@ public sealed interface Ask {
   /** Transfers leadership to the server. */
   record Transfer() implements Ask {}
 
-  /** Returns the key in the scenario language: {@code add}. */
-  default String kind() {
+  /** Returns the kind of fault. */
+  default FaultKind kind() {
     return switch (this) {
-      case Add add -> "add";
-      case Remove remove -> "remove";
-      case Replace replace -> "replace";
-      case Members members -> "members";
-      case Transfer transfer -> "transfer";
+      case Add add -> FaultKind.ADD;
+      case Remove remove -> FaultKind.REMOVE;
+      case Replace replace -> FaultKind.REPLACE;
+      case Members members -> FaultKind.MEMBERS;
+      case Transfer transfer -> FaultKind.TRANSFER;
     };
   }
 

@@ -68,7 +68,7 @@ public final class CallFaultScheduler implements CallSiteListener {
   }
 
   /** Plans a fault that occurs once. */
-  TriggerRegistry.Subscription await(FaultAction action, Anchor.OnFact on, CallTrigger trigger) {
+  TriggerRegistry.Subscription await(FaultAction action, Anchor.OnEvent on, CallTrigger trigger) {
     TriggerRegistry.Subscription subscription =
         new TriggerRegistry.Subscription(
             on.node(),
@@ -111,8 +111,8 @@ public final class CallFaultScheduler implements CallSiteListener {
       return;
     }
     Anchor call =
-        new Anchor.OnFact(
-            new CallTrigger(site, Duration.ofNanos(instant)).name(),
+        new Anchor.OnEvent(
+            new CallTrigger(site, Duration.ofNanos(instant)),
             Optional.of(node),
             occurrences.getOrDefault(new Place(node, site), 1),
             delay);
@@ -135,7 +135,7 @@ public final class CallFaultScheduler implements CallSiteListener {
   static Optional<CodeProfile.Visit> callOf(FaultAction action) {
     return CallTrigger.of(action.anchor())
         .flatMap(trigger ->
-            ((Anchor.OnFact) action.anchor())
+            ((Anchor.OnEvent) action.anchor())
                 .node()
                 .map(
                     node -> new CodeProfile.Visit(trigger.site(), node, trigger.from().toNanos())));

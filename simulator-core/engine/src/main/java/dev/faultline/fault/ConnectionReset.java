@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * @param port the port on which they accept it; empty for any
  */
 public record ConnectionReset(List<NodeId> from, List<NodeId> to, Optional<Integer> port)
-    implements CustomFaultEffect {
+    implements Effect {
   public static final int MAX_PORT = 65_535;
 
   public ConnectionReset {
@@ -25,8 +25,8 @@ public record ConnectionReset(List<NodeId> from, List<NodeId> to, Optional<Integ
   }
 
   @Override
-  public String kind() {
-    return "reset";
+  public FaultKind kind() {
+    return FaultKind.RESET;
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.faultline.fault;
 
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,22 +30,17 @@ public sealed interface Cut {
   }
 
   /** What {@code from} sends does not reach {@code to}; the other way works. */
-  record OneWay(List<NodeId> from, List<NodeId> to) implements Cut {
-    public OneWay {
-      from = RecordExtensions.copyOf(from);
-      to = RecordExtensions.copyOf(to);
-    }
-  }
+  record OneWay(LinkEnd from, LinkEnd to) implements Cut {}
 
   /** Single links are cut, both ways. */
   record Links(List<Link> links) implements Cut {
     public Links {
-      links = RecordExtensions.copyOf(links);
+      links = List.copyOf(links);
     }
   }
 
-  /** A link between two nodes. */
-  record Link(NodeId a, NodeId b) {}
+  /** A link between two nodes; each end must stand for exactly one. */
+  record Link(LinkEnd a, LinkEnd b) {}
 
   /** One server stays connected to all; the others are split into two disconnected halves. */
   record Bridge(Target over) implements Cut {}

@@ -9,7 +9,6 @@ import dev.faultline.random.Distribution;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -17,13 +16,41 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a fault does while it lasts, such as crashing nodes or cutting links. Each implementation
  * defines its own name and how it is applied.
  */
-public sealed interface Effect {
+public sealed interface Effect
+    permits Effect.Partition,
+        Effect.Clog,
+        Effect.Crash,
+        Effect.Kill,
+        Effect.Stop,
+        Effect.RollingRestart,
+        Effect.Pause,
+        Effect.Slow,
+        Effect.SlowDisk,
+        Effect.FailSyncs,
+        Effect.FullDisk,
+        Effect.CorruptDisk,
+        Effect.ClockDrift,
+        Effect.ClockJump,
+        Effect.Order,
+        Effect.Upgrade,
+        Effect.Errors,
+        Effect.Rollout,
+        Effect.Drain,
+        Effect.Traitor,
+        Effect.Noise,
+        Effect.MessageFault,
+        AddPartitions,
+        ConnectionReset,
+        GatedRollingRestart,
+        MessageClog,
+        PartitionNemesis,
+        SlowSyncs,
+        ThreadStall {
   /**
    * Returns whether this fault is aimed at the given target. Faults that list their links
    * explicitly have no target.
@@ -47,8 +74,8 @@ public sealed interface Effect {
     return FaultNodeNameCollector.of(this);
   }
 
-  /** Returns the key in the scenario language: {@code crash}. */
-  String kind();
+  /** Returns the kind of fault. */
+  FaultKind kind();
 
   /**
    * Returns a short label for charts and summaries.
@@ -86,8 +113,8 @@ public sealed interface Effect {
   /** Cuts links: messages that would be delivered over them are lost. */
   record Partition(Cut cut) implements Effect {
     @Override
-    public String kind() {
-      return "partition";
+    public FaultKind kind() {
+      return FaultKind.PARTITION;
     }
 
     @Override
@@ -102,15 +129,11 @@ public sealed interface Effect {
   }
 
   /** Holds messages between nodes back and releases them in order at the end. */
-  record Clog(List<NodeId> from, List<NodeId> to) implements Effect {
-    public Clog {
-      from = RecordExtensions.copyOf(from);
-      to = RecordExtensions.copyOf(to);
-    }
+  record Clog(LinkEnd from, LinkEnd to) implements Effect {
 
     @Override
-    public String kind() {
-      return "clog";
+    public FaultKind kind() {
+      return FaultKind.CLOG;
     }
 
     @Override
@@ -120,7 +143,7 @@ public sealed interface Effect {
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
-      return world.clog(from, to);
+      return world.clog(from.resolved(), to.resolved());
     }
   }
 
@@ -131,8 +154,8 @@ public sealed interface Effect {
    */
   record Crash(Target target, boolean wipe) implements Effect {
     @Override
-    public String kind() {
-      return wipe ? "wipe" : "crash";
+    public FaultKind kind() {
+      return wipe ? FaultKind.WIPE : FaultKind.CRASH;
     }
 
     @Override
@@ -147,8 +170,8 @@ public sealed interface Effect {
    */
   record Kill(Target target) implements Effect {
     @Override
-    public String kind() {
-      return "kill";
+    public FaultKind kind() {
+      return FaultKind.KILL;
     }
 
     @Override
@@ -172,8 +195,8 @@ public sealed interface Effect {
     }
 
     @Override
-    public String kind() {
-      return "stop";
+    public FaultKind kind() {
+      return FaultKind.STOP;
     }
 
     @Override
@@ -196,7 +219,7 @@ public sealed interface Effect {
     public RollingRestart {
       if (!each.keepsDown()) {
         throw new IllegalArgumentException(
-            "a rolling restart must use 'crash', 'kill' or 'stop', got " + each.kind());
+            "a rolling restart must use 'crash', 'kill' or 'stop', got " + each.kind().word());
       }
       Require.positive("down", down);
       Require.withinADay("every", every);
@@ -211,8 +234,8 @@ public sealed interface Effect {
     }
 
     @Override
-    public String kind() {
-      return "rollingRestart";
+    public FaultKind kind() {
+      return FaultKind.ROLLING_RESTART;
     }
 
     @Override
@@ -260,8 +283,8 @@ public sealed interface Effect {
   /** Pauses nodes: no handlers run, but clocks advance. Queued work runs when the pause ends. */
   record Pause(Target target) implements Effect {
     @Override
-    public String kind() {
-      return "pause";
+    public FaultKind kind() {
+      return FaultKind.PAUSE;
     }
 
     @Override
@@ -283,8 +306,8 @@ public sealed interface Effect {
     }
 
     @Override
-    public String kind() {
-      return "slow";
+    public FaultKind kind() {
+      return FaultKind.SLOW;
     }
 
     @Override
@@ -304,8 +327,8 @@ public sealed interface Effect {
     }
 
     @Override
-    public String kind() {
-      return "disk";
+    public FaultKind kind() {
+      return FaultKind.DISK;
     }
 
     @Override
@@ -322,8 +345,8 @@ public sealed interface Effect {
   /** Makes every disk sync fail that completes while the fault lasts. */
   record FailSyncs(Target target) implements Effect {
     @Override
-    public String kind() {
-      return "disk";
+    public FaultKind kind() {
+      return FaultKind.DISK;
     }
 
     @Override
@@ -342,8 +365,8 @@ public sealed interface Effect {
    */
   record FullDisk(Target target) implements Effect {
     @Override
-    public String kind() {
-      return "disk";
+    public FaultKind kind() {
+      return FaultKind.DISK;
     }
 
     @Override
@@ -360,8 +383,8 @@ public sealed interface Effect {
   /** Simulates bit rot: damages a random fraction of the durable records. */
   record CorruptDisk(Target target, Share share) implements Effect {
     @Override
-    public String kind() {
-      return "disk";
+    public FaultKind kind() {
+      return FaultKind.DISK;
     }
 
     @Override
@@ -383,8 +406,8 @@ public sealed interface Effect {
   /** Changes the speed of clocks. */
   record ClockDrift(Target target, Drift drift) implements Effect {
     @Override
-    public String kind() {
-      return "clock";
+    public FaultKind kind() {
+      return FaultKind.CLOCK;
     }
 
     @Override
@@ -401,8 +424,8 @@ public sealed interface Effect {
   /** Makes wall clocks jump forward or back. The jump is reversed when the fault ends. */
   record ClockJump(Target target, Duration by) implements Effect {
     @Override
-    public String kind() {
-      return "clock";
+    public FaultKind kind() {
+      return FaultKind.CLOCK;
     }
 
     @Override
@@ -433,7 +456,7 @@ public sealed interface Effect {
     }
 
     @Override
-    public String kind() {
+    public FaultKind kind() {
       return ask.kind();
     }
 
@@ -451,8 +474,8 @@ public sealed interface Effect {
   /** Stops servers. When the fault ends, they restart with the upgraded configuration. */
   record Upgrade(Target target) implements Effect {
     @Override
-    public String kind() {
-      return "upgrade";
+    public FaultKind kind() {
+      return FaultKind.UPGRADE;
     }
 
     @Override
@@ -464,8 +487,8 @@ public sealed interface Effect {
   /** Makes servers or pods fail a share of their requests, while they still pass their probes. */
   record Errors(Target target, Share share) implements Effect {
     @Override
-    public String kind() {
-      return "errors";
+    public FaultKind kind() {
+      return FaultKind.ERRORS;
     }
 
     @Override
@@ -485,8 +508,8 @@ public sealed interface Effect {
    */
   record Rollout(NodeId service, Release release) implements Effect {
     @Override
-    public String kind() {
-      return "rollout";
+    public FaultKind kind() {
+      return FaultKind.ROLLOUT;
     }
 
     @Override
@@ -500,7 +523,7 @@ public sealed interface Effect {
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
       return world.operate(
-          kind(),
+          kind().word(),
           operator ->
               operator.rollOut(service, release, () -> whenOver.accept(FaultEnd.COMPLETED)));
     }
@@ -509,13 +532,13 @@ public sealed interface Effect {
   /** Cordons hosts and evicts their containers; the hosts are uncordoned when the fault ends. */
   record Drain(Target target) implements Effect {
     @Override
-    public String kind() {
-      return "drain";
+    public FaultKind kind() {
+      return FaultKind.DRAIN;
     }
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
-      return world.operate(kind(), operator -> operator.drain(nodes));
+      return world.operate(kind().word(), operator -> operator.drain(nodes));
     }
   }
 
@@ -535,8 +558,8 @@ public sealed interface Effect {
     }
 
     @Override
-    public String kind() {
-      return "traitor";
+    public FaultKind kind() {
+      return FaultKind.TRAITOR;
     }
 
     @Override
@@ -545,57 +568,30 @@ public sealed interface Effect {
     }
   }
 
-  /**
-   * Degrades links, as with latency or loss; each present value overrides the link's own. A kind of
-   * fault that is newer than this sealed interface also appears as this record, with no value
-   * present and with its own {@link #kind}.
-   */
+  /** Degrades links, as with latency or loss; each present value overrides the link's own. */
   record Noise(
-      List<NodeId> from,
-      List<NodeId> to,
+      LinkEnd from,
+      LinkEnd to,
       Optional<Distribution> latency,
       Optional<Share> loss,
       Optional<Share> duplicate,
       Optional<Share> corrupt,
       Optional<BurstLoss> burst)
       implements Effect {
-    public Noise {
-      from = RecordExtensions.copyOf(from);
-      to = RecordExtensions.copyOf(to);
-    }
 
     @Override
-    public String kind() {
-      return CustomFaultEffect.of(this).map(CustomFaultEffect::kind).orElse("network");
+    public FaultKind kind() {
+      return FaultKind.NETWORK;
     }
 
     @Override
     public String label(String names) {
-      return CustomFaultEffect.of(this)
-          .map(extension -> extension.label(names))
-          .orElseGet(() -> "network " + FaultLabels.arrow(from, to));
-    }
-
-    @Override
-    public boolean isLasting() {
-      return CustomFaultEffect.of(this).map(CustomFaultEffect::isLasting).orElse(true);
+      return "network " + FaultLabels.arrow(from, to);
     }
 
     @Override
     public Undo begin(Effects world, List<NodeId> nodes, Consumer<FaultEnd> whenOver) {
-      return CustomFaultEffect.of(this)
-          .map(extension -> extension.begin(world, nodes, whenOver))
-          .orElseGet(() -> world.noise(this));
-    }
-
-    @Override
-    public final boolean equals(@Nullable Object other) {
-      return other instanceof Noise that && RecordExtensions.areEqual(this, that, Noise::from);
-    }
-
-    @Override
-    public final int hashCode() {
-      return RecordExtensions.hash(this);
+      return world.noise(this);
     }
   }
 
@@ -603,22 +599,19 @@ public sealed interface Effect {
    * Drops, delays, duplicates or corrupts individual messages when they are sent.
    *
    * @param fate what happens to the messages
-   * @param from the senders to match; empty for all
-   * @param to the receivers to match; empty for all
+   * @param from the senders to match
+   * @param to the receivers to match
    * @param message the simple name of the message class to match; empty for all
    * @param count the maximum number of messages affected; at least 1
    */
-  record MessageFault(
-      Fate fate, List<NodeId> from, List<NodeId> to, Optional<String> message, int count)
+  record MessageFault(Fate fate, LinkEnd from, LinkEnd to, Optional<String> message, int count)
       implements Effect {
     public MessageFault {
-      from = RecordExtensions.copyOf(from);
-      to = RecordExtensions.copyOf(to);
       Require.atLeast(1, "count", count);
     }
 
     @Override
-    public String kind() {
+    public FaultKind kind() {
       return fate.kind();
     }
 
@@ -640,8 +633,8 @@ public sealed interface Effect {
 
   /** What a message fault does to a message. */
   sealed interface Fate {
-    /** Returns the key of such a fault in the scenario language: {@code drop}. */
-    String kind();
+    /** Returns the kind of fault. */
+    FaultKind kind();
 
     /** Returns the equivalent instruction for the network. */
     Interference interference();
@@ -649,8 +642,8 @@ public sealed interface Effect {
     /** The message is dropped. */
     record Drop() implements Fate {
       @Override
-      public String kind() {
-        return "drop";
+      public FaultKind kind() {
+        return FaultKind.DROP;
       }
 
       @Override
@@ -666,8 +659,8 @@ public sealed interface Effect {
       }
 
       @Override
-      public String kind() {
-        return "delay";
+      public FaultKind kind() {
+        return FaultKind.DELAY;
       }
 
       @Override
@@ -683,8 +676,8 @@ public sealed interface Effect {
       }
 
       @Override
-      public String kind() {
-        return "duplicate";
+      public FaultKind kind() {
+        return FaultKind.DUPLICATE;
       }
 
       @Override
@@ -696,8 +689,8 @@ public sealed interface Effect {
     /** One field of the message is altered. */
     record Corrupt() implements Fate {
       @Override
-      public String kind() {
-        return "corrupt";
+      public FaultKind kind() {
+        return FaultKind.CORRUPT;
       }
 
       @Override

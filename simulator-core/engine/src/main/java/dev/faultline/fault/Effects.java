@@ -276,7 +276,7 @@ final class Effects {
   }
 
   Undo clog(MessageClog fault) {
-    LinkFilter links = filters.oneWay(fault.from(), fault.to());
+    LinkFilter links = filters.oneWay(fault.from().resolved(), fault.to().resolved());
     BooleanSupplier hasHeld = network.clog(links, fault.message());
     String idle =
         network.isTcp()
@@ -431,7 +431,8 @@ final class Effects {
   }
 
   Undo noise(Effect.Noise effect) {
-    TrackedLinkFilter links = new TrackedLinkFilter(filters.oneWay(effect.from(), effect.to()));
+    TrackedLinkFilter links =
+        new TrackedLinkFilter(filters.oneWay(effect.from().resolved(), effect.to().resolved()));
     Noise noise =
         new Noise(
             links,
@@ -463,7 +464,8 @@ final class Effects {
   /** Installs a rule that interferes with individual messages. */
   Undo messages(Effect.MessageFault fault) {
     MessageFaultRule rule =
-        new MessageFaultRule(engine, network, filters.oneWay(fault.from(), fault.to()), fault);
+        new MessageFaultRule(
+            engine, network, filters.oneWay(fault.from().resolved(), fault.to().resolved()), fault);
     network.addRule(rule);
     return rule.idleIf(
             () -> fault.fate() instanceof Effect.Fate.Duplicate && !rule.hasMatchedOutsideTcp(),

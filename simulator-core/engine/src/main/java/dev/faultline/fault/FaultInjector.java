@@ -154,10 +154,10 @@ public final class FaultInjector {
           at(time.toNanos(), () -> begin(action, durationNanos(action), null));
         }
       }
-      case Anchor.OnFact onCall when CallTrigger.of(onCall).isPresent() ->
+      case Anchor.OnEvent onCall when CallTrigger.of(onCall).isPresent() ->
           unusedFaults.onFact(
               action, onCall, calls.await(action, onCall, CallTrigger.of(onCall).orElseThrow()));
-      case Anchor.OnFact onFact ->
+      case Anchor.OnEvent onFact ->
           unusedFaults.onFact(
               action,
               onFact,
@@ -205,8 +205,7 @@ public final class FaultInjector {
   FaultAction bindReporter(FaultAction action, NodeId reporter) {
     boolean stops =
         action.effect() instanceof Effect.Pause
-            || (action.effect().keepsDown()
-                && EffectKind.of(action.effect().kind()) != EffectKind.WIPE);
+            || (action.effect().keepsDown() && action.effect().kind() != FaultKind.WIPE);
     return cluster.isServer(reporter)
             || (stops
                 && cluster.hasGroups()
@@ -266,9 +265,10 @@ public final class FaultInjector {
    *
    * @return ends the span at the time of its call; until then it lasts to the end of the run
    */
-  public Runnable applyScheduled(String id, String kind, NodeId node, String label, Runnable step) {
+  public Runnable applyScheduled(
+      String id, FaultKind kind, NodeId node, String label, Runnable step) {
     long now = engine.now();
-    begin(EventKind.FAULT, node, kind, 0);
+    begin(EventKind.FAULT, node, kind.word(), 0);
     step.run();
     recorder.end();
     int index = scheduled.size();
@@ -307,7 +307,7 @@ public final class FaultInjector {
         target.map(found -> targets.resolve(found, action.id(), now)).orElse(List.of());
     Optional<Effect> linked = targets.withLinks(action.effect(), action.id(), now);
     boolean lacksLeader =
-        LinkTargets.uses(action.effect(), new Target.Leader()) && cluster.leader() == null;
+        LinkEnds.uses(action.effect(), new Target.Leader()) && cluster.leader() == null;
     if (lacksLeader && leaderTimeout > 0) {
       awaitLeader(new AwaitingLeader(action, Math.min(end - 1, now + leaderTimeout), over));
     } else if (linked.isEmpty() || (target.isPresent() && nodes.isEmpty())) {
@@ -315,7 +315,7 @@ public final class FaultInjector {
       over.run();
     } else if (action.effect() instanceof Effect.RollingRestart rolling) {
       scheduleRollingRestart(action, rolling, nodes, over);
-    } else if (CustomFaultEffect.unwrap(action.effect()) instanceof GatedRollingRestart gated) {
+    } else if (action.effect() instanceof GatedRollingRestart gated) {
       Objects.requireNonNull(gatedRestarts, "the system has no in-sync replicas to wait for")
           .begin(
               action.id(),
@@ -323,7 +323,7 @@ public final class FaultInjector {
               nodes,
               Math.min(end, now + durationNanos(action)),
               over);
-    } else if (CustomFaultEffect.unwrap(action.effect()) instanceof PartitionNemesis nemesis) {
+    } else if (action.effect() instanceof PartitionNemesis nemesis) {
       new PartitionNemesisScheduler(this, engine, targets, action, nemesis)
           .begin(Math.min(end, now + durationNanos(action)), over);
     } else {
@@ -374,7 +374,8 @@ public final class FaultInjector {
   private void inject(FaultAction action, Effect effect, List<NodeId> nodes, Runnable over) {
     long now = engine.now();
     long until = Math.min(end, now + durationNanos(action));
-    long event = begin(EventKind.FAULT, nodes.isEmpty() ? null : nodes.get(0), effect.kind(), 0);
+    long event =
+        begin(EventKind.FAULT, nodes.isEmpty() ? null : nodes.get(0), effect.kind().word(), 0);
     recorder.reportOwn(FAULTS, new FaultStarted());
     Optional<CodeProfile.Visit> site = CallFaultScheduler.callOf(action);
     FaultLabelDetails extent =
@@ -465,7 +466,8 @@ public final class FaultInjector {
     }
     fault.to = Math.min(engine.now(), end);
     times.ended(fault.to);
-    long event = begin(EventKind.FAULT_END, null, fault.recorded.effect().kind(), fault.beginEvent);
+    long event =
+        begin(EventKind.FAULT_END, null, fault.recorded.effect().kind().word(), fault.beginEvent);
     recorder.end();
     fault.undo.run(event);
     return true;
@@ -476,7 +478,13 @@ public final class FaultInjector {
     Effect effect = action.effect();
     FaultSpan span =
         new FaultSpan(
-            action.id(), effect.kind(), effect.kind() + " skipped", List.of(), now, now, why);
+            action.id(),
+            effect.kind(),
+            effect.kind().word() + " skipped",
+            List.of(),
+            now,
+            now,
+            why);
     records.add(new FaultRecord(recorded(action, effect, now), span));
   }
 
@@ -675,7 +683,7 @@ public final class FaultInjector {
     if (!fault.span.skipped().isEmpty()) {
       return Optional.of(fault.span.skipped() + "; change its target, its time or the servers");
     }
-    Record effect = CustomFaultEffect.unwrap(fault.recorded.effect());
+    Effect effect = fault.recorded.effect();
     if (effect instanceof Effect.MessageFault
         || effect instanceof MessageClog
         || effect instanceof ConnectionReset

@@ -22,13 +22,13 @@ public final class FaultLabels {
 
   /** Returns the phrase that names a fault in a sentence, with a format for its start. */
   public static String phrase(FaultSpan fault, LongFunction<String> time) {
-    return "the " + fault.kind() + " fault at " + time.apply(fault.from());
+    return "the " + fault.kind().word() + " fault at " + time.apply(fault.from());
   }
 
   /** Returns a label, including the kind, for a fault whose target is not yet resolved. */
   static String label(Effect effect) {
     String label = effect.label(effect.aim().map(FaultLabels::describe).orElse(""));
-    return effect instanceof Effect.Partition ? effect.kind() + " " + label : label;
+    return effect instanceof Effect.Partition ? effect.kind().word() + " " + label : label;
   }
 
   static String describe(Target target) {
@@ -126,13 +126,24 @@ public final class FaultLabels {
   /** Describes the links that a cut lists: {@code n1–n2, n1–n3}. */
   public static String links(Cut.Links cut) {
     return cut.links().stream()
-        .map(link -> link.a() + "–" + link.b())
+        .map(link -> describe(link.a()) + "–" + describe(link.b()))
         .collect(Collectors.joining(", "));
   }
 
   /** Formats senders and receivers as {@code n1 → n2}; an empty list means all nodes. */
   static String arrow(List<NodeId> from, List<NodeId> to) {
-    return (from.isEmpty() ? "all" : names(from)) + " → " + (to.isEmpty() ? "all" : names(to));
+    return arrow(LinkEnd.of(from), LinkEnd.of(to));
+  }
+
+  static String arrow(LinkEnd from, LinkEnd to) {
+    return describe(from) + " → " + describe(to);
+  }
+
+  private static String describe(LinkEnd end) {
+    return switch (end) {
+      case LinkEnd.Listed(List<NodeId> nodes) -> nodes.isEmpty() ? "all" : names(nodes);
+      case LinkEnd.Selected(Target target) -> describe(target);
+    };
   }
 
   /** Joins node names, abbreviating long consecutive runs as in scenarios: {@code c1..c30}. */

@@ -14,11 +14,8 @@ final class FaultNodeNameCollector {
   /** Returns every node that the effect names, searching nested records, lists and optionals. */
   static List<NodeId> of(Effect effect) {
     List<NodeId> named = new ArrayList<>();
-    collect(CustomFaultEffect.unwrap(effect), named);
-    for (Target target : LinkTargets.of(effect)) {
-      named.remove(LinkTargets.placeholder(target));
-      collect(target, named);
-    }
+    collect(effect, named);
+
     return named;
   }
 

@@ -92,12 +92,11 @@ public record FaultRule(
   }
 
   /**
-   * Triggers when a fact is reported.
+   * Triggers on a fact, a message or a call.
    *
-   * @param fact the simple name of the fact's class: {@code BecameLeader}
    * @param after the delay until the fault, drawn each time
    */
-  public record FactReported(String fact, Optional<NodeId> node, DurationRange after)
+  public record EventOccurred(EventTrigger event, Optional<NodeId> node, DurationRange after)
       implements Trigger {}
 
   /** Triggers when a disk sync reaches the given point. */

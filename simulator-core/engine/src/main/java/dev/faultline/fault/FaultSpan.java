@@ -8,7 +8,7 @@ import java.util.Optional;
  * The record of an injected or skipped fault, for summaries and charts.
  *
  * @param id the id of its action
- * @param kind the key of its effect in the scenario language: {@code partition}, {@code crash}
+ * @param kind that of its effect
  * @param label a short description: {@code "n1 n2 | n3 n4 n5"}, {@code "crash n4"}
  * @param nodes the nodes that it hit
  * @param from when it began, in virtual nanoseconds
@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public record FaultSpan(
     String id,
-    String kind,
+    FaultKind kind,
     String label,
     List<NodeId> nodes,
     long from,
@@ -43,7 +43,7 @@ public record FaultSpan(
   /** Creates the record of a fault whose impact lasts until the fault ends. */
   public FaultSpan(
       String id,
-      String kind,
+      FaultKind kind,
       String label,
       List<NodeId> nodes,
       long from,
@@ -58,7 +58,7 @@ public record FaultSpan(
         to,
         skipped,
         to,
-        new Affected(nodes, EffectKind.of(kind) == EffectKind.PARTITION),
+        new Affected(nodes, kind == FaultKind.PARTITION),
         FaultLabelDetails.NONE,
         to,
         /* isIdle= */ false,
@@ -67,27 +67,23 @@ public record FaultSpan(
 
   /** Returns whether the fault keeps its nodes down while it lasts, and then restarts them. */
   public boolean takesNodesDown() {
-    return effectKind().takesNodesDown();
+    return kind.takesNodesDown();
   }
 
   /** Returns whether this is an admin command rather than a failure. */
   public boolean isOrder() {
-    return effectKind().isAdminCommand();
-  }
-
-  public EffectKind effectKind() {
-    return EffectKind.of(kind);
+    return kind.isAdminCommand();
   }
 
   /** Returns whether the events of this fault have the given type in a trace. */
   public boolean isOfType(String eventType) {
-    return kind.equals(eventType);
+    return kind.word().equals(eventType);
   }
 
   /** Returns the label, after the kind for a partition, whose label is only the cut. */
   public String title() {
     boolean wasInjected = skipped.isEmpty() || to > from;
-    return wasInjected && effectKind() == EffectKind.PARTITION ? kind + " " + label : label;
+    return wasInjected && kind == FaultKind.PARTITION ? kind + " " + label : label;
   }
 
   /**

@@ -12,14 +12,15 @@ final class FaultTargetAccessor {
   private FaultTargetAccessor() {}
 
   static Optional<Target> target(Effect effect) {
-    return Optional.ofNullable(in(CustomFaultEffect.unwrap(effect)));
+    return Optional.ofNullable(in(effect));
   }
 
   private static @Nullable Target in(@Nullable Object value) {
     if (value instanceof Target target) {
       return target;
     }
-    if (value instanceof Record record) {
+    // A fault on links has a target at each end, and none of its own.
+    if (value instanceof Record record && !(value instanceof LinkEnd)) {
       RecordShape shape = RecordShape.of(record.getClass());
       for (int i = 0; i < shape.size(); i++) {
         Target target = in(shape.read(record, i));
@@ -33,18 +34,17 @@ final class FaultTargetAccessor {
 
   /** Returns the effect with a {@link Target.Reporter} target replaced by the given node. */
   static Effect atReporter(Effect effect, NodeId reporter) {
-    if (!LinkTargets.of(effect).contains(new Target.Reporter())) {
+    if (!LinkEnds.targets(effect).contains(new Target.Reporter())) {
       return effect.isAimedAt(new Target.Reporter()) ? at(effect, List.of(reporter)) : effect;
     }
-    UnaryOperator<List<NodeId>> bind =
-        side ->
-            LinkTargets.in(side).targets().contains(new Target.Reporter())
-                ? LinkTargets.side(new Target.Named(List.of(reporter)))
-                : side;
-    return LinkTargets.withEnds(
+    UnaryOperator<LinkEnd> bind =
+        end ->
+            end.equals(new LinkEnd.Selected(new Target.Reporter()))
+                ? new LinkEnd.Selected(new Target.Named(List.of(reporter)))
+                : end;
+    return LinkEnds.replace(
             effect,
-            ends ->
-                Optional.of(new LinkTargets.Ends(bind.apply(ends.from()), bind.apply(ends.to()))))
+            ends -> Optional.of(new LinkEnds(bind.apply(ends.from()), bind.apply(ends.to()))))
         .orElseThrow();
   }
 
@@ -54,7 +54,7 @@ final class FaultTargetAccessor {
   }
 
   static Effect at(Effect effect, Target target) {
-    return CustomFaultEffect.wrap(replaced(CustomFaultEffect.unwrap(effect), target));
+    return (Effect) replaced(effect, target);
   }
 
   private static Object replaced(Object value, Target target) {

@@ -1,6 +1,5 @@
 package dev.faultline.fault;
 
-import dev.faultline.fault.LinkTargets.Ends;
 import dev.faultline.node.Machine;
 import dev.faultline.random.Choices;
 import dev.faultline.random.Decision;
@@ -54,44 +53,48 @@ record FaultTargetResolver(
     };
   }
 
-  /** Replaces the {@link LinkTargets} of an effect by nodes; empty if that leaves no link. */
+  /**
+   * Replaces the targets at the ends of an effect's links by nodes; empty if that leaves no link.
+   */
   Optional<Effect> withLinks(Effect effect, String action, long now) {
-    if (LinkTargets.of(effect).isEmpty()) {
+    if (LinkEnds.targets(effect).isEmpty()) {
       return Optional.of(effect);
     }
     List<NodeId> earlier = new ArrayList<>();
-    return LinkTargets.withEnds(
+    return LinkEnds.replace(
         effect,
         ends -> {
-          Optional<Ends> link =
+          Optional<LinkEnds> link =
               new FaultTargetResolver(cluster, choices, avoided, List.copyOf(earlier))
                   .resolve(ends, action, now);
           link.ifPresent(chosen -> {
-            earlier.addAll(chosen.from());
-            earlier.addAll(chosen.to());
+            earlier.addAll(chosen.from().resolved());
+            earlier.addAll(chosen.to().resolved());
           });
           return link;
         });
   }
 
   /** Resolves each end so that a random choice avoids the other, as no link leads to its origin. */
-  private Optional<Ends> resolve(Ends ends, String action, long now) {
+  private Optional<LinkEnds> resolve(LinkEnds ends, String action, long now) {
     // The senders are resolved twice, because either end may be the one that has no choice.
     List<NodeId> to = resolve(ends.to(), resolve(ends.from(), List.of(), action, now), action, now);
     List<NodeId> from = resolve(ends.from(), to, action, now);
     boolean isUnmatched =
-        from.isEmpty() != ends.from().isEmpty() || to.isEmpty() != ends.to().isEmpty();
+        from.isEmpty() != ends.from().isAny() || to.isEmpty() != ends.to().isAny();
     return isUnmatched || (from.size() == 1 && from.equals(to))
         ? Optional.empty()
-        : Optional.of(new Ends(withoutSoleNode(from, to), withoutSoleNode(to, from)));
+        : Optional.of(
+            new LinkEnds(
+                LinkEnd.of(withoutSoleNode(from, to)), LinkEnd.of(withoutSoleNode(to, from))));
   }
 
-  private List<NodeId> resolve(List<NodeId> side, List<NodeId> other, String action, long now) {
-    List<Target> target = LinkTargets.in(side).targets();
-    return target.isEmpty()
-        ? side.stream().distinct().toList()
-        : new FaultTargetResolver(cluster, choices, other, used)
-            .resolve(target.getFirst(), action, now);
+  private List<NodeId> resolve(LinkEnd end, List<NodeId> other, String action, long now) {
+    return switch (end) {
+      case LinkEnd.Listed(List<NodeId> nodes) -> nodes.stream().distinct().toList();
+      case LinkEnd.Selected(Target target) ->
+          new FaultTargetResolver(cluster, choices, other, used).resolve(target, action, now);
+    };
   }
 
   private static List<NodeId> withoutSoleNode(List<NodeId> side, List<NodeId> other) {

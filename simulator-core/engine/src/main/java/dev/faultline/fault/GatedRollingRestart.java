@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A rolling restart in which each turn also waits until the {@link ReadinessProbe} is ready. */
-public record GatedRollingRestart(Effect.RollingRestart restart) implements CustomFaultEffect {
+public record GatedRollingRestart(Effect.RollingRestart restart) implements Effect {
   @Override
-  public String kind() {
+  public FaultKind kind() {
     return restart.kind();
   }
 

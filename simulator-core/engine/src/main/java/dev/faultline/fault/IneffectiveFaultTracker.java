@@ -42,8 +42,9 @@ final class IneffectiveFaultTracker {
     add(action, () -> "the fault phase ends before " + Durations.format(nanos), "raise 'duration'");
   }
 
-  void onFact(FaultAction action, Anchor.OnFact anchor, TriggerRegistry.Subscription subscription) {
-    String fact = anchor.fact() + anchor.node().map(node -> " of " + node).orElse("");
+  void onFact(
+      FaultAction action, Anchor.OnEvent anchor, TriggerRegistry.Subscription subscription) {
+    String fact = anchor.event().name() + anchor.node().map(node -> " of " + node).orElse("");
     add(action, () -> why(fact, anchor.nth(), subscription.seen()), CHANGE_TRIGGER);
   }
 
@@ -124,7 +125,7 @@ final class IneffectiveFaultTracker {
       Item item = entry.getValue();
       Miss miss = first.get(entry.getKey());
       String why;
-      if (!hadLeader && LinkTargets.uses(item.effect(), new Target.Leader())) {
+      if (!hadLeader && LinkEnds.uses(item.effect(), new Target.Leader())) {
         why = "the system never had a leader; name a server as the target";
       } else if (item.isRandom()
           || (miss != null && miss.hadTarget() && hasRandomTarget(item.effect()))) {
@@ -138,7 +139,7 @@ final class IneffectiveFaultTracker {
   }
 
   private static boolean hasRandomTarget(Effect effect) {
-    return Stream.concat(effect.aim().stream(), LinkTargets.of(effect).stream())
+    return Stream.concat(effect.aim().stream(), LinkEnds.targets(effect).stream())
         .anyMatch(target ->
             switch (target) {
               case Target.Named named -> false;

@@ -54,7 +54,8 @@ public enum JepsenPartitions {
   /** A majority of three is a server and one neighbour, so the links work in one direction. */
   private static List<Cut> oneWayRing(List<NodeId> order) {
     return IntStream.range(0, 3)
-        .<Cut>mapToObj(i -> new Cut.OneWay(List.of(order.get(i)), List.of(order.get((i + 1) % 3))))
+        .<Cut>mapToObj(i ->
+            new Cut.OneWay(LinkEnd.of(order.get(i)), LinkEnd.of(List.of(order.get((i + 1) % 3)))))
         .toList();
   }
 
@@ -67,7 +68,7 @@ public enum JepsenPartitions {
       for (NodeId other : sorted.subList(i + 1, size)) {
         int apart = Math.abs(order.indexOf(sorted.get(i)) - order.indexOf(other));
         if (Math.min(apart, size - apart) > neighboursPerSide) {
-          links.add(new Cut.Link(sorted.get(i), other));
+          links.add(new Cut.Link(LinkEnd.of(sorted.get(i)), LinkEnd.of(other)));
         }
       }
     }

@@ -13,7 +13,7 @@ public final class LeaderTargetFinder {
 
   /** Returns whether any part of an effect names the leader or a follower. */
   public static boolean areIn(Effect effect) {
-    return contains(CustomFaultEffect.unwrap(effect)) || contains(LinkTargets.of(effect));
+    return contains(effect);
   }
 
   private static boolean contains(@Nullable Object part) {

@@ -1,7 +1,6 @@
 package dev.faultline.fault;
 
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -9,20 +8,15 @@ import java.util.function.Consumer;
  * A clog that holds back only one type of message. On a {@code fifo} link, the messages behind one
  * of them wait too.
  *
- * @param from the senders; empty for all
- * @param to the receivers; empty for all
+ * @param from the senders
+ * @param to the receivers
  * @param message the simple name of the message class
  */
-public record MessageClog(List<NodeId> from, List<NodeId> to, String message)
-    implements CustomFaultEffect {
-  public MessageClog {
-    from = RecordExtensions.copyOf(from);
-    to = RecordExtensions.copyOf(to);
-  }
+public record MessageClog(LinkEnd from, LinkEnd to, String message) implements Effect {
 
   @Override
-  public String kind() {
-    return "clog";
+  public FaultKind kind() {
+    return FaultKind.CLOG;
   }
 
   @Override

@@ -25,7 +25,9 @@ record PartitionLinkFilters(Cluster cluster) {
   LinkFilter links(Cut cut, List<NodeId> nodes) {
     return switch (cut) {
       case Cut.Groups(List<List<NodeId>> groups) -> between(withControlPlane(groups));
-      case Cut.OneWay(List<NodeId> from, List<NodeId> to) -> {
+      case Cut.OneWay oneWay -> {
+        List<NodeId> from = oneWay.from().resolved();
+        List<NodeId> to = oneWay.to().resolved();
         LinkFaultNodeSet senders = set(from);
         LinkFaultNodeSet receivers = set(to);
         yield (a, b) -> senders.linksTo(receivers, a, b);
@@ -125,7 +127,9 @@ record PartitionLinkFilters(Cluster cluster) {
 
   private LinkFilter single(List<Cut.Link> links) {
     List<LinkFilter> pairs =
-        links.stream().map(link -> between(List.of(List.of(link.a()), List.of(link.b())))).toList();
+        links.stream()
+            .map(link -> between(List.of(link.a().resolved(), link.b().resolved())))
+            .toList();
     return (a, b) -> {
       for (LinkFilter pair : pairs) {
         if (pair.covers(a, b)) {

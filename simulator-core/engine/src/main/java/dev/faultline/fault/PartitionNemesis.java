@@ -14,11 +14,9 @@ import java.util.function.Consumer;
  * the partition package of {@code jepsen.nemesis.combined} does. Each partition is injected and
  * recorded as a separate fault.
  */
-@About("Partitions the servers in random shapes and heals them in turn, as Jepsen does.")
 public record PartitionNemesis(
     @About("The mean length of a partition, and of the time between two.") Duration interval)
-    implements CustomFaultEffect {
-  public static final String KEY = "partitionNemesis";
+    implements Effect {
 
   public PartitionNemesis {
     Require.atLeast(Duration.ofMillis(1), "interval", interval);
@@ -49,8 +47,8 @@ public record PartitionNemesis(
   }
 
   @Override
-  public String kind() {
-    return KEY;
+  public FaultKind kind() {
+    return FaultKind.PARTITION_NEMESIS;
   }
 
   @Override

@@ -49,7 +49,7 @@ final class PartitionNemesisScheduler {
     rounds++;
     long now = engine.now();
     long healed = Math.min(until, now + drawInterval(0));
-    SeededRandom random = SeededRandom.of(PartitionNemesis.KEY, bits(1));
+    SeededRandom random = SeededRandom.of(FaultKind.PARTITION_NEMESIS.word(), bits(1));
     JepsenPartitions shape = random.at("shape").pick(shapes());
     for (Cut cut : shape.draw(cluster.members(), random.at("order"))) {
       injector.begin(

@@ -8,7 +8,7 @@ public final class RollingRestarts {
 
   /** Returns the rolling restart that an effect stands for, if any. */
   public static Optional<Effect.RollingRestart> in(Effect effect) {
-    return switch (CustomFaultEffect.unwrap(effect)) {
+    return switch (effect) {
       case Effect.RollingRestart timed -> Optional.of(timed);
       case GatedRollingRestart gated -> Optional.of(gated.restart());
       default -> Optional.empty();

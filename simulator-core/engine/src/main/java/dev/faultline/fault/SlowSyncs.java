@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Makes each sync that begins during the fault take a time, unless it takes longer anyway. */
-public record SlowSyncs(Target target, Duration time) implements CustomFaultEffect {
+public record SlowSyncs(Target target, Duration time) implements Effect {
   public SlowSyncs {
     Require.positive("sync", time);
     Require.withinADay("sync", time);
@@ -15,13 +15,12 @@ public record SlowSyncs(Target target, Duration time) implements CustomFaultEffe
 
   /** Returns whether an effect slows syncs, by a factor or to a time. */
   public static boolean isSlowDisk(Effect effect) {
-    return effect instanceof Effect.SlowDisk
-        || CustomFaultEffect.unwrap(effect) instanceof SlowSyncs;
+    return effect instanceof Effect.SlowDisk || effect instanceof SlowSyncs;
   }
 
   @Override
-  public String kind() {
-    return "disk";
+  public FaultKind kind() {
+    return FaultKind.DISK;
   }
 
   @Override

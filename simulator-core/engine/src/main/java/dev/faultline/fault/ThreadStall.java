@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Holds the thread that has reached a {@link CallTrigger}, while its process goes on. */
-public record ThreadStall(Target target) implements CustomFaultEffect {
+public record ThreadStall(Target target) implements Effect {
 
   @Override
-  public String kind() {
-    return "stall";
+  public FaultKind kind() {
+    return FaultKind.STALL;
   }
 
   @Override

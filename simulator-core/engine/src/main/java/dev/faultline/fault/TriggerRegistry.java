@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Notifies the listeners that wait for a fact, a message or a point of a disk sync. */
 final class TriggerRegistry {
   /** Subscriptions by the simple name of a fact's class; iteration order has no effect. */
-  private final Map<String, List<Subscription>> facts = new HashMap<>();
+  private final Map<EventTrigger, List<Subscription>> events = new HashMap<>();
 
   private final PerClassCache<List<Subscription>> byClass =
-      new PerClassCache<>(type -> ofFact(type.getSimpleName()));
+      new PerClassCache<>(type -> ofEvent(new FactTrigger(type.getSimpleName())));
   private final Map<Anchor.DiskPoint, List<Subscription>> disks =
       new EnumMap<>(Anchor.DiskPoint.class);
 
@@ -78,9 +78,9 @@ final class TriggerRegistry {
   }
 
   /** Notifies the listener once, at the n-th report of a fact. */
-  Subscription await(Anchor.OnFact anchor, Listener listener) {
+  Subscription await(Anchor.OnEvent anchor, Listener listener) {
     Subscription subscription = new Subscription(anchor.node(), anchor.nth(), listener);
-    add(anchor.fact(), subscription);
+    add(anchor.event(), subscription);
     return subscription;
   }
 
@@ -94,25 +94,26 @@ final class TriggerRegistry {
   /** Notifies the listener on every occurrence. */
   void subscribe(FaultRule.Trigger trigger, Listener listener) {
     switch (trigger) {
-      case FaultRule.FactReported reported ->
-          add(reported.fact(), new Subscription(reported.node(), 0, listener));
+      case FaultRule.EventOccurred reported ->
+          add(reported.event(), new Subscription(reported.node(), 0, listener));
       case FaultRule.DiskReached reached ->
           ofDisk(reached.point()).add(new Subscription(reached.node(), 0, listener));
     }
   }
 
-  private void add(String name, Subscription subscription) {
-    MessageTrigger.named(name).ifPresent(trigger -> observeMessages.run());
-    ofFact(name).add(subscription);
+  private void add(EventTrigger event, Subscription subscription) {
+    if (event instanceof MessageTrigger) {
+      observeMessages.run();
+    }
+    ofEvent(event).add(subscription);
   }
 
   private PerClassCache<List<Subscription>> byMessage(MessageTrigger.Point point) {
-    return new PerClassCache<>(
-        type -> ofFact(new MessageTrigger(type.getSimpleName(), point).name()));
+    return new PerClassCache<>(type -> ofEvent(new MessageTrigger(type.getSimpleName(), point)));
   }
 
-  private List<Subscription> ofFact(String fact) {
-    return facts.computeIfAbsent(fact, name -> new ArrayList<>());
+  private List<Subscription> ofEvent(EventTrigger event) {
+    return events.computeIfAbsent(event, absent -> new ArrayList<>());
   }
 
   private List<Subscription> ofDisk(Anchor.DiskPoint point) {
@@ -120,10 +121,10 @@ final class TriggerRegistry {
   }
 
   void on(Fact fact, NodeId node, long now) {
-    if (!facts.isEmpty()) {
+    if (!events.isEmpty()) {
       notifyListeners(
           fact instanceof ScenarioDefinedFact named
-              ? facts.get(named.name())
+              ? events.get(new FactTrigger(named.name()))
               : byClass.get(fact.getClass()),
           node,
           now);
@@ -134,7 +135,7 @@ final class TriggerRegistry {
     if (message instanceof NamedMessage named) {
       MessageTrigger.Point point =
           isSent ? MessageTrigger.Point.SENT : MessageTrigger.Point.RECEIVED;
-      notifyListeners(facts.get(new MessageTrigger(named.typeName(), point).name()), node, now);
+      notifyListeners(events.get(new MessageTrigger(named.typeName(), point)), node, now);
     } else {
       notifyListeners((isSent ? sent : received).get(Envelope.typeOf(message)), node, now);
     }
@@ -162,7 +163,7 @@ final class TriggerRegistry {
   }
 
   void clear() {
-    facts.values().forEach(List::clear);
+    events.values().forEach(List::clear);
     disks.clear();
   }
 }

@@ -78,9 +78,9 @@ final class TriggeredFaultGenerator {
       Optional<Duration> duration =
           rule.lasts().map(range -> Duration.ofNanos(range.draw(draw(who, now, ordinal + 1))));
       switch (each.trigger()) {
-        case FaultRule.FactReported call when site.isPresent() ->
+        case FaultRule.EventOccurred call when site.isPresent() ->
             injectAtCall(node, call.after().draw(draw(who, now, ordinal + 2)), duration);
-        case FaultRule.FactReported reported ->
+        case FaultRule.EventOccurred reported ->
             injectLater(node, now + reported.after().draw(draw(who, now, ordinal + 2)), duration);
         case FaultRule.DiskReached reached ->
             inject(node, new Anchor.OnDisk(reached.point(), Optional.of(node), nth), duration, 0);

@@ -2,13 +2,13 @@ package dev.faultline.diagnostic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DiagnosticPolicyTest {
-  private static RecordExtensions sections(List<String> ignore, List<String> error) {
-    return RecordExtensions.NONE.with(new DiagnosticPolicy(ignore, error));
+  private static Sections sections(List<String> ignore, List<String> error) {
+    return Sections.NONE.with(new DiagnosticPolicy(ignore, error));
   }
 
   @Test
@@ -20,6 +20,6 @@ class DiagnosticPolicyTest {
   @Test
   void droppingTheErrorsLeavesNoEmptySection() {
     assertThat(DiagnosticPolicy.withoutErrors(sections(List.of(), List.of("faults"))))
-        .isEqualTo(RecordExtensions.NONE);
+        .isEqualTo(Sections.NONE);
   }
 }

@@ -64,24 +64,27 @@ class EffectTest {
 
   @Test
   void linksAreNoTarget() {
-    Effect clog = new Effect.Clog(List.of(N1), List.of(N2));
+    Effect clog = new Effect.Clog(LinkEnd.of(N1), LinkEnd.of(N2));
     assertThat(clog.aim()).isEmpty();
     assertThat(clog.aimedAt(LEADER)).isEqualTo(clog);
   }
 
   @Test
   void nodesAreNamedAnywhere() {
-    assertThat(new Effect.Clog(List.of(N1), List.of(N2)).named()).containsExactly(N1, N2);
+    assertThat(new Effect.Clog(LinkEnd.of(N1), LinkEnd.of(N2)).named()).containsExactly(N1, N2);
     assertThat(new Effect.Order(new Ask.Replace(Optional.of(N1)), SECOND).named())
         .containsExactly(N1, N2);
-    assertThat(new Effect.Partition(new Cut.Links(List.of(new Cut.Link(N2, N1)))).named())
+    assertThat(
+            new Effect.Partition(
+                    new Cut.Links(List.of(new Cut.Link(LinkEnd.of(N2), LinkEnd.of(N1)))))
+                .named())
         .containsExactly(N2, N1);
     assertThat(new Effect.Pause(LEADER).named()).isEmpty();
   }
 
   /** Asserts an effect's key, whether it lasts, and the facts that its label has to carry. */
   private static void assertIs(Effect effect, String key, boolean lasts, String... facts) {
-    assertThat(effect.kind()).isEqualTo(key);
+    assertThat(effect.kind().word()).isEqualTo(key);
     assertThat(effect.isLasting()).as(key).isEqualTo(lasts);
     assertThat(effect.label("n2")).contains(facts);
   }
@@ -98,7 +101,7 @@ class EffectTest {
     assertIs(new Effect.Upgrade(SECOND), "upgrade", true, "n2");
     assertIs(new Effect.Slow(SECOND, 1e6, second), "slow", true, "n2");
     assertIs(new Effect.SlowDisk(SECOND, 2), "disk", true, "slow", "n2");
-    assertIs(new SlowSyncs(SECOND, second).asEffect(), "disk", true, "slow", "n2");
+    assertIs(new SlowSyncs(SECOND, second), "disk", true, "slow", "n2");
     assertIs(new Effect.FailSyncs(SECOND), "disk", true, "failing", "n2");
     assertIs(new Effect.FullDisk(SECOND), "disk", true, "full", "n2");
     assertIs(new Effect.CorruptDisk(SECOND, Share.ALL), "disk", false, "corrupt", "n2");
@@ -109,14 +112,15 @@ class EffectTest {
     assertIs(new Effect.Rollout(N1, broken), "rollout", true, "n1", "100% errors");
     assertIs(new Effect.Order(new Ask.Add(true), SECOND), "add", true, "n2", "learner");
     assertIs(new Effect.Order(new Ask.Remove(), SECOND), "remove", true, "n2");
-    assertIs(new Effect.Clog(first, first), "clog", true, "n1");
-    assertIs(new MessageClog(first, first, "Vote").asEffect(), "clog", true, "Vote", "n1");
-    assertIs(new ThreadStall(SECOND).asEffect(), "stall", true, "n2");
+    assertIs(new Effect.Clog(LinkEnd.of(first), LinkEnd.of(first)), "clog", true, "n1");
+    assertIs(
+        new MessageClog(LinkEnd.of(first), LinkEnd.of(first), "Vote"), "clog", true, "Vote", "n1");
+    assertIs(new ThreadStall(SECOND), "stall", true, "n2");
     assertIs(rolling, "rollingRestart", true, "n2");
-    assertIs(new GatedRollingRestart(rolling).asEffect(), "rollingRestart", true, "n2");
-    assertIs(new PartitionNemesis(second).asEffect(), "partitionNemesis", true, "partitions");
-    assertIs(new AddPartitions("events", 6).asEffect(), "addPartitions", false, "events", "6");
-    assertIs(new ConnectionReset(first, first, Optional.of(80)).asEffect(), "reset", false, "80");
+    assertIs(new GatedRollingRestart(rolling), "rollingRestart", true, "n2");
+    assertIs(new PartitionNemesis(second), "partitionNemesis", true, "partitions");
+    assertIs(new AddPartitions("events", 6), "addPartitions", false, "events", "6");
+    assertIs(new ConnectionReset(first, first, Optional.of(80)), "reset", false, "80");
     Map.of(
             "delay",
             new Effect.Fate.Delay(second),
@@ -126,7 +130,8 @@ class EffectTest {
             new Effect.Fate.Corrupt())
         .forEach((key, fate) ->
             assertIs(
-                new Effect.MessageFault(fate, first, first, Optional.of("Vote"), 1),
+                new Effect.MessageFault(
+                    fate, LinkEnd.of(first), LinkEnd.of(first), Optional.of("Vote"), 1),
                 key,
                 false,
                 "Vote"));
@@ -134,12 +139,10 @@ class EffectTest {
 
   @Test
   void newerKindsOfEffectAreToldApartByTheirParameters() {
-    Effect slow = new SlowSyncs(SECOND, Duration.ofSeconds(1)).asEffect();
-    Effect stall = new ThreadStall(SECOND).asEffect();
+    Effect slow = new SlowSyncs(SECOND, Duration.ofSeconds(1));
+    Effect stall = new ThreadStall(SECOND);
 
-    assertThat(new ThreadStall(LEADER).asEffect().aimedAt(SECOND))
-        .isEqualTo(stall)
-        .isNotEqualTo(slow);
+    assertThat(new ThreadStall(LEADER).aimedAt(SECOND)).isEqualTo(stall).isNotEqualTo(slow);
     assertThat(List.of(slow, new Effect.SlowDisk(SECOND, 2))).allMatch(SlowSyncs::isSlowDisk);
     assertThat(SlowSyncs.isSlowDisk(stall)).isFalse();
   }
@@ -202,7 +205,7 @@ class EffectTest {
             () -> new Effect.RollingRestart(kill, second, second, 0),
             () ->
                 new Effect.MessageFault(
-                    new Effect.Fate.Drop(), List.of(), List.of(), Optional.empty(), 0),
+                    new Effect.Fate.Drop(), LinkEnd.ANY, LinkEnd.ANY, Optional.empty(), 0),
             () -> new SlowSyncs(SECOND, zero),
             () -> new SlowSyncs(SECOND, days),
             () -> new PartitionNemesis(zero),

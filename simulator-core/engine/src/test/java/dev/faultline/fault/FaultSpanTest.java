@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.values.NodeId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,7 +18,14 @@ class FaultSpanTest {
   private static final List<NodeId> N2 = List.of(NodeId.of("n2"));
 
   private static FaultSpan span(String id, String kind, String label, String skipped) {
-    return new FaultSpan(id, kind, label, N1, 5, skipped.isEmpty() ? 9 : 5, skipped);
+    return new FaultSpan(
+        id,
+        FaultKind.valueOf(kind.toUpperCase(Locale.ROOT)),
+        label,
+        N1,
+        5,
+        skipped.isEmpty() ? 9 : 5,
+        skipped);
   }
 
   /** Returns which of n1, n2 and n3 may suspect which, as {@code 21} if n2 may suspect n1. */
@@ -40,13 +48,11 @@ class FaultSpanTest {
     assertThat(suspicions(span("f", "partition", "", "").affected())).isEqualTo(ofAndByFirst);
     assertThat(suspicions(Affected.by(new Effect.Partition(new Cut.Isolate(target)), N1)))
         .isEqualTo(ofAndByFirst);
-    assertThat(suspicions(Affected.by(new Effect.Clog(N1, List.of()), List.of())))
+    assertThat(suspicions(Affected.by(new Effect.Clog(LinkEnd.of(N1), LinkEnd.ANY), List.of())))
         .isEqualTo(ofAndByFirst);
-    assertThat(suspicions(Affected.by(new Effect.Clog(List.of(), N1), List.of())))
+    assertThat(suspicions(Affected.by(new Effect.Clog(LinkEnd.ANY, LinkEnd.of(N1)), List.of())))
         .isEqualTo(ofAndByFirst);
-    assertThat(
-            suspicions(
-                Affected.by(new ConnectionReset(N1, N2, Optional.empty()).asEffect(), List.of())))
+    assertThat(suspicions(Affected.by(new ConnectionReset(N1, N2, Optional.empty()), List.of())))
         .isEqualTo(ofBoth);
     assertThat(
             suspicions(
@@ -69,16 +75,17 @@ class FaultSpanTest {
     FaultSpan span = span("f", kind, "", "");
 
     assertThat(span.takesNodesDown()).isEqualTo(takesDown);
-    assertThat(span.effectKind().haltsNodes()).isEqualTo(halts);
+    assertThat(span.kind().haltsNodes()).isEqualTo(halts);
     assertThat(span.isOrder()).isEqualTo(isCommand);
-    assertThat(span.effectKind().isOnLinks()).isEqualTo(isOnLinks);
+    assertThat(span.kind().isOnLinks()).isEqualTo(isOnLinks);
     assertThat(span.isOfType("kill")).isEqualTo(takesDown);
   }
 
   @Test
   void aTitleNamesTheKindExactlyOnce() {
     assertThat(span("f", "partition", "ring", "").title()).isEqualTo("partition ring");
-    assertThat(new FaultSpan("f", "partition", "ring", N1, 5, 9, "it hit no message").title())
+    assertThat(
+            new FaultSpan("f", FaultKind.PARTITION, "ring", N1, 5, 9, "it hit no message").title())
         .isEqualTo("partition ring");
     assertThat(span("f", "partition", "partition skipped", "no leader").title())
         .isEqualTo("partition skipped");

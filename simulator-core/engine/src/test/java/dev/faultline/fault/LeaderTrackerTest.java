@@ -6,6 +6,7 @@ import dev.faultline.history.LeaderSpan;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,8 @@ class LeaderTrackerTest {
   private final LeaderTracker leaders = new LeaderTracker();
 
   private static FaultSpan stop(String kind, NodeId node, long at) {
-    return new FaultSpan("f", kind, kind, List.of(node), at, at + 1, "");
+    return new FaultSpan(
+        "f", FaultKind.valueOf(kind.toUpperCase(Locale.ROOT)), kind, List.of(node), at, at + 1, "");
   }
 
   @Test

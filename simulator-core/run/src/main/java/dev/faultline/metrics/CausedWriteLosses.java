@@ -95,7 +95,8 @@ final class CausedWriteLosses {
         IntStream.range(range.from(), range.to())
             .boxed()
             .collect(
-                Collectors.groupingBy(i -> faults.get(i).kind(), TreeMap::new, Collectors.toList()))
+                Collectors.groupingBy(
+                    i -> faults.get(i).kind().word(), TreeMap::new, Collectors.toList()))
             .values();
     List<Integer> rarest = Collections.min(kinds, Comparator.comparingInt(List::size));
     int at =

@@ -1,7 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
 import dev.faultline.history.Symptoms;
@@ -80,7 +80,7 @@ final class DetectionTimes {
   private TimeTo of(
       FaultSpan fault, long until, TimeTo recovery, Stream<Symptoms.Suspicion> inPeriod) {
     // A rollout is no failure, and a suspicion of its service may be due to any other fault.
-    if (!isReported || fault.effectKind() == EffectKind.ROLLOUT) {
+    if (!isReported || fault.kind() == FaultKind.ROLLOUT) {
       return TimeTo.UNTOLD;
     }
     Map<NodeId, Long> firstBySuspect = new LinkedHashMap<>();
@@ -102,7 +102,7 @@ final class DetectionTimes {
    * suspected, instead of the first.
    */
   private static boolean stopsNodes(FaultSpan fault) {
-    return fault.effectKind().haltsNodes();
+    return fault.kind().haltsNodes();
   }
 
   /**

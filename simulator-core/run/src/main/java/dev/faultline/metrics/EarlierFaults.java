@@ -86,9 +86,7 @@ final class EarlierFaults {
         closeUntil = lastToEnd.spent() + BRIEF;
       }
       boolean isClose = overlaps || fault.from() < closeUntil;
-      boolean differs =
-          lastToEnd.effectKind() != fault.effectKind()
-              || lastWithEffect.effectKind() != fault.effectKind();
+      boolean differs = lastToEnd.kind() != fault.kind() || lastWithEffect.kind() != fault.kind();
       if ((isClose || differs) && hasBadOperations(fault, levels)) {
         (overlaps ? withRerun : separate).add(i);
         if (isClose) {

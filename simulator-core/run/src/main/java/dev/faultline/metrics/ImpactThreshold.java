@@ -2,7 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
@@ -356,7 +356,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
                 + " more writes had not reached their servers when the run ended; the protocol's own checks would wait for them");
       }
       for (FaultImpact impact : FaultImpact.of(ending)) {
-        if (impact.fault().effectKind() == EffectKind.WIPE) {
+        if (impact.fault().kind() == FaultKind.WIPE) {
           return Optional.of(impact.inWords() + " may have erased the only copy of other writes");
         }
         boolean hasRecovery = ending.end() > ending.duration();

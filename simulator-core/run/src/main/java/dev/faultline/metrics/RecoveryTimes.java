@@ -2,7 +2,7 @@ package dev.faultline.metrics;
 
 import static dev.faultline.servicelevel.Dip.BRIEF;
 
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
@@ -94,7 +94,7 @@ final class RecoveryTimes {
     // The start-up hides the beginning of a dip, and a rollback only begins when its fault ends.
     if (dip.from() < fault.spent()
         || dip.from() <= dips.levels().startUpEnd()
-        || fault.effectKind() == EffectKind.ROLLOUT) {
+        || fault.kind() == FaultKind.ROLLOUT) {
       return fault.from();
     }
     long change = dips.levels().faults().changeUpTo(dip.from());

@@ -7,6 +7,7 @@ import dev.faultline.disk.CrashOutcome;
 import dev.faultline.engine.Engine;
 import dev.faultline.fault.Cluster;
 import dev.faultline.fault.FaultInjector;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.network.HeldMessages;
 import dev.faultline.node.Context;
 import dev.faultline.node.Machine;
@@ -195,13 +196,13 @@ public final class ScheduleRunner {
   }
 
   /** Makes a step that runs no handler an event, and returns what ends its fault. */
-  private Runnable beginFault(String kind, NodeId node, String label, Runnable step) {
+  private Runnable beginFault(FaultKind kind, NodeId node, String label, Runnable step) {
     return faults.applyScheduled("step-" + (taken + 1), kind, node, label, step);
   }
 
   private void pause(Machine<?> machine) {
     String label = "pause " + machine.id() + " for an hour on its clock";
-    beginFault("pause", machine.id(), label, clock(machine).orElseThrow()::pause).run();
+    beginFault(FaultKind.PAUSE, machine.id(), label, clock(machine).orElseThrow()::pause).run();
   }
 
   private void invoke(NodeId client) {
@@ -219,7 +220,11 @@ public final class ScheduleRunner {
       throw new ImpossibleStepException(client + " has no open operation");
     }
     Workload clients = workload;
-    beginFault("abandon", client, client + " abandons its operation", () -> clients.abandon(client))
+    beginFault(
+            FaultKind.ABANDON,
+            client,
+            client + " abandons its operation",
+            () -> clients.abandon(client))
         .run();
   }
 
@@ -282,7 +287,7 @@ public final class ScheduleRunner {
     }
     machine.disk().decideNextCrash(outcome);
     NodeId node = machine.id();
-    crashes.put(node, beginFault("crash", node, "crash " + node, machine::crash));
+    crashes.put(node, beginFault(FaultKind.CRASH, node, "crash " + node, machine::crash));
   }
 
   private void transmit(Action.Fate fate, MessageSelector selector) {
@@ -307,7 +312,8 @@ public final class ScheduleRunner {
         messages.deliver(message);
       }
       case DUPLICATE -> {
-        beginFault("duplicate", selector.to(), "the network duplicates " + selector, () -> {})
+        beginFault(
+                FaultKind.DUPLICATE, selector.to(), "the network duplicates " + selector, () -> {})
             .run();
         messages.deliver(message);
       }

@@ -1,8 +1,8 @@
 package dev.faultline.servicelevel;
 
 import dev.faultline.values.About;
-import dev.faultline.values.RecordExtensions;
 import dev.faultline.values.Require;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Share;
 import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public record ServiceLevelObjective(
   }
 
   /** Returns the objective of a run: the scenario's, with the system's default availability. */
-  public static ServiceLevelObjective of(RecordExtensions sections, Optional<Provider> system) {
+  public static ServiceLevelObjective of(Sections sections, Optional<Provider> system) {
     ServiceLevelObjective stated = sections.get(ServiceLevelObjective.class).orElse(DEFAULT);
     return new ServiceLevelObjective(
         stated.availability.or(() -> system.flatMap(Provider::availabilityObjective)),

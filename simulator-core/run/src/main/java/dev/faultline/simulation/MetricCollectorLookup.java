@@ -10,7 +10,7 @@ import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.StalenessCollector;
 import dev.faultline.service.Service;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class MetricCollectorLookup {
    */
   public static List<MetricCollector> of(
       Deployment<?> system,
-      RecordExtensions sections,
+      Sections sections,
       long warmUpNanos,
       long durationNanos,
       List<Validation> gates) {
@@ -105,10 +105,7 @@ public final class MetricCollectorLookup {
 
   /** Returns the metrics that gates can limit in a run of a system with clients of a service. */
   public static List<Metric> declared(
-      Deployment<?> system,
-      RecordExtensions sections,
-      Optional<Service> service,
-      long durationNanos) {
+      Deployment<?> system, Sections sections, Optional<Service> service, long durationNanos) {
     return Stream.concat(
             of(system, sections, 0, durationNanos, List.of()).stream(),
             service.stream()

@@ -1,7 +1,6 @@
 package dev.faultline.simulation;
 
 import dev.faultline.fault.Anchor;
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.PartitionNemesis;
@@ -37,7 +36,7 @@ public record PlannedFault(
 
   /** Expands a fault for a system with this number of members. */
   static PlannedFault of(Start start, Effect stated, Optional<DurationRange> lasts, int members) {
-    if (CustomFaultEffect.unwrap(stated) instanceof PartitionNemesis nemesis) {
+    if (stated instanceof PartitionNemesis nemesis) {
       return new PlannedFault(
           start, stated, lasts, nemesis.partitions(members), Optional.of(nemesis.lengths(lasts)));
     }
@@ -49,11 +48,6 @@ public record PlannedFault(
         RollingRestarts.in(stated)
             .map(restart -> DurationRange.of(restart.down()))
             .or(() -> lasts));
-  }
-
-  /** Returns the record of the fault's own kind, where {@link #stated} may be a wrapper. */
-  public Record kind() {
-    return CustomFaultEffect.unwrap(stated);
   }
 
   /** Returns the one of the {@link #effects} that affects the most nodes. */
@@ -77,7 +71,7 @@ public record PlannedFault(
 
   private Optional<NodeId> reporter() {
     return switch (start) {
-      case Once(Anchor.OnFact fact) -> fact.node();
+      case Once(Anchor.OnEvent fact) -> fact.node();
       case Once(Anchor.OnDisk disk) -> disk.node();
       case Repeated(FaultRule.Each each) -> each.trigger().node();
       default -> Optional.empty();
@@ -86,7 +80,7 @@ public record PlannedFault(
 
   /** Returns the degradation of links, if this is a {@code network} fault. */
   public Optional<Effect.Noise> network() {
-    return kind() instanceof Effect.Noise noise ? Optional.of(noise) : Optional.empty();
+    return stated instanceof Effect.Noise noise ? Optional.of(noise) : Optional.empty();
   }
 
   public boolean corruptsMessages() {

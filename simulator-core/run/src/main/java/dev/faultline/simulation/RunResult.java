@@ -5,8 +5,8 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
@@ -148,9 +148,9 @@ public record RunResult(
   /** Returns the pods that were on the hosts which a fault stopped, paused, slowed or drained. */
   public List<ClusterLog.Binding> podsHit(FaultSpan fault) {
     boolean actsOnHosts =
-        fault.effectKind().haltsNodes()
-            || fault.effectKind() == EffectKind.SLOW
-            || fault.effectKind() == EffectKind.DRAIN;
+        fault.kind().haltsNodes()
+            || fault.kind() == FaultKind.SLOW
+            || fault.kind() == FaultKind.DRAIN;
     return readings()
         .callGraph()
         .filter(figures -> actsOnHosts && fault.skipped().isEmpty())

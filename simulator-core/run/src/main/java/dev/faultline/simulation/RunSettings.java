@@ -2,7 +2,6 @@ package dev.faultline.simulation;
 
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
@@ -13,7 +12,7 @@ import dev.faultline.random.Chance;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.Service;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Share;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.WorkloadSettings;
@@ -74,7 +73,7 @@ public record RunSettings(
     Bounds bounds,
     Duration warmUp,
     Retention history,
-    RecordExtensions extensions) {
+    Sections extensions) {
   public RunSettings {
     nodes = List.copyOf(nodes);
     spares = List.copyOf(spares);
@@ -105,7 +104,7 @@ public record RunSettings(
         Bounds.DEFAULT,
         Duration.ZERO,
         Retention.FULL,
-        RecordExtensions.NONE);
+        Sections.NONE);
   }
 
   /** Returns all servers: the members and then the spares. */
@@ -120,10 +119,10 @@ public record RunSettings(
         actions.stream().map(FaultAction::effect), rules.stream().map(FaultRule::effect));
   }
 
-  /** Returns those {@link #effects} that are extensions of one type. */
+  /** Returns the {@link #effects} of one type. */
   @API(status = API.Status.INTERNAL)
-  public <E extends CustomFaultEffect> Stream<E> customEffects(Class<E> type) {
-    return effects().map(CustomFaultEffect::unwrap).filter(type::isInstance).map(type::cast);
+  public <E extends Effect> Stream<E> effects(Class<E> type) {
+    return effects().filter(type::isInstance).map(type::cast);
   }
 
   /** Returns whether the workload's mix has a kind of operation. */
@@ -255,7 +254,7 @@ public record RunSettings(
 
   /** Returns a copy with these extensions. */
   @API(status = API.Status.INTERNAL)
-  public RunSettings with(RecordExtensions other) {
+  public RunSettings with(Sections other) {
     return edited(draft -> draft.extensions = other);
   }
 
@@ -303,7 +302,7 @@ public record RunSettings(
     private Bounds bounds = bounds();
     private Duration warmUp = warmUp();
     private Retention history = history();
-    private RecordExtensions extensions = extensions();
+    private Sections extensions = extensions();
   }
 
   /**

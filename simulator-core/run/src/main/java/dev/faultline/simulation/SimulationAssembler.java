@@ -210,7 +210,7 @@ final class SimulationAssembler {
     ByzantineFaultSupport.of(deployment)
         .ifPresent(support ->
             faults.supportTraitors(new ByzantineFaultInjector(world, support.forgeries())));
-    if (settings.customEffects(GatedRollingRestart.class).findAny().isPresent()) {
+    if (settings.effects(GatedRollingRestart.class).findAny().isPresent()) {
       deployment
           .capability(PartitionedTopics.class)
           .ifPresent(system -> faults.supportGatedRestarts(system.readinessProbe()));

@@ -2,7 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.util.List;
 
 /**
@@ -23,7 +23,7 @@ public record UnlistedChecks(List<String> added, List<String> tooLarge, boolean 
   }
 
   /** Returns those among the sections of a scenario. */
-  public static UnlistedChecks in(RecordExtensions sections) {
+  public static UnlistedChecks in(Sections sections) {
     return sections.get(UnlistedChecks.class).orElse(NONE);
   }
 

@@ -287,9 +287,9 @@ class SimulatedDiskTest {
   @Test
   void aSyncTakesTheLongestMinimumTimeOfTheFaultsUnderWhichItBegins() {
     bed.plan(
-        fault("long", 0, 100, new SlowSyncs(named("n1"), Duration.ofMillis(50)).asEffect()),
-        fault("medium", 0, 200, new SlowSyncs(named("n1"), Duration.ofMillis(30)).asEffect()),
-        fault("short", 0, 300, new SlowSyncs(named("n1"), Duration.ofMillis(2)).asEffect()));
+        fault("long", 0, 100, new SlowSyncs(named("n1"), Duration.ofMillis(50))),
+        fault("medium", 0, 200, new SlowSyncs(named("n1"), Duration.ofMillis(30))),
+        fault("short", 0, 300, new SlowSyncs(named("n1"), Duration.ofMillis(2))));
     for (long time : new long[] {90, 150, 250}) {
       bed.at(time);
       disk.sync(() -> bed.note("synced"));
@@ -305,7 +305,7 @@ class SimulatedDiskTest {
     for (Effect slow :
         List.of(
             new Effect.SlowDisk(named("n1"), 100),
-            new SlowSyncs(named("n1"), Duration.ofMillis(50)).asEffect())) {
+            new SlowSyncs(named("n1"), Duration.ofMillis(50)))) {
       for (Consumer<Machine<?>> depend : dependencies) {
         Testbed slowed =
             new Testbed()

@@ -58,7 +58,7 @@ class AdminCommandsTest {
             .restart(5_000_000));
     FaultSpan span = run(new Runs().fault(fault("o", 10, add("n4")))).getFirst();
     assertThat(stage.log()).containsExactly("10ms admin is told to Add[server=n4, learner=false]");
-    assertThat(span.kind()).isEqualTo("add");
+    assertThat(span.kind().word()).isEqualTo("add");
     assertThat(span.label()).isEqualTo("add n4");
     assertThat(span.to()).isEqualTo(Duration.ofMillis(15).toNanos());
   }

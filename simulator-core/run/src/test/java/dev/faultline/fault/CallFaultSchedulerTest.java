@@ -33,8 +33,8 @@ class CallFaultSchedulerTest {
   private final CallFaultScheduler calls = bed.faults().calls();
 
   private static Anchor anchor(long from, Optional<NodeId> node, int nth, long after) {
-    return new Anchor.OnFact(
-        new CallTrigger(SYNC, Duration.ofMillis(from)).name(), node, nth, Duration.ofMillis(after));
+    return new Anchor.OnEvent(
+        new CallTrigger(SYNC, Duration.ofMillis(from)), node, nth, Duration.ofMillis(after));
   }
 
   private static FaultAction action(String id, Anchor anchor, Effect effect) {
@@ -101,10 +101,8 @@ class CallFaultSchedulerTest {
   @Test
   void aRuleHaltsAtEachCallWhileItIsInItsPeriodAndHasNoFault() {
     FaultRule.Trigger trigger =
-        new FaultRule.FactReported(
-            new CallTrigger(SYNC, Duration.ZERO).name(),
-            Optional.empty(),
-            DurationRange.parse("2ms"));
+        new FaultRule.EventOccurred(
+            new CallTrigger(SYNC, Duration.ZERO), Optional.empty(), DurationRange.parse("2ms"));
     FaultRule.Each each =
         new FaultRule.Each(
             trigger,
@@ -134,8 +132,8 @@ class CallFaultSchedulerTest {
     }
     bed.cluster().addServer(bed.start("n4", context -> new Program(bed)), true);
     bed.plan(
-        fault("f", 10, 5, new ThreadStall(named("n4")).asEffect()),
-        fault("no program", 10, 5, new ThreadStall(named("n1")).asEffect()));
+        fault("f", 10, 5, new ThreadStall(named("n4"))),
+        fault("no program", 10, 5, new ThreadStall(named("n1"))));
 
     assertThat(bed.log()).containsExactly("10ms stalls", "15ms goes on");
     assertThat(bed.idle()).containsOnlyKeys("no program");
@@ -153,18 +151,5 @@ class CallFaultSchedulerTest {
 
     assertThat(calls.isProfiling()).isTrue();
     assertThat(profile.visits()).containsExactly(new CodeProfile.Visit(SYNC, N1, 3 * MILLI));
-  }
-
-  @Test
-  void aTriggerIsReadBackFromItsName() {
-    CallSite deep =
-        new CallSite(
-            CallSite.Call.SWITCH_POINT, CallSite.Point.AFTER, List.of("A.a:1", "B.b", "C.c:3"));
-    for (CallSite site : List.of(SYNC, SEND, deep)) {
-      for (Duration from : List.of(Duration.ZERO, Duration.ofNanos(1_500_001))) {
-        CallTrigger trigger = new CallTrigger(site, from);
-        assertThat(CallTrigger.named(trigger.name())).contains(trigger);
-      }
-    }
   }
 }

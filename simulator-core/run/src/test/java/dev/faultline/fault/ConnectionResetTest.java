@@ -23,7 +23,7 @@ class ConnectionResetTest {
 
   @Test
   void onlyTheNextResponseOnAMatchingConnectionIsLostAndThatEndsTheFault() {
-    bed.plan(fault("f", 10, new ConnectionReset(ids("n1"), ids("n2"), Optional.of(80)).asEffect()));
+    bed.plan(fault("f", 10, new ConnectionReset(ids("n1"), ids("n2"), Optional.of(80))));
 
     assertThat(
             List.of(
@@ -45,7 +45,7 @@ class ConnectionResetTest {
 
   @Test
   void aResetWithoutKeysSaysWhatItHitAndWaitsNoLongerThanItLasts() {
-    Effect any = new ConnectionReset(List.of(), List.of(), Optional.empty()).asEffect();
+    Effect any = new ConnectionReset(List.of(), List.of(), Optional.empty());
     bed.plan(fault("hit", 0, 10, any), fault("missed", 0, 10, any));
 
     assertThat(respond(5, "n3", "n1", 443)).isTrue();

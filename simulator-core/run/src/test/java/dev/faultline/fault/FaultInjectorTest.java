@@ -65,8 +65,12 @@ class FaultInjectorTest {
       Testbed own = new Testbed();
       for (MessageTrigger.Point point : MessageTrigger.Point.values()) {
         MessageTrigger trigger = new MessageTrigger("Note", point);
-        own.plan(onFact(point.name(), trigger.name(), 1, 5, PAUSE_REPORTER));
-        assertThat(MessageTrigger.named(trigger.name())).contains(trigger);
+        own.plan(
+            new FaultAction(
+                point.name(),
+                new Anchor.OnEvent(trigger, Optional.empty(), 1, Duration.ofMillis(5)),
+                Optional.empty(),
+                PAUSE_REPORTER));
       }
       own.send("n3", "n1", "another type").at(10).send("n1", "n2", message);
 
@@ -120,7 +124,7 @@ class FaultInjectorTest {
     faults.planEnd("a", 20 * MILLI);
     Runnable end =
         faults.applyScheduled(
-            "step", "crash", NodeId.of("n3"), "crash n3", bed.machine("n3")::crash);
+            "step", FaultKind.CRASH, NodeId.of("n3"), "crash n3", bed.machine("n3")::crash);
     bed.at(30);
     end.run();
 
@@ -178,8 +182,7 @@ class FaultInjectorTest {
         new Effect.RollingRestart(crash("n2"), Duration.ofMillis(1), Duration.ofMillis(1), 1);
     bed.plan(
         new FaultAction("roll", sync, Optional.empty(), rolling),
-        new FaultAction(
-            "cut", sync, Optional.empty(), new PartitionNemesis(Duration.ofHours(1)).asEffect()));
+        new FaultAction("cut", sync, Optional.empty(), new PartitionNemesis(Duration.ofHours(1))));
     assertThat(faults.idle()).hasSize(2).allMatch(idle -> idle.why().contains("sync of n1"));
 
     bed.machine("n1").disk().sync(() -> {});
@@ -273,8 +276,8 @@ class FaultInjectorTest {
     bed.plan(
         fault("running", 0, 10, remove),
         fault("queued", 1, 2, remove),
-        fault("more", 2, new AddPartitions("t", 6).asEffect()),
-        fault("fewer", 3, new AddPartitions("t", 2).asEffect()));
+        fault("more", 2, new AddPartitions("t", 6)),
+        fault("fewer", 3, new AddPartitions("t", 2)));
 
     assertThat(bed.log()).containsExactly("10ms gives up");
     assertThat(FailedAdminCommand.among(faults.spans()))
@@ -314,7 +317,8 @@ class FaultInjectorTest {
   @Test
   void anEachRuleDrawsItsDelayAndItsDurationForEveryOccurrence() {
     DurationRange range = DurationRange.parse("1ms..2ms");
-    FaultRule.Trigger seen = new FaultRule.FactReported("Seen", Optional.empty(), range);
+    FaultRule.Trigger seen =
+        new FaultRule.EventOccurred(new FactTrigger("Seen"), Optional.empty(), range);
     bed.plan(
         new FaultRule(
             "r",

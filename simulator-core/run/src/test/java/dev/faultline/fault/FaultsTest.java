@@ -184,7 +184,8 @@ class FaultsTest {
         onFact("second", "Seen", 2, 10, crash("n3")),
         new FaultAction(
             "of n2",
-            new Anchor.OnFact("Seen", Optional.of(NodeId.of("n2")), 2, Duration.ZERO),
+            new Anchor.OnEvent(
+                new FactTrigger("Seen"), Optional.of(NodeId.of("n2")), 2, Duration.ZERO),
             Optional.empty(),
             crash("n4")));
     for (String node : List.of("n1", "n2", "n1", "n2", "n1")) {
@@ -334,10 +335,11 @@ class FaultsTest {
     List<Effect> effects =
         List.of(
             crash("n9"),
-            new Effect.Clog(ids("n9"), List.of()),
+            new Effect.Clog(LinkEnd.of(ids("n9")), LinkEnd.ANY),
             oneWay("n1", "n9"),
             new Effect.Partition(new Cut.Groups(List.of(ids("n1"), ids("n9")))),
-            new Effect.Partition(new Cut.Links(List.of(new Cut.Link(ghost, ghost)))),
+            new Effect.Partition(
+                new Cut.Links(List.of(new Cut.Link(LinkEnd.of(ghost), LinkEnd.of(ghost))))),
             new Effect.Partition(new Cut.Isolate(named("n9"))));
     for (Effect effect : effects) {
       assertThatIllegalArgumentException()
@@ -361,8 +363,8 @@ class FaultsTest {
     Duration negative = Duration.ofMillis(-1);
     Stream.<Runnable>of(
             () -> new Anchor.At(negative),
-            () -> new Anchor.OnFact("F", Optional.empty(), 0, Duration.ZERO),
-            () -> new Anchor.OnFact("F", Optional.empty(), 1, negative),
+            () -> new Anchor.OnEvent(new FactTrigger("F"), Optional.empty(), 0, Duration.ZERO),
+            () -> new Anchor.OnEvent(new FactTrigger("F"), Optional.empty(), 1, negative),
             () -> new Anchor.OnDisk(Anchor.DiskPoint.BEFORE_SYNC, Optional.empty(), 0),
             () -> new Effect.Slow(named("n1"), 0.5, Duration.ZERO),
             () -> new Effect.Slow(named("n1"), 2, negative),

@@ -24,7 +24,7 @@ class GatedRestartSchedulerTest {
   private static final Effect.RollingRestart TIMED =
       new Effect.RollingRestart(
           new Effect.Kill(new Target.All()), Duration.ofMillis(10), Duration.ofMillis(30), 1);
-  private static final Effect GATED = new GatedRollingRestart(TIMED).asEffect();
+  private static final Effect GATED = new GatedRollingRestart(TIMED);
 
   private final Testbed bed = new Testbed();
 

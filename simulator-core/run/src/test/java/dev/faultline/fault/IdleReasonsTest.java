@@ -17,7 +17,6 @@ import dev.faultline.random.Distribution;
 import dev.faultline.values.Drift;
 import dev.faultline.values.Share;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -65,8 +64,8 @@ class IdleReasonsTest {
 
   private static Effect noise(double loss, double duplicate) {
     return new Effect.Noise(
-        List.of(),
-        List.of(),
+        LinkEnd.ANY,
+        LinkEnd.ANY,
         Optional.empty(),
         Optional.of(new Share(loss)),
         Optional.of(new Share(duplicate)),
@@ -148,7 +147,7 @@ class IdleReasonsTest {
     assertThat(
             why(
                 new Testbed(instant),
-                new SlowSyncs(N1, Duration.ofMillis(1)).asEffect(),
+                new SlowSyncs(N1, Duration.ofMillis(1)),
                 15,
                 IdleReasonsTest::sync))
         .isEmpty();

@@ -25,11 +25,11 @@ class LinkTargetsTest {
   private static final Target ANY = new Target.RandomNodes(1);
 
   /** Returns every kind of fault that has senders and receivers. */
-  private static List<Effect> faultsOn(List<NodeId> from, List<NodeId> to) {
+  private static List<Effect> faultsOn(LinkEnd from, LinkEnd to) {
     return List.of(
         partition(new Cut.OneWay(from, to)),
         new Effect.Clog(from, to),
-        new MessageClog(from, to, "Vote").asEffect(),
+        new MessageClog(from, to, "Vote"),
         new Effect.Noise(
             from,
             to,
@@ -42,11 +42,11 @@ class LinkTargetsTest {
   }
 
   private static Effect clogOf(Target from, Target to) {
-    return new Effect.Clog(LinkTargets.side(from), LinkTargets.side(to));
+    return new Effect.Clog(new LinkEnd.Selected(from), new LinkEnd.Selected(to));
   }
 
-  private static Effect links(List<Target> targets, Cut.Link... links) {
-    return partition(new Cut.Links(new LinkTargets(targets).storedIn(List.of(links))));
+  private static Effect links(Cut.Link... links) {
+    return partition(new Cut.Links(List.of(links)));
   }
 
   /** Returns the effect as it is recorded when n2 leads three servers; empty if it is skipped. */
@@ -61,35 +61,38 @@ class LinkTargetsTest {
 
   @Test
   void everyKindOfLinkFaultResolvesItsEndsAndKeepsTheRest() {
-    assertThat(faultsOn(LinkTargets.side(new Target.All()), LinkTargets.side(LEADER)))
+    assertThat(faultsOn(new LinkEnd.Selected(new Target.All()), new LinkEnd.Selected(LEADER)))
         .extracting(effect -> resolved(1, effect).orElseThrow())
-        .isEqualTo(faultsOn(ids("n1", "n3"), ids("n2")));
-    assertThat(resolved(1, new Effect.Clog(LinkTargets.side(LEADER), List.of())))
-        .contains(new Effect.Clog(ids("n2"), List.of()));
+        .isEqualTo(faultsOn(LinkEnd.of(ids("n1", "n3")), LinkEnd.of(ids("n2"))));
+    assertThat(resolved(1, new Effect.Clog(new LinkEnd.Selected(LEADER), LinkEnd.ANY)))
+        .contains(new Effect.Clog(LinkEnd.of(ids("n2")), LinkEnd.ANY));
   }
 
   @Test
   void aRandomEndAvoidsTheOtherEndAndThenEarlierLinks() {
-    NodeId any = LinkTargets.placeholder(ANY);
-    Cut.Link first = new Cut.Link(NodeId.of("n1"), NodeId.of("n2"));
+    LinkEnd any = new LinkEnd.Selected(ANY);
+    Cut.Link first = new Cut.Link(LinkEnd.of(NodeId.of("n1")), LinkEnd.of(NodeId.of("n2")));
     for (long seed = 0; seed < 8; seed++) {
-      assertThat(resolved(seed, new Effect.Clog(LinkTargets.side(ANY), ids("n1", "n2"))))
-          .contains(new Effect.Clog(ids("n3"), ids("n1", "n2")));
-      assertThat(resolved(seed, new Effect.Clog(ids("n1", "n2"), LinkTargets.side(ANY))))
-          .contains(new Effect.Clog(ids("n1", "n2"), ids("n3")));
-      assertThat(resolved(seed, links(List.of(ANY), first, new Cut.Link(first.a(), any))))
-          .contains(links(List.of(), first, new Cut.Link(first.a(), NodeId.of("n3"))));
+      assertThat(
+              resolved(
+                  seed, new Effect.Clog(new LinkEnd.Selected(ANY), LinkEnd.of(ids("n1", "n2")))))
+          .contains(new Effect.Clog(LinkEnd.of(ids("n3")), LinkEnd.of(ids("n1", "n2"))));
+      assertThat(
+              resolved(
+                  seed, new Effect.Clog(LinkEnd.of(ids("n1", "n2")), new LinkEnd.Selected(ANY))))
+          .contains(new Effect.Clog(LinkEnd.of(ids("n1", "n2")), LinkEnd.of(ids("n3"))));
+      assertThat(resolved(seed, links(first, new Cut.Link(first.a(), any))))
+          .contains(links(first, new Cut.Link(first.a(), LinkEnd.of(NodeId.of("n3")))));
     }
   }
 
   @Test
   void aFaultIsSkippedIfAnEndHasNoNodeOrBothAreTheSameNode() {
-    NodeId leader = LinkTargets.placeholder(LEADER);
+    LinkEnd leader = new LinkEnd.Selected(LEADER);
 
     assertThat(resolved(1, clogOf(new Target.Spare(), LEADER))).isEmpty();
     assertThat(resolved(1, clogOf(LEADER, new Target.Spare()))).isEmpty();
-    assertThat(resolved(1, links(List.of(LEADER), new Cut.Link(leader, NodeId.of("n2")))))
-        .isEmpty();
+    assertThat(resolved(1, links(new Cut.Link(leader, LinkEnd.of(NodeId.of("n2")))))).isEmpty();
   }
 
   @Test
@@ -134,10 +137,8 @@ class LinkTargetsTest {
   @Test
   void bindingTheReporterKeepsTheTargetAtTheOtherEndOfALink() {
     Target reporter = new Target.Reporter();
-    Cut.Link link =
-        new Cut.Link(LinkTargets.placeholder(reporter), LinkTargets.placeholder(LEADER));
-    Testbed bed =
-        new Testbed().plan(onFact("f", "Seen", 1, 5, links(List.of(reporter, LEADER), link)));
+    Cut.Link link = new Cut.Link(new LinkEnd.Selected(reporter), new LinkEnd.Selected(LEADER));
+    Testbed bed = new Testbed().plan(onFact("f", "Seen", 1, 5, links(link)));
     bed.report("n1", new Stage.Led(1)).report("n3", new Stage.Seen("it")).at(5);
 
     assertThat(bed.disconnected("n1", "n2", "n3")).containsExactly("n1/n3");

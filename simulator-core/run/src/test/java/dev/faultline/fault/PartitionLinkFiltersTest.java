@@ -81,15 +81,15 @@ class PartitionLinkFiltersTest {
   @Test
   @DisplayName("one way: the other direction works, and nobody is cut off from itself")
   void oneWay() {
-    assertThat(cutBy(new Cut.OneWay(ids("n1", "n2"), ids("n2", "n3"))))
+    assertThat(cutBy(new Cut.OneWay(LinkEnd.of(ids("n1", "n2")), LinkEnd.of(ids("n2", "n3")))))
         .containsExactly("n1>n2", "n1>n3", "n2>n3");
   }
 
   @Test
   @DisplayName("single links are cut both ways")
   void singleLinks() {
-    Cut.Link first = new Cut.Link(ids("n1").get(0), ids("n2").get(0));
-    Cut.Link second = new Cut.Link(ids("n3").get(0), ids("c1").get(0));
+    Cut.Link first = new Cut.Link(LinkEnd.of(ids("n1").get(0)), LinkEnd.of(ids("n2").get(0)));
+    Cut.Link second = new Cut.Link(LinkEnd.of(ids("n3").get(0)), LinkEnd.of(ids("c1").get(0)));
     assertThat(cutBy(new Cut.Links(List.of(first, second)))).isEqualTo(links("n1-n2", "n3-c1"));
   }
 
@@ -139,9 +139,9 @@ class PartitionLinkFiltersTest {
   void overlapping() {
     assertThat(
             cutBy(
-                new Cut.OneWay(ids("n1"), ids("n2")),
-                new Cut.OneWay(ids("n1"), ids("n2")),
-                new Cut.OneWay(ids("n2"), ids("n1"))))
+                new Cut.OneWay(LinkEnd.of(ids("n1")), LinkEnd.of(ids("n2"))),
+                new Cut.OneWay(LinkEnd.of(ids("n1")), LinkEnd.of(ids("n2"))),
+                new Cut.OneWay(LinkEnd.of(ids("n2")), LinkEnd.of(ids("n1")))))
         .isEqualTo(links("n1-n2"));
   }
 

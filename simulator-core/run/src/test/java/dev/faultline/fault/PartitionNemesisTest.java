@@ -24,9 +24,7 @@ class PartitionNemesisTest {
   private static final PartitionNemesis NEMESIS = new PartitionNemesis(Duration.ofMillis(10));
 
   private static Testbed run(int servers, long from, long lasts) {
-    return new Testbed(new Runs().nodes(servers))
-        .plan(fault("p", from, lasts, NEMESIS.asEffect()))
-        .drain();
+    return new Testbed(new Runs().nodes(servers)).plan(fault("p", from, lasts, NEMESIS)).drain();
   }
 
   /** Returns the size of what each server hears, including itself, in ascending order. */
@@ -88,9 +86,7 @@ class PartitionNemesisTest {
     Testbed bed = new Testbed(new Runs().nodes(2)).at(5);
     bed.faults()
         .begin(
-            fault("p", 5, 1, new PartitionNemesis(Duration.ofHours(1)).asEffect()),
-            0,
-            () -> bed.note("over"));
+            fault("p", 5, 1, new PartitionNemesis(Duration.ofHours(1))), 0, () -> bed.note("over"));
 
     assertThat(bed.injected()).singleElement().asString().endsWith(" 5..6");
     assertThat(bed.faults().spans()).hasSize(1);

@@ -59,7 +59,10 @@ class TriggeredFaultGeneratorTest {
 
   private static FaultRule.Each seen(Optional<NodeId> node, String chance, String after) {
     return each(
-        new FaultRule.FactReported("Seen", node, DurationRange.parse(after)), chance, "0s", "0s");
+        new FaultRule.EventOccurred(new FactTrigger("Seen"), node, DurationRange.parse(after)),
+        chance,
+        "0s",
+        "0s");
   }
 
   private static FaultRule.Each each(
@@ -97,8 +100,8 @@ class TriggeredFaultGeneratorTest {
   void bounds() {
     FaultRule.Each each =
         new FaultRule.Each(
-            new FaultRule.FactReported(
-                "Seen", Optional.of(NodeId.of("n2")), DurationRange.parse("0ms")),
+            new FaultRule.EventOccurred(
+                new FactTrigger("Seen"), Optional.of(NodeId.of("n2")), DurationRange.parse("0ms")),
             Share.ALL,
             Duration.ofMillis(15),
             Duration.ofMillis(20),

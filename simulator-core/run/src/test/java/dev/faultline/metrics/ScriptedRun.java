@@ -5,6 +5,7 @@ import static dev.faultline.metrics.Histories.millis;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.LostWrites;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Measurements;
@@ -39,6 +40,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -83,7 +85,14 @@ final class ScriptedRun {
   }
 
   static FaultSpan span(String id, String kind, long from, long to, String... nodes) {
-    return new FaultSpan(id, kind, kind, Faults.ids(nodes), millis(from), millis(to), "");
+    return new FaultSpan(
+        id,
+        FaultKind.valueOf(kind.toUpperCase(Locale.ROOT)),
+        kind,
+        Faults.ids(nodes),
+        millis(from),
+        millis(to),
+        "");
   }
 
   ScriptedRun crash(long from, long to, Behaviour... effects) {

@@ -15,6 +15,7 @@ import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultHistory;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.MessageClog;
 import dev.faultline.fixtures.Testbed;
 import dev.faultline.node.ContainerRuntime;
@@ -33,7 +34,7 @@ class BlockedLinksTest {
   private static final NodeId N2 = NodeId.of("n2");
 
   private static Effect clogOf(String type) {
-    return new MessageClog(ids("n1"), ids("n2"), type).asEffect();
+    return new MessageClog(LinkEnd.of(ids("n1")), LinkEnd.of(ids("n2")), type);
   }
 
   @ParameterizedTest
@@ -119,8 +120,12 @@ class BlockedLinksTest {
   void keptLinksStayBlockedAfterTheirFaultsAndTheOthersAreReleased() {
     Testbed bed = new Testbed(datagrams(false));
     bed.plan(
-        fault("clog", 0, 100, new Effect.Clog(ids("n1"), List.of())),
-        fault("cut", 0, 100, partition(new Cut.OneWay(ids("n2"), ids("n1", "n3")))));
+        fault("clog", 0, 100, new Effect.Clog(LinkEnd.of(ids("n1")), LinkEnd.ANY)),
+        fault(
+            "cut",
+            0,
+            100,
+            partition(new Cut.OneWay(LinkEnd.of(ids("n2")), LinkEnd.of(ids("n1", "n3"))))));
     bed.at(0).send("n1", "n2", "a").send("n1", "n3", "b");
 
     bed.at(50).network().keep((from, to) -> to.id().name().equals("n3"));
@@ -143,8 +148,8 @@ class BlockedLinksTest {
     Optional<Share> none = Optional.empty();
     Effect lossBack =
         new Effect.Noise(
-            ids("n2"),
-            ids("n1"),
+            LinkEnd.of(ids("n2")),
+            LinkEnd.of(ids("n1")),
             Optional.empty(),
             Optional.of(Share.ALL),
             none,

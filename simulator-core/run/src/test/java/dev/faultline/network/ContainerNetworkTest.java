@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Links;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.fixtures.Testbed;
@@ -70,7 +71,9 @@ class ContainerNetworkTest {
   void aCloggedMessageOnAFifoLinkOutlivesItsKilledSender() {
     Testbed fifo =
         pods(datagrams(true))
-            .plan(fault("clog", 0, 100, new Effect.Clog(List.of(), ids("n3"))), kill(50, "db-1"));
+            .plan(
+                fault("clog", 0, 100, new Effect.Clog(LinkEnd.ANY, LinkEnd.of(ids("n3")))),
+                kill(50, "db-1"));
     fifo.at(0).send("db-1", "n3", "a").send("api-1", "n3", "b");
 
     assertThat(fifo.log()).endsWith("100ms n3 hears a from db-1", "100ms n3 hears b from api-1");

@@ -5,6 +5,7 @@ import static dev.faultline.fixtures.Faults.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.fixtures.Stage.Even;
@@ -36,7 +37,11 @@ class EnvelopeTest {
   void opened() {
     Effect drop =
         new Effect.MessageFault(
-            new Effect.Fate.Drop(), ids("n1"), ids("n2"), Optional.of("Even"), 10);
+            new Effect.Fate.Drop(),
+            LinkEnd.of(ids("n1")),
+            LinkEnd.of(ids("n2")),
+            Optional.of("Even"),
+            10);
     Simulation simulation =
         stage.play(
             new Runs().lasting(Duration.ofMillis(20)).faults(List.of(fault("drop", 0, drop))),

@@ -12,6 +12,7 @@ import static dev.faultline.fixtures.Testbed.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Links;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.fixtures.Testbed;
@@ -119,8 +120,8 @@ class MessageDeliveryTest {
             0,
             new Effect.MessageFault(
                 new Effect.Fate.Delay(Duration.ofMillis(50)),
-                List.of(),
-                List.of(),
+                LinkEnd.ANY,
+                LinkEnd.ANY,
                 Optional.of("write"),
                 9)));
     bed.at(5).send("n1", "n2", new Json("read")).send("n1", "n3", new Json("write"));

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.random.Distribution;
@@ -230,7 +231,7 @@ class NetworkTest {
             0,
             30,
             new Effect.MessageFault(
-                new Effect.Fate.Drop(), List.of(), List.of(), Optional.of("Even"), 99)));
+                new Effect.Fate.Drop(), LinkEnd.ANY, LinkEnd.ANY, Optional.of("Even"), 99)));
     for (long time : new long[] {5, 40}) {
       run(time);
       stage.context("n1").send(N2, new Stage.Even(time * 2));

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.fixtures.Testbed;
@@ -87,8 +88,8 @@ class RetransmissionsTest {
     Optional<Share> none = Optional.empty();
     Effect corrupt =
         new Effect.Noise(
-            List.of(),
-            List.of(),
+            LinkEnd.ANY,
+            LinkEnd.ANY,
             Optional.empty(),
             none,
             none,

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.random.Distribution;
@@ -65,7 +66,7 @@ class TcpTest {
             "d",
             5,
             new Effect.MessageFault(
-                new Effect.Fate.Drop(), List.of(), List.of(), Optional.empty(), 1)));
+                new Effect.Fate.Drop(), LinkEnd.ANY, LinkEnd.ANY, Optional.empty(), 1)));
     sayAt(10, "n1", "n2", "a");
     sayAt(20, "n1", "n2", "b");
     sayAt(20, "n2", "n1", "c");

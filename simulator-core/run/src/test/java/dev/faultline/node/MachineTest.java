@@ -16,6 +16,7 @@ import dev.faultline.disk.Disk;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.random.Distribution;
@@ -405,7 +406,7 @@ class MachineTest {
   void toOneself() {
     play(
         fault("isolate", 0, 20, new Effect.Partition(new Cut.Isolate(named("n1")))),
-        fault("clog", 0, 20, new Effect.Clog(List.of(), List.of())),
+        fault("clog", 0, 20, new Effect.Clog(LinkEnd.ANY, LinkEnd.ANY)),
         fault("loss", 0, 20, loss(1)));
     run(5);
     stage.say("n1", "n1", "me");

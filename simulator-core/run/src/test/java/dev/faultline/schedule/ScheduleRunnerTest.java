@@ -8,7 +8,6 @@ import dev.faultline.check.Violation;
 import dev.faultline.disk.CrashOutcome;
 import dev.faultline.disk.Journal;
 import dev.faultline.disk.Stored;
-import dev.faultline.fault.FaultSpan;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.history.Outcome;
@@ -116,7 +115,7 @@ class ScheduleRunnerTest {
 
     assertThat(stage.context("n1").nanoTime()).isEqualTo(ScheduledClock.PAUSE.toNanos());
     assertThat(stage.context("n2").nanoTime()).isZero();
-    assertThat(result.faults()).extracting(FaultSpan::kind).containsExactly("pause");
+    assertThat(result.faults()).extracting(each -> each.kind().word()).containsExactly("pause");
   }
 
   @Test
@@ -208,7 +207,7 @@ class ScheduleRunnerTest {
           assertThat(operation.outcome()).isInstanceOf(Outcome.Unknown.class);
           assertThat(operation.completed()).isEqualTo(2_000_000);
         });
-    assertThat(result.faults()).extracting(FaultSpan::kind).containsExactly("abandon");
+    assertThat(result.faults()).extracting(each -> each.kind().word()).containsExactly("abandon");
     assertThat(result.operations()).hasSize(2);
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.servicelevel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import java.util.List;
 import java.util.Set;
@@ -54,6 +55,6 @@ class FaultTimelineTest {
   }
 
   private static FaultSpan fault(String id, long from, long to, String skipped) {
-    return new FaultSpan(id, "crash", "", List.of(), from, to, skipped);
+    return new FaultSpan(id, FaultKind.CRASH, "", List.of(), from, to, skipped);
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.servicelevel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.LedgerEntry;
@@ -115,7 +116,7 @@ class OperationLogTest {
       log.add(LedgerEntry.of(operation), true, labels);
     }
     FaultSpan fault =
-        new FaultSpan("f", "crash", "crash n1", List.of(), 20 * SECOND, 80 * SECOND, "");
+        new FaultSpan("f", FaultKind.CRASH, "crash n1", List.of(), 20 * SECOND, 80 * SECOND, "");
     return new ServiceLevels(
         log,
         new ServiceLevels.Settings(ServiceLevelObjective.DEFAULT, 0, false, true, false),

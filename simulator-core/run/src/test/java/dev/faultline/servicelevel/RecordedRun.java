@@ -1,5 +1,6 @@
 package dev.faultline.servicelevel;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.LedgerEntry;
@@ -162,7 +163,8 @@ final class RecordedRun {
   }
 
   RecordedRun fault(long from, long to) {
-    return fault(new FaultSpan("f" + faults.size(), "crash", "", List.of(), ms(from), ms(to), ""));
+    return fault(
+        new FaultSpan("f" + faults.size(), FaultKind.CRASH, "", List.of(), ms(from), ms(to), ""));
   }
 
   RecordedRun fault(FaultSpan fault) {

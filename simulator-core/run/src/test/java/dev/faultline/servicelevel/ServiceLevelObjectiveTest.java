@@ -3,7 +3,7 @@ package dev.faultline.servicelevel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,10 +35,9 @@ class ServiceLevelObjectiveTest {
     ServiceLevelObjective stated =
         new ServiceLevelObjective(Optional.of(new Share(0.99)), Optional.empty(), Optional.empty());
 
-    assertThat(ServiceLevelObjective.of(RecordExtensions.NONE, system).availability())
+    assertThat(ServiceLevelObjective.of(Sections.NONE, system).availability())
         .contains(new Share(0.9));
-    assertThat(ServiceLevelObjective.of(RecordExtensions.NONE.with(stated), system))
-        .isEqualTo(stated);
+    assertThat(ServiceLevelObjective.of(Sections.NONE.with(stated), system)).isEqualTo(stated);
     assertThat(stated.windowOrDefault()).hasDays(30);
   }
 }

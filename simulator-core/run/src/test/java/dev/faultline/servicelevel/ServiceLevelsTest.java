@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.LedgerEntry;
@@ -184,7 +185,7 @@ class ServiceLevelsTest {
 
   private ServiceLevels levels(boolean isClosedLoop) {
     FaultSpan fault =
-        new FaultSpan("f", "crash", "crash n1", List.of(), 10 * SECOND, 20 * SECOND, "");
+        new FaultSpan("f", FaultKind.CRASH, "crash n1", List.of(), 10 * SECOND, 20 * SECOND, "");
     return levels(isClosedLoop, List.of(fault));
   }
 

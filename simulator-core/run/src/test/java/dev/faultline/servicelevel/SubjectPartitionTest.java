@@ -8,12 +8,13 @@ import static dev.faultline.servicelevel.RecordedRun.steady;
 import static dev.faultline.servicelevel.RecordedRun.unsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.fault.Affected;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultLabelDetails;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.servicelevel.RecordedRun.Fate;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordExtensions;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -101,6 +102,18 @@ class SubjectPartitionTest {
     FaultLabelDetails details =
         new FaultLabelDetails(List.of(), List.of(), "", Optional.empty(), List.of(side));
     return new FaultSpan(
-        "f", "partition", "", RecordExtensions.NONE.with(details).storedIn(side), 0, 1, "");
+        "f",
+        FaultKind.PARTITION,
+        "",
+        side,
+        0,
+        1,
+        "",
+        1,
+        new Affected(side, true),
+        details,
+        1,
+        false,
+        Optional.empty());
   }
 }

@@ -13,6 +13,7 @@ import dev.faultline.disk.DiskSettings;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
@@ -74,7 +75,8 @@ class DeterminismTest {
             new FaultRule(
                 "stumble",
                 new FaultRule.Each(
-                    new FaultRule.FactReported("Applied", Optional.empty(), range(0, 9)),
+                    new FaultRule.EventOccurred(
+                        new FactTrigger("Applied"), Optional.empty(), range(0, 9)),
                     new Share(0.1),
                     Duration.ofMillis(100),
                     Duration.ZERO,
@@ -183,7 +185,7 @@ class DeterminismTest {
   void chaosIsChaotic() {
     RunResult result = run(chaos(1));
     assertThat(result.faults())
-        .extracting(FaultSpan::kind)
+        .extracting(each -> each.kind().word())
         .contains("crash", "partition", "pause", "slow", "clock");
     assertThat(result.faults())
         .extracting(FaultSpan::id)

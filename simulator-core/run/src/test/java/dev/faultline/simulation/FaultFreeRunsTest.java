@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.LostWrites;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fixtures.Faults;
 import dev.faultline.fixtures.OneQueue;
@@ -140,8 +141,8 @@ class FaultFreeRunsTest {
     FaultAction crash = Faults.fault("first", 100, restart - 100, Faults.crash("n1"));
     List<FaultSpan> spans =
         List.of(
-            new FaultSpan("first", "crash", "", List.of(), 1, 2, ""),
-            new FaultSpan("second", "crash", "", List.of(), 3, 4, ""));
+            new FaultSpan("first", FaultKind.CRASH, "", List.of(), 1, 2, ""),
+            new FaultSpan("second", FaultKind.CRASH, "", List.of(), 3, 4, ""));
     FaultFreeRuns runs =
         new FaultFreeRuns(new Forgetful(stage), runs().recovering().settings(), Optional.empty());
 

@@ -3,6 +3,7 @@ package dev.faultline.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.network.Domain;
@@ -73,8 +74,10 @@ class FaultTargetMatcherTest {
 
   @Test
   void anEffectWithoutATargetNamesTheEndsOfItsLinks() {
-    assertThat(brokers.isNamedBy(new Effect.Clog(SERVER, BROKER))).isTrue();
-    assertThat(FaultTargetMatcher.ofClients(run).isNamedBy(new Effect.Clog(SERVER, BROKER)))
+    assertThat(brokers.isNamedBy(new Effect.Clog(LinkEnd.of(SERVER), LinkEnd.of(BROKER)))).isTrue();
+    assertThat(
+            FaultTargetMatcher.ofClients(run)
+                .isNamedBy(new Effect.Clog(LinkEnd.of(SERVER), LinkEnd.of(BROKER))))
         .isFalse();
   }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Beacon;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.network.BurstLoss;
@@ -141,14 +142,14 @@ class NoFeedbackProperties {
         fault("pause", 120, 50, pause("n2")),
         fault("drift", 60, 70, new Effect.ClockDrift(named("n2"), Drift.parse("50%"))),
         fault("cut", 80, 100, oneWay("n3", "n2")),
-        fault("clog", 90, 80, new Effect.Clog(ids("n2"), ids("n4"))),
+        fault("clog", 90, 80, new Effect.Clog(LinkEnd.of(ids("n2")), LinkEnd.of(ids("n4")))),
         fault(
             "noise",
             100,
             100,
             new Effect.Noise(
-                ids("n1"),
-                ids("n2"),
+                LinkEnd.of(ids("n1")),
+                LinkEnd.of(ids("n2")),
                 Optional.of(new Distribution.Constant(Duration.ofMillis(9))),
                 Optional.of(new Share(0.5)),
                 Optional.empty(),
@@ -158,7 +159,7 @@ class NoFeedbackProperties {
             "drop",
             20,
             new Effect.MessageFault(
-                new Effect.Fate.Drop(), ids("n2"), List.of(), Optional.empty(), 10)));
+                new Effect.Fate.Drop(), LinkEnd.of(ids("n2")), LinkEnd.ANY, Optional.empty(), 10)));
   }
 
   @Property(tries = 40)

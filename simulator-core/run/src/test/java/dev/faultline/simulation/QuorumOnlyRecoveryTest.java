@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.node.Context;
@@ -103,7 +104,8 @@ class QuorumOnlyRecoveryTest {
     return new Cut.Links(
         Arrays.stream(links)
             .map(link -> link.split("-"))
-            .map(ends -> new Cut.Link(NodeId.of(ends[0]), NodeId.of(ends[1])))
+            .map(ends ->
+                new Cut.Link(LinkEnd.of(NodeId.of(ends[0])), LinkEnd.of(NodeId.of(ends[1]))))
             .toList());
   }
 

@@ -32,7 +32,7 @@ import dev.faultline.trace.Effectuation;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -270,8 +270,7 @@ class UsersCollectorsTest {
     Deployment<?> system =
         new Measured<>(new Stage(), List.of(new LosesOnCrash(), new LosesNothing()));
 
-    assertThatThrownBy(
-            () -> MetricCollectorLookup.of(system, RecordExtensions.NONE, 0, 1, List.of()))
+    assertThatThrownBy(() -> MetricCollectorLookup.of(system, Sections.NONE, 0, 1, List.of()))
         .hasMessageContaining("at most one LostWritesMetricCollector");
   }
 

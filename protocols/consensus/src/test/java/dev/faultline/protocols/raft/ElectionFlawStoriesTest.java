@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.BecamePreCandidate;
@@ -26,7 +27,7 @@ class ElectionFlawStoriesTest {
     List<Cut.Link> cut = new ArrayList<>();
     for (String link : links) {
       String[] ends = link.split("-");
-      cut.add(new Cut.Link(NodeId.of(ends[0]), NodeId.of(ends[1])));
+      cut.add(new Cut.Link(LinkEnd.of(NodeId.of(ends[0])), LinkEnd.of(NodeId.of(ends[1]))));
     }
     return new Effect.Partition(new Cut.Links(cut));
   }

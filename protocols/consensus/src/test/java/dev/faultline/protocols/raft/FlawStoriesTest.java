@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.Committed;
@@ -63,7 +64,9 @@ class FlawStoriesTest {
       story.electionOrder("n1", "n2").begin();
       story.cut(150, "n1 n3", "n2").delay(150, RaftMessage.Vote.class, "n3", "n1").runFor(150);
       Cut unheard =
-          new Cut.OneWay(List.of(NodeId.of("n1")), List.of(NodeId.of("n2"), NodeId.of("n3")));
+          new Cut.OneWay(
+              LinkEnd.of(List.of(NodeId.of("n1"))),
+              LinkEnd.of(List.of(NodeId.of("n2"), NodeId.of("n3"))));
       story.apply(500, new Effect.Partition(unheard));
       story.await("n2", BecameLeader.class);
       return story;

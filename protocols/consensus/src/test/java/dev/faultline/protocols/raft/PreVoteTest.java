@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
 import dev.faultline.protocols.raft.RaftFact.BecameFollower;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
@@ -69,7 +70,9 @@ class PreVoteTest {
   void heedsLeader() {
     RaftStory story = preVoting(3).electionOrder("n1", "n2").begin();
     story.await("n1", BecameLeader.class);
-    Cut deaf = new Cut.Links(List.of(new Cut.Link(NodeId.of("n1"), NodeId.of("n2"))));
+    Cut deaf =
+        new Cut.Links(
+            List.of(new Cut.Link(LinkEnd.of(NodeId.of("n1")), LinkEnd.of(NodeId.of("n2")))));
     story.runFor(20).apply(3_000, new Effect.Partition(deaf)).runFor(2_500);
 
     assertThat(story.facts("n2", BecamePreCandidate.class)).isNotEmpty();
@@ -149,7 +152,8 @@ class PreVoteTest {
   void ignoresCandidates() {
     RaftStory story = checking(3).electionOrder("n1", "n2", "n3").begin();
     story.await("n1", BecameLeader.class);
-    Cut deaf = new Cut.OneWay(List.of(NodeId.of("n1")), List.of(NodeId.of("n2")));
+    Cut deaf =
+        new Cut.OneWay(LinkEnd.of(List.of(NodeId.of("n1"))), LinkEnd.of(List.of(NodeId.of("n2"))));
     story.runFor(20).apply(60_000, new Effect.Partition(deaf)).runFor(1_000);
 
     assertThat(story.facts("n2", BecameCandidate.class)).hasSizeGreaterThan(2);
@@ -161,7 +165,8 @@ class PreVoteTest {
   void wouldDepose() {
     RaftStory story = RaftStory.of(3).electionOrder("n1", "n2", "n3").begin();
     story.await("n1", BecameLeader.class);
-    Cut deaf = new Cut.OneWay(List.of(NodeId.of("n1")), List.of(NodeId.of("n2")));
+    Cut deaf =
+        new Cut.OneWay(LinkEnd.of(List.of(NodeId.of("n1"))), LinkEnd.of(List.of(NodeId.of("n2"))));
     story.runFor(20).apply(60_000, new Effect.Partition(deaf)).runFor(1_000);
 
     assertThat(story.view("n3").term()).isGreaterThan(1);

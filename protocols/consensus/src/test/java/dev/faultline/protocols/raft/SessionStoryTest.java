@@ -3,6 +3,7 @@ package dev.faultline.protocols.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.raft.RaftFact.Applied;
@@ -52,8 +53,8 @@ class SessionStoryTest {
     Effect lost =
         new Effect.MessageFault(
             new Effect.Fate.Drop(),
-            List.of(NodeId.of("n1")),
-            List.of(NodeId.of("c1")),
+            LinkEnd.of(List.of(NodeId.of("n1"))),
+            LinkEnd.of(List.of(NodeId.of("c1"))),
             Optional.of(Answer.class.getSimpleName()),
             1);
     return story.apply(200, lost).runUntil(4_000);

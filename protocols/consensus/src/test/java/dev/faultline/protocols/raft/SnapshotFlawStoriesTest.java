@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
@@ -98,7 +99,9 @@ class SnapshotFlawStoriesTest {
           .at(310, "c4", new Put("k", "d"))
           .begin()
           .runUntil(308);
-      Cut unheard = new Cut.OneWay(List.of(NodeId.of("n3")), List.of(NodeId.of("n1")));
+      Cut unheard =
+          new Cut.OneWay(
+              LinkEnd.of(List.of(NodeId.of("n3"))), LinkEnd.of(List.of(NodeId.of("n1"))));
       return story.apply(150, new Effect.Partition(unheard)).runUntil(1_000);
     }
 

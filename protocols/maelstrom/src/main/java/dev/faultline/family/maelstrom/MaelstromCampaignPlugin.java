@@ -4,6 +4,7 @@ import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
 import dev.faultline.random.Distribution;
@@ -14,7 +15,6 @@ import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
   /** Leaves out the nemesis: drawn partitions have its shapes, and need much shorter runs. */
   @Override
   public boolean reschedules(Fault stated) {
-    return FaultKind.causedBy(stated.effect()) != FaultKind.PARTITION
+    return stated.effect().kind().injected() != FaultKind.PARTITION
         || stated.effect() instanceof Effect.Partition;
   }
 

@@ -11,8 +11,10 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.JepsenPartitions;
 import dev.faultline.fault.LeaderTargetFinder;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.maelstrom.services.BuiltInService;
 import dev.faultline.random.SeededRandom;
@@ -20,7 +22,7 @@ import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioDraft;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.values.NodeId;
@@ -54,7 +56,8 @@ final class MaelstromFaultGenerator {
     this.kinds =
         kinds(pinned).stream()
             .filter(kind ->
-                kind.descriptor().isPossible(deployment, draft.system.upgrade().isPresent()))
+                FaultDescriptors.of(kind)
+                    .isPossible(deployment, draft.system.upgrade().isPresent()))
             .toList();
     this.end = draft.duration.toMillis();
     this.faults = new ArrayList<>(pinned.includes(Kept.FAULTS) ? draft.faults : List.of());
@@ -62,7 +65,7 @@ final class MaelstromFaultGenerator {
 
   /** Returns the kinds that {@code fuzz.faults} lists, or else those that Maelstrom has. */
   static List<FaultKind> kinds(PinnedScenarioSections pinned) {
-    return Stream.of(FaultKind.values())
+    return FaultKind.ofEffects().stream()
         .filter(kind ->
             pinned
                 .fuzz()
@@ -161,15 +164,15 @@ final class MaelstromFaultGenerator {
           case DELAY ->
               new Effect.MessageFault(
                   new Effect.Fate.Delay(Duration.ofMillis(length)),
-                  from,
-                  to,
+                  LinkEnd.of(from),
+                  LinkEnd.of(to),
                   Optional.empty(),
                   random.at("messages").pick(List.of(1, 2, 5)));
-          case CLOG -> new Effect.Clog(from, to);
+          case CLOG -> new Effect.Clog(LinkEnd.of(from), LinkEnd.of(to));
           case KILL -> new Effect.Kill(target);
           case PAUSE -> new Effect.Pause(target);
           default ->
-              kind.descriptor()
+              FaultDescriptors.of(kind)
                   .draw(
                       new FaultParameterGenerator(scene, environment(), RANGES, false),
                       random.at("effect"));
@@ -188,7 +191,7 @@ final class MaelstromFaultGenerator {
     faults.add(
         new Fault.Once(
             new FaultAction(
-                "drawn-" + effect.kind() + "-" + (faults.size() + 1),
+                "drawn-" + effect.kind().word() + "-" + (faults.size() + 1),
                 new Anchor.At(Duration.ofMillis(millis)),
                 Optional.of(Duration.ofMillis(length)).filter(any -> effect.isLasting()),
                 effect)));

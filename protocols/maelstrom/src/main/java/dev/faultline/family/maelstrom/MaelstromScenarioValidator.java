@@ -1,6 +1,5 @@
 package dev.faultline.family.maelstrom;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.fault.ThreadStall;
@@ -69,7 +68,7 @@ public final class MaelstromScenarioValidator implements ScenarioLanguagePlugin 
   }
 
   private static Optional<String> refusal(Effect effect) {
-    if (CustomFaultEffect.unwrap(effect) instanceof ThreadStall) {
+    if (effect instanceof ThreadStall) {
       return Optional.of(
           "stall needs the protocol program; to hold a whole node, use 'pause', and for threads the setting 'preemption'");
     }

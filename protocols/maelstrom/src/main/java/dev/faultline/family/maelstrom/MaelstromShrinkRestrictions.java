@@ -2,6 +2,7 @@ package dev.faultline.family.maelstrom;
 
 import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
 import dev.faultline.campaign.swarm.ExplicitFuzzSettings;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.RollingRestarts;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.maelstrom.system.MaelstromDeployment;
@@ -11,7 +12,6 @@ import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import dev.faultline.workload.PlannedOperation;
@@ -45,7 +45,7 @@ public final class MaelstromShrinkRestrictions implements ShrinkRestrictionsPlug
     return scenario.faults().stream()
         .map(Fault::effect)
         .map(RollingRestarts::stepOf)
-        .map(FaultKind::causedBy)
+        .map(effect -> effect.kind().injected())
         .toList();
   }
 

@@ -1,12 +1,12 @@
 package dev.faultline.family.maelstrom;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.maelstrom.system.MaelstromConfig;
 import dev.faultline.random.RandomValues;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.util.List;

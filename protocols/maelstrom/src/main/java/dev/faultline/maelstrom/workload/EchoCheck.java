@@ -90,7 +90,7 @@ final class EchoCheck implements Validation, FactObserver {
     List<NodeId> affected = fault.affected().nodes();
     boolean hitsClient = affected.contains(operation.client());
     boolean hitsNode = affected.contains(MaelstromWorkload.nodeOf(operation.client(), nodes));
-    return switch (fault.effectKind()) {
+    return switch (fault.kind()) {
       case PARTITION -> hitsClient;
       case CLOG, NETWORK, DROP, DELAY, DUPLICATE, CORRUPT, RESET ->
           affected.isEmpty()

@@ -11,6 +11,7 @@ import dev.faultline.campaign.shrink.Step;
 import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.system.MaelstromConfig;
@@ -19,7 +20,6 @@ import dev.faultline.maelstrom.testing.FakeNode;
 import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Share;
 import dev.faultline.workload.Pacing;
@@ -94,7 +94,7 @@ class MaelstromCampaignTest {
   void onlyTheFaultsThatTheOptionsPermitAreDrawn(String options, String kinds) {
     List<Scenario> drawn = draws(GOSSIPS, options, 30);
 
-    assertThat(effects(drawn).map(Effect::kind).distinct())
+    assertThat(effects(drawn).map(each -> each.kind().word()).distinct())
         .containsExactlyInAnyOrder(kinds.split(" "));
     assertThat(effects(drawn).flatMap(effect -> effect.named().stream()))
         .noneMatch(node -> node.name().startsWith("c"));
@@ -139,7 +139,7 @@ class MaelstromCampaignTest {
               .isEqualTo(CheckSelection.withAllListed(base).extensions());
           assertThat(scenario.duration().equals(base.duration())).isNotEqualTo(isShortened);
         });
-    assertThat(effects(gated).map(Effect::kind))
+    assertThat(effects(gated).map(each -> each.kind().word()))
         .containsOnly(isShortened ? "partition" : "partitionNemesis");
   }
 
@@ -183,7 +183,10 @@ class MaelstromCampaignTest {
     Scenario small = minimal.scenario();
 
     assertThat(small.operations()).hasSize(1);
-    assertThat(small.faults()).map(Fault::effect).map(Effect::kind).containsExactly("partition");
+    assertThat(small.faults())
+        .map(Fault::effect)
+        .map(each -> each.kind().word())
+        .containsExactly("partition");
     assertThat(((MaelstromConfig) small.system().config()).preemption()).isEqualTo(Share.NONE);
     assertThat(small.workload().orElseThrow().clients()).isEqualTo(small.system().nodes().size());
     assertThat(small.extensions().values()).isEmpty();
@@ -248,7 +251,7 @@ class MaelstromCampaignTest {
 
   @Test
   void theNemesisCountsAsAPartition() {
-    assertThat(FaultKind.causedBy(new PartitionNemesis(Duration.ofSeconds(1)).asEffect()))
+    assertThat(new PartitionNemesis(Duration.ofSeconds(1)).kind().injected())
         .isEqualTo(FaultKind.PARTITION);
   }
 

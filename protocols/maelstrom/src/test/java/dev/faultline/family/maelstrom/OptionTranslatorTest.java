@@ -93,7 +93,7 @@ class OptionTranslatorTest {
         .isEqualTo(new Distribution.Exponential(Duration.ofMillis(20)));
     assertThat(scenario.faults())
         .map(Fault::effect)
-        .containsExactly(new PartitionNemesis(Duration.ofMillis(1_500)).asEffect());
+        .containsExactly(new PartitionNemesis(Duration.ofMillis(1_500)));
     assertThat(config.options().jepsenCompatible()).isTrue();
     assertThat(config.options().maxTxnLength()).isEqualTo(6);
     assertThat(config.options().maxWritesPerKey()).isEqualTo(9);

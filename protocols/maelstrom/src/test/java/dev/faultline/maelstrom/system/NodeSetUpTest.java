@@ -144,7 +144,7 @@ class NodeSetUpTest {
     RunResult result = cluster.run(scenario);
 
     assertThat(result.faults()).allMatch(fault -> fault.from() > 6_000_000_000L);
-    assertThat(result.faults()).filteredOn(fault -> fault.kind().equals("kill")).hasSize(4);
+    assertThat(result.faults()).filteredOn(fault -> fault.kind().word().equals("kill")).hasSize(4);
     assertThat(cluster.run(scenario.recording(result, "test")).fingerprint())
         .isEqualTo(result.fingerprint());
   }

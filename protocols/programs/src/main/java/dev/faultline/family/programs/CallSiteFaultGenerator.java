@@ -128,7 +128,7 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
         period.part(0, 1 - length),
         period.share(length),
         period.share(pause),
-        new ThreadStall(new Target.Reporter()).asEffect());
+        new ThreadStall(new Target.Reporter()));
   }
 
   /** A rule waits for a rare call from early on, or it might never come. */
@@ -154,8 +154,8 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
         location.site().isSwitchPoint()
             ? location.site().call()
             : location.site().call().with(when);
-    return new FaultRule.FactReported(
-        new CallTrigger(call, Duration.ZERO).name(), location.server(), DurationRange.of(after));
+    return new FaultRule.EventOccurred(
+        new CallTrigger(call, Duration.ZERO), location.server(), DurationRange.of(after));
   }
 
   private static Fault rule(

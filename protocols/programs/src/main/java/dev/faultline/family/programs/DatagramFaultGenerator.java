@@ -1,7 +1,9 @@
 package dev.faultline.family.programs;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.EventTrigger;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.MessageTrigger;
 import dev.faultline.program.wire.UdpPacket;
 import dev.faultline.random.Distribution;
@@ -20,9 +22,8 @@ import java.util.Optional;
  * a datagram triggers them, so a program without UDP runs exactly as it would without them.
  */
 final class DatagramFaultGenerator {
-  private static final String DATAGRAM_SENT =
-      new MessageTrigger(UdpPacket.Datagram.class.getSimpleName(), MessageTrigger.Point.SENT)
-          .name();
+  private static final EventTrigger DATAGRAM_SENT =
+      new MessageTrigger(UdpPacket.Datagram.class.getSimpleName(), MessageTrigger.Point.SENT);
 
   // The bits of a combination of impairments.
   private static final int LOSS = 1;
@@ -38,7 +39,7 @@ final class DatagramFaultGenerator {
     double length = random.at("for").pick(List.of(0.02, 0.05, 0.15));
     FaultRule.Each schedule =
         new FaultRule.Each(
-            new FaultRule.FactReported(
+            new FaultRule.EventOccurred(
                 DATAGRAM_SENT, Optional.empty(), DurationRange.of(Duration.ZERO)),
             new Share(0.5),
             period.share(0.1),
@@ -62,8 +63,8 @@ final class DatagramFaultGenerator {
             ? List.of(random.at("server").pick(scene.servers()))
             : List.of();
     return new Effect.Noise(
-        List.of(),
-        receivers,
+        LinkEnd.ANY,
+        LinkEnd.of(receivers),
         Optional.<Distribution>of(
                 new Distribution.Uniform(new DurationRange(Duration.ZERO, jitter)))
             .filter(latency -> (kinds & REORDERING) != 0),

@@ -4,10 +4,10 @@ import dev.faultline.family.programs.CallSiteFaultGenerator.Location;
 import dev.faultline.family.programs.EpisodeScheduler.CrashTiming;
 import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.trace.CallSite.Call;
 import dev.faultline.trace.CallSite.Point;
 import dev.faultline.values.NodeId;
@@ -53,7 +53,8 @@ record DiskEpisodeGenerator(FaultPlan plan) {
           server.<Target>map(one -> new Target.Named(List.of(one))).orElseGet(Target.All::new);
       Duration down = timing.downtime(0.05);
       plan.restartEffect(target, random)
-          .map(effect -> period.once(plan.id(effect.kind()), from + wait + 0.05, down, effect))
+          .map(effect ->
+              period.once(plan.id(effect.kind().word()), from + wait + 0.05, down, effect))
           .ifPresent(fault -> plan.add(fault, random.at("restart")));
     }
   }

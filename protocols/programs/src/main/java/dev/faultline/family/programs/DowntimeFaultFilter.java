@@ -10,7 +10,7 @@ import dev.faultline.program.config.DowntimeLimits;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.values.NodeId;
@@ -39,7 +39,7 @@ record DowntimeFaultFilter(DowntimeLimits limits, Scene scene) {
 
   /** A paused server counts as down, as in a fault budget. */
   private static boolean countsAsDown(Effect effect) {
-    return FaultDescriptor.of(effect).stops(effect) || DowntimeLimits.stopsOrDamages(effect);
+    return FaultDescriptors.of(effect).stops(effect) || DowntimeLimits.stopsOrDamages(effect);
   }
 
   /** Aims a fault away from protected nodes; empty if none is left or it exceeds a limit. */
@@ -139,8 +139,8 @@ record DowntimeFaultFilter(DowntimeLimits limits, Scene scene) {
     FaultRule.Trigger trigger =
         switch (each.trigger()) {
           case FaultRule.DiskReached disk -> new FaultRule.DiskReached(disk.point(), server);
-          case FaultRule.FactReported fact ->
-              new FaultRule.FactReported(fact.fact(), server, fact.after());
+          case FaultRule.EventOccurred fact ->
+              new FaultRule.EventOccurred(fact.event(), server, fact.after());
         };
     FaultRule.Schedule schedule =
         new FaultRule.Each(trigger, each.chance(), each.stability(), each.from(), each.until());

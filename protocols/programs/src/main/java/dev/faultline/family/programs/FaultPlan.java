@@ -3,11 +3,12 @@ package dev.faultline.family.programs;
 import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Target;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.trace.CallSite.Call;
 import dev.faultline.values.NodeId;
@@ -152,7 +153,8 @@ record FaultPlan(
       effects.addAll(List.of(isolation, isolation));
       if (!(target instanceof Target.Reporter) && scene().servers().size() > 1) {
         effects.add(new Effect.Partition(minorityWithClient(random)));
-        effects.add(FaultKind.PARTITION.descriptor().draw(general.parameters(), random.at("cut")));
+        effects.add(
+            FaultDescriptors.of(FaultKind.PARTITION).draw(general.parameters(), random.at("cut")));
       }
     }
     restartEffect(target, random).ifPresent(effects::add);

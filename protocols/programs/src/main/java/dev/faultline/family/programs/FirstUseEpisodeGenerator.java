@@ -4,9 +4,9 @@ import dev.faultline.family.programs.CallSiteFaultGenerator.Location;
 import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.trace.CallSite.Call;
 import dev.faultline.trace.CallSite.Point;
 import dev.faultline.values.NodeId;
@@ -63,7 +63,7 @@ record FirstUseEpisodeGenerator(FaultPlan plan) {
       plan.add(
           plan.atSites()
               .atRandomCall(
-                  plan.id(effect.get().kind()),
+                  plan.id(effect.get().kind().word()),
                   location,
                   chance,
                   effect.get(),
@@ -137,7 +137,12 @@ record FirstUseEpisodeGenerator(FaultPlan plan) {
     plan.add(
         plan.atSites()
             .atFirstCall(
-                plan.id(effect.kind()), location, when, effect, begins(period, lasts), lasts),
+                plan.id(effect.kind().word()),
+                location,
+                when,
+                effect,
+                begins(period, lasts),
+                lasts),
         random);
   }
 

@@ -4,11 +4,12 @@ import dev.faultline.family.programs.CallSiteFaultGenerator.Location;
 import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FactTrigger;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -35,7 +36,7 @@ record OutageEpisodeGenerator(FaultPlan plan) {
     Effect effect =
         plan.outageEffect(
             site.isPresent() ? new Target.Reporter() : plan.outageTarget(random), random);
-    String id = plan.id(effect.kind());
+    String id = plan.id(effect.kind().word());
     Fault first =
         site.isPresent()
             ? plan.atSites()
@@ -58,7 +59,7 @@ record OutageEpisodeGenerator(FaultPlan plan) {
               .orElseGet(() -> plan.outageEffect(target, own));
       plan.add(
           period.once(
-              plan.id(second.kind()),
+              plan.id(second.kind().word()),
               start,
               (1 - start) * own.at("for").logUniform(0.05, 1),
               second),
@@ -86,7 +87,7 @@ record OutageEpisodeGenerator(FaultPlan plan) {
     DurationRange lasts = new DurationRange(period.share(step * 0.4), period.share(step * longest));
     if (plan.add(
             new Fault.Repeated(
-                new FaultRule(plan.id(effect.kind()), schedule, Optional.of(lasts), effect)),
+                new FaultRule(plan.id(effect.kind().word()), schedule, Optional.of(lasts), effect)),
             random)
         && plan.general().hasLeaders()
         && !plan.isLimited()
@@ -118,7 +119,7 @@ record OutageEpisodeGenerator(FaultPlan plan) {
             Duration.ZERO, random.at("after").multipleOf(plan.atSites().delivery(), 0.5, 50));
     FaultRule.Schedule schedule =
         new FaultRule.Each(
-            new FaultRule.FactReported(BECAME_LEADER, Optional.empty(), after),
+            new FaultRule.EventOccurred(new FactTrigger(BECAME_LEADER), Optional.empty(), after),
             new Share(0.7),
             Duration.ZERO,
             period.from(),
@@ -127,7 +128,7 @@ record OutageEpisodeGenerator(FaultPlan plan) {
     DurationRange lasts = new DurationRange(longest.dividedBy(4), longest);
     plan.add(
         new Fault.Repeated(
-            new FaultRule(plan.id(effect.kind()), schedule, Optional.of(lasts), effect)),
+            new FaultRule(plan.id(effect.kind().word()), schedule, Optional.of(lasts), effect)),
         random);
   }
 }

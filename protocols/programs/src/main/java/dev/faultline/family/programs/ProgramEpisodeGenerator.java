@@ -2,10 +2,10 @@ package dev.faultline.family.programs;
 
 import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

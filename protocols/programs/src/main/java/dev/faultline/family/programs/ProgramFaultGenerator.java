@@ -2,13 +2,15 @@ package dev.faultline.family.programs;
 
 import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FactTrigger;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LeaderTargetFinder;
 import dev.faultline.fault.Target;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.DurationRange;
@@ -92,13 +94,13 @@ record ProgramFaultGenerator(
         random
             .at("for")
             .logUniform(
-                longest / (random.at("brief").chance(kind.descriptor().brief()) ? 100 : 4),
+                longest / (random.at("brief").chance(FaultDescriptors.of(kind).brief()) ? 100 : 4),
                 longest);
     return window.once(
         id,
         random.at("at").uniform() * (1 - length),
         length,
-        kind.descriptor().draw(parameters, random.at("effect")));
+        FaultDescriptors.of(kind).draw(parameters, random.at("effect")));
   }
 
   /** Draws a series of restarts, in which a server is likely to be hit again while it recovers. */
@@ -134,7 +136,7 @@ record ProgramFaultGenerator(
               Duration.ZERO, window.share(random.at("after").logUniform(down / 200, down)));
       schedule =
           new FaultRule.Each(
-              new FaultRule.FactReported(fact, Optional.empty(), after),
+              new FaultRule.EventOccurred(new FactTrigger(fact), Optional.empty(), after),
               new Share(0.7),
               window.share(1.0 / MAX_RESTARTS),
               window.from(),
@@ -154,12 +156,12 @@ record ProgramFaultGenerator(
             id,
             new FaultRule.Every(period, from, Optional.of(from.plus(period.multipliedBy(count)))),
             Optional.of(DurationRange.of(period)),
-            FaultKind.RESET.descriptor().draw(parameters, random.at("effect"))));
+            FaultDescriptors.of(FaultKind.RESET).draw(parameters, random.at("effect"))));
   }
 
   boolean isAllowed(Effect effect) {
     if (effect instanceof Effect.Clog clog
-        && clog.from().size() == 1
+        && clog.from().listed().size() == 1
         && clog.from().equals(clog.to())) {
       return false;
     }

@@ -1,7 +1,7 @@
 package dev.faultline.family.programs;
 
 import dev.faultline.campaign.shrink.ShrinkRestrictionsPlugin;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.program.config.DowntimeLimits;
 import dev.faultline.program.config.DowntimeMeter;
@@ -42,7 +42,7 @@ public final class ProgramShrinkRestrictions implements ShrinkRestrictionsPlugin
   public Predicate<RunResult> permittedRuns(Scenario failing, RunResult original) {
     ProgramConfig config = (ProgramConfig) failing.system().config();
     DowntimeLimits limits = new DowntimeLimits(config, failing.system().servers());
-    List<EffectKind> early = kindsDuringStart(original, config);
+    List<FaultKind> early = kindsDuringStart(original, config);
     Predicate<RunResult> permitted = run -> early.containsAll(kindsDuringStart(run, config));
     for (ReplicaSet limit : limits.binding()) {
       Predicate<NodeId> isCounted = limit.servers()::contains;
@@ -65,10 +65,10 @@ public final class ProgramShrinkRestrictions implements ShrinkRestrictionsPlugin
     return run -> count.applyAsInt(new DowntimeMeter(run)) <= most;
   }
 
-  private static List<EffectKind> kindsDuringStart(RunResult run, ProgramConfig config) {
+  private static List<FaultKind> kindsDuringStart(RunResult run, ProgramConfig config) {
     return run.faults().stream()
         .filter(span -> span.skipped().isEmpty() && span.from() < config.startsWithin().toNanos())
-        .map(FaultSpan::effectKind)
+        .map(FaultSpan::kind)
         .toList();
   }
 

@@ -4,9 +4,9 @@ import dev.faultline.family.programs.CallSiteFaultGenerator.Location;
 import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.trace.CallSite.Point;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -55,7 +55,7 @@ record QuorumEpisodeGenerator(FaultPlan plan) {
         plan.restartEffect(target, random)
             .filter(any -> !plan.isLimited() && random.at("restarts").chance(0.3))
             .orElseGet(() -> new Effect.Partition(new Cut.Split(target)));
-    plan.add(period.once(plan.id(effect.kind()), 0, 1, effect), random);
+    plan.add(period.once(plan.id(effect.kind().word()), 0, 1, effect), random);
   }
 
   /** The server stays down until after the window, so that the first quorum cannot repair it. */

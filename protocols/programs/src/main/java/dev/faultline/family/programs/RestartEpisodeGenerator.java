@@ -28,13 +28,13 @@ record RestartEpisodeGenerator(FaultPlan plan) {
       // Only the same server may be down. It reaches the code that lets it catch up.
       Target server = new Target.Named(List.of(plan.server(site, random).orElseThrow()));
       Effect effect = plan.restartEffect(server, own).orElseThrow();
-      plan.add(period.once(plan.id(effect.kind()), 0, length, effect), own);
+      plan.add(period.once(plan.id(effect.kind().word()), 0, length, effect), own);
     } else if (outages.canChangeLeaders() && own.at("repeats").chance(0.4)) {
       outages.leaderChanges(period, own);
     } else {
       Effect effect = plan.outageEffect(plan.outageTarget(own), own);
       double from = own.at("at").uniform() * (0.9 - length);
-      plan.add(period.once(plan.id(effect.kind()), from, length, effect), own);
+      plan.add(period.once(plan.id(effect.kind().word()), from, length, effect), own);
     }
   }
 
@@ -49,7 +49,12 @@ record RestartEpisodeGenerator(FaultPlan plan) {
     Fault fault =
         plan.atSites()
             .restarts(
-                plan.id(effect.kind()), new Location(site, server), effect, count, period, random);
+                plan.id(effect.kind().word()),
+                new Location(site, server),
+                effect,
+                count,
+                period,
+                random);
     if (plan.add(fault, random) && random.at("inRecovery").chance(0.35)) {
       List<NodeId> victims = server.map(List::of).orElseGet(() -> plan.stoppable(site));
       plan.sites()
@@ -72,7 +77,7 @@ record RestartEpisodeGenerator(FaultPlan plan) {
     Effect effect = plan.restartEffect(server, random).orElseThrow();
     double length = random.at("for").logUniform(0.002, 0.3);
     double from = random.at("at").uniform() * (1 - length);
-    plan.add(period.once(plan.id(effect.kind()), from, length, effect), random);
+    plan.add(period.once(plan.id(effect.kind().word()), from, length, effect), random);
   }
 
   void recovery(Site site, FaultPeriod period, SeededRandom random) {
@@ -84,7 +89,10 @@ record RestartEpisodeGenerator(FaultPlan plan) {
     double length = random.at("for").logUniform(0.005, 0.3);
     if (plan.add(
         period.once(
-            plan.id(effect.kind()), random.at("at").uniform() * (0.7 - length), length, effect),
+            plan.id(effect.kind().word()),
+            random.at("at").uniform() * (0.7 - length),
+            length,
+            effect),
         random)) {
       inRecovery(new Location(site, Optional.of(server)), period, random.at("recovery"));
     }
@@ -99,7 +107,8 @@ record RestartEpisodeGenerator(FaultPlan plan) {
     } else {
       Effect effect = plan.restartEffect(new Target.Reporter(), random).orElseThrow();
       plan.add(
-          plan.atSites().restarts(plan.id(effect.kind()), location, effect, 2, period, random),
+          plan.atSites()
+              .restarts(plan.id(effect.kind().word()), location, effect, 2, period, random),
           random);
     }
   }
@@ -113,7 +122,7 @@ record RestartEpisodeGenerator(FaultPlan plan) {
         plan.isLimited() || (plan.replicas().size() > 1 && random.at("failsOver").chance(0.5));
     Target target = failsOver ? plan.outageTarget(random) : new Target.All();
     Effect effect = plan.restartEffect(target, random).orElseThrow();
-    String id = plan.id(effect.kind());
+    String id = plan.id(effect.kind().word());
     plan.add(
         failsOver
             ? period.once(id, 0, 1, effect)

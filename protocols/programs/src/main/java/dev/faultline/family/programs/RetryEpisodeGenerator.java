@@ -1,6 +1,7 @@
 package dev.faultline.family.programs;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.SlowSyncs;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
@@ -24,8 +25,7 @@ record RetryEpisodeGenerator(FaultPlan plan) {
     double length = random.at("for").logUniform(0.03, 0.3);
     double from = random.at("at").uniform() * (1 - sync - length);
     plan.add(
-        period.once(
-            plan.id("disk"), from, length, new SlowSyncs(server, period.share(sync)).asEffect()),
+        period.once(plan.id("disk"), from, length, new SlowSyncs(server, period.share(sync))),
         random);
   }
 
@@ -38,8 +38,9 @@ record RetryEpisodeGenerator(FaultPlan plan) {
     List<NodeId> servers = plan.scene().servers();
     Effect clog =
         random.at("requests").chance(0.3)
-            ? new Effect.Clog(client, List.of(random.at("server").pick(servers)))
-            : new Effect.Clog(servers, client);
+            ? new Effect.Clog(
+                LinkEnd.of(client), LinkEnd.of(List.of(random.at("server").pick(servers))))
+            : new Effect.Clog(LinkEnd.of(servers), LinkEnd.of(client));
     double length =
         period.shareOf(random.at("for").multipleOf(plan.times().timeout(), 0.15, 1.3), 0.5);
     double from = random.at("at").uniform() * (0.7 - length);
@@ -53,8 +54,8 @@ record RetryEpisodeGenerator(FaultPlan plan) {
       double start = from + length * (0.4 + 0.6 * own.at("at").uniform());
       double down = own.at("for").logUniform(0.005, 0.3);
       plan.restartEffect(target, own)
-          .ifPresent(
-              effect -> plan.add(period.once(plan.id(effect.kind()), start, down, effect), own));
+          .ifPresent(effect ->
+              plan.add(period.once(plan.id(effect.kind().word()), start, down, effect), own));
     }
   }
 }

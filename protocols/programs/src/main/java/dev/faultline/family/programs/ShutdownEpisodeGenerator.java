@@ -1,9 +1,9 @@
 package dev.faultline.family.programs;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.NodeId;
 import java.util.List;
 
@@ -22,7 +22,8 @@ record ShutdownEpisodeGenerator(FaultPlan plan) {
       Effect stop =
           new Effect.Stop(new Target.Named(List.of(servers.get(i))), Effect.Stop.USUAL_GRACE);
       double from = 0.2 * own.at("at").uniform();
-      plan.add(plan.times().slot(i, count).once(plan.id(stop.kind()), from, 0.77, stop), own);
+      plan.add(
+          plan.times().slot(i, count).once(plan.id(stop.kind().word()), from, 0.77, stop), own);
     }
   }
 

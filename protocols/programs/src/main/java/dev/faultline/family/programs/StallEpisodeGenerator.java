@@ -4,10 +4,10 @@ import dev.faultline.family.programs.CallSiteFaultGenerator.Location;
 import dev.faultline.family.programs.EpisodeScheduler.CrashTiming;
 import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Target;
 import dev.faultline.fault.ThreadStall;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.trace.CallSite.Point;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -89,7 +89,7 @@ record StallEpisodeGenerator(FaultPlan plan) {
 
   /** Stalls the first thread that reaches a location in a period, until after that period. */
   void stallThrough(Location location, Point when, FaultPeriod period) {
-    Effect stall = new ThreadStall(new Target.Reporter()).asEffect();
+    Effect stall = new ThreadStall(new Target.Reporter());
     plan.faults()
         .add(
             plan.atSites()

@@ -18,7 +18,7 @@ public record DowntimeMeter(RunResult run) {
 
   /** Returns the most of the selected nodes that were stopped or paused at once. */
   public int mostHalted(Predicate<NodeId> isCounted) {
-    return most(isCounted, span -> span.effectKind().haltsNodes() ? span.nodes() : List.of());
+    return most(isCounted, span -> span.kind().haltsNodes() ? span.nodes() : List.of());
   }
 
   /** Like {@link #mostHalted}, and also counts failing disks and nodes that were cut off. */
@@ -36,7 +36,7 @@ public record DowntimeMeter(RunResult run) {
               case Effect.Partition(Cut.Groups(List<List<NodeId>> groups)) ->
                   outsideLargest(groups);
               case Effect effect ->
-                  span.effectKind().haltsNodes() || DowntimeLimits.stopsOrDamages(effect)
+                  span.kind().haltsNodes() || DowntimeLimits.stopsOrDamages(effect)
                       ? span.nodes()
                       : List.of();
             });

@@ -1,7 +1,7 @@
 package dev.faultline.program.system;
 
-import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultHistory;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.node.Context;
 import dev.faultline.node.RunScopedState;
@@ -56,15 +56,15 @@ final class DependencyOutageTracker {
 
   private Optional<NodeId> recentlyOut() {
     long from = Math.max(startedAt, now() - GRACE_PERIOD.toNanos());
-    return hitSince(from, fault -> isOutage(fault.effectKind()));
+    return hitSince(from, fault -> isOutage(fault.kind()));
   }
 
-  private static boolean isOutage(EffectKind kind) {
+  private static boolean isOutage(FaultKind kind) {
     return kind.haltsNodes() || cutsLinks(kind);
   }
 
-  private static boolean cutsLinks(EffectKind kind) {
-    return kind == EffectKind.PARTITION || kind == EffectKind.CLOG;
+  private static boolean cutsLinks(FaultKind kind) {
+    return kind == FaultKind.PARTITION || kind == FaultKind.CLOG;
   }
 
   /** A start rarely retries, so a single reset or error can end it, even after a long timeout. */
@@ -79,8 +79,7 @@ final class DependencyOutageTracker {
     return missingAtStart
         .filter(any -> from == startedAt)
         .or(() ->
-            hitSince(
-                from, fault -> fault.effectKind() != EffectKind.CLOCK && fault.from() <= until));
+            hitSince(from, fault -> fault.kind() != FaultKind.CLOCK && fault.from() <= until));
   }
 
   private Optional<NodeId> hitSince(long from, Predicate<FaultSpan> counts) {
@@ -94,7 +93,7 @@ final class DependencyOutageTracker {
   /** A partition between other nodes may name the server too. */
   private boolean hits(FaultSpan fault, NodeId server, long from) {
     return fault.affected().explains(context.self(), server)
-        && (!cutsLinks(fault.effectKind())
+        && (!cutsLinks(fault.kind())
             || FaultHistory.of(context)
                 .hasBlocked(context.self(), server, Math.max(from, fault.from())));
   }

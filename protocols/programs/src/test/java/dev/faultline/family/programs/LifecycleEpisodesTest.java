@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.fault.CallTrigger;
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.SlowSyncs;
@@ -107,7 +106,7 @@ class LifecycleEpisodesTest {
         .flatMap(Scenario::faults)
         .map(Fault::effect)
         .anyMatch(effect ->
-            CustomFaultEffect.unwrap(effect) instanceof SlowSyncs slow
+            effect instanceof SlowSyncs slow
                 && effect.named().contains(DATABASE)
                 && slow.time().toSeconds() >= 1);
   }

@@ -31,7 +31,7 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Share;
 import dev.faultline.workload.Arrivals;
 import dev.faultline.workload.Client;
@@ -69,7 +69,7 @@ record ScriptedSystem(Script script) implements Deployment<ScriptedSystem.Inject
             .withFaults(faults(), List.of())
             .with(script.hasRecovery() ? Healing.ALL : Healing.NONE)
             .with(history)
-            .with(RecordExtensions.NONE.with(slo));
+            .with(Sections.NONE.with(slo));
     return new Simulation(this, settings, Options.DEFAULT).run();
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Target;
 import dev.faultline.random.KeyedRandom;
@@ -91,8 +92,11 @@ record FaultTriggerRewriter(RunTrace trace) {
                     && other.node().equals(fact.node())
                     && other.fact().getClass() == fact.fact().getClass())
             .count();
-    return new Anchor.OnFact(
-        kind, Optional.of(fact.node()), (int) earlier + 1, Duration.ofNanos(time - fact.time()));
+    return new Anchor.OnEvent(
+        new FactTrigger(kind),
+        Optional.of(fact.node()),
+        (int) earlier + 1,
+        Duration.ofNanos(time - fact.time()));
   }
 
   /** Half of the time, moves a fault from the n-th occurrence of its trigger to one from 1 to n. */
@@ -103,9 +107,9 @@ record FaultTriggerRewriter(RunTrace trace) {
     Anchor anchor =
         switch (action.anchor()) {
           case Anchor.At at -> at;
-          case Anchor.OnFact fact ->
-              new Anchor.OnFact(
-                  fact.fact(), fact.node(), 1 + random.nextInt(fact.nth()), fact.offset());
+          case Anchor.OnEvent fact ->
+              new Anchor.OnEvent(
+                  fact.event(), fact.node(), 1 + random.nextInt(fact.nth()), fact.offset());
           case Anchor.OnDisk disk ->
               new Anchor.OnDisk(disk.point(), disk.node(), 1 + random.nextInt(disk.nth()));
         };

@@ -5,11 +5,11 @@ import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Lie;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.fault.FaultDescriptor;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -65,9 +65,9 @@ final class FaultWeakener {
   }
 
   private static FaultAction atFirst(FaultAction action, CallTrigger trigger) {
-    Anchor.OnFact on = (Anchor.OnFact) action.anchor();
+    Anchor.OnEvent on = (Anchor.OnEvent) action.anchor();
     return ScenarioEditor.withAnchor(
-        action, new Anchor.OnFact(trigger.name(), on.node(), 1, on.offset()));
+        action, new Anchor.OnEvent(trigger, on.node(), 1, on.offset()));
   }
 
   /** Returns copies in which all faults that drop the same kind of message have become one. */
@@ -102,7 +102,7 @@ final class FaultWeakener {
 
   private static Stream<Effect> effects(Effect effect) {
     return Stream.of(
-            fewerNodes(effect), simplerKinds(effect), FaultDescriptor.of(effect).milder(effect))
+            fewerNodes(effect), simplerKinds(effect), FaultDescriptors.of(effect).milder(effect))
         .flatMap(x -> x);
   }
 
@@ -126,7 +126,7 @@ final class FaultWeakener {
   private static Stream<Effect> simplerKinds(Effect effect) {
     // A stall says more about a race than a crash in its place would, even if that has fewer
     // events.
-    if (FaultKind.of(effect) == FaultKind.STALL) {
+    if (effect.kind() == FaultKind.STALL) {
       return Stream.of();
     }
     Optional<Target> target =

@@ -1,8 +1,7 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.LinkTargets;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.util.ArrayList;
@@ -33,9 +32,7 @@ final class NodeRenamer {
    * @return empty if a list of nodes would become empty, or a required node is removed
    */
   static Optional<Effect> renamed(Effect effect, Map<NodeId, NodeId> names) {
-    return new NodeRenamer(names)
-        .rewritten(CustomFaultEffect.unwrap(effect))
-        .map(CustomFaultEffect::wrap);
+    return new NodeRenamer(names).rewritten(effect).map(Effect.class::cast);
   }
 
   static Optional<Effect> without(Effect effect, NodeId gone) {
@@ -48,7 +45,7 @@ final class NodeRenamer {
   private Optional<Object> rewritten(Object value) {
     return switch (value) {
       case NodeId node -> Optional.ofNullable(names.get(node));
-      case List<?> list when !LinkTargets.in(list).targets().isEmpty() -> Optional.of(list);
+      case LinkEnd.Selected selected -> Optional.of(selected);
       case List<?> list -> list(list);
       case Optional<?> given when given.isPresent() -> rewritten(given.get()).map(Optional::of);
       case Record record -> record(record);

@@ -2,8 +2,8 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.shrink.RunTrace.Message;
 import dev.faultline.fault.Effect.Fate;
-import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry.Handled;
@@ -38,7 +38,7 @@ final class ObservedMessageFaults {
             .toList();
     this.lowestLatency = messages.stream().mapToLong(Message::latency).min().orElse(0);
     for (FaultSpan span : sample.result().faults()) {
-      if (EffectKind.of(span.kind()) == EffectKind.PAUSE) {
+      if (span.kind() == FaultKind.PAUSE) {
         span.nodes().forEach(node -> estimateArrivals(span, node, trace));
       }
     }

@@ -3,6 +3,7 @@ package dev.faultline.campaign.shrink;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.simulation.Options;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry;
@@ -82,7 +83,8 @@ final class RunTrace implements Consumer<TraceEntry> {
     /** Returns a fault that drops, duplicates or delays this message. */
     FaultAction fault(String id, Effect.Fate fate) {
       Effect effect =
-          new Effect.MessageFault(fate, List.of(from()), List.of(to()), Optional.of(type()), 1);
+          new Effect.MessageFault(
+              fate, LinkEnd.of(from()), LinkEnd.of(to()), Optional.of(type()), 1);
       return new FaultAction(id, new Anchor.At(Duration.ofNanos(time())), Optional.empty(), effect);
     }
   }

@@ -6,7 +6,7 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Durations;
 import dev.faultline.workload.PlannedOperation;
@@ -111,7 +111,7 @@ record ScenarioCostFunction(Scenario defaults) {
 
   private static long of(FaultAction action) {
     return FAULT
-        + FaultDescriptor.of(action.effect()).strangeness(action.effect())
+        + FaultDescriptors.of(action.effect()).strangeness(action.effect())
         + SERVER * NodeRenamer.nodes(action.effect()).size()
         + (action.anchor() instanceof Anchor.At ? 0 : SERVER);
   }

@@ -5,7 +5,9 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.Fate;
+import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Scenario;
@@ -173,8 +175,8 @@ final class SmallScenarioGenerator implements RandomCandidateGenerator {
       default ->
           new Effect.MessageFault(
               fate(random),
-              one,
-              List.of(RandomShrinkChoices.of(servers, random)),
+              LinkEnd.of(one),
+              LinkEnd.of(List.of(RandomShrinkChoices.of(servers, random))),
               Optional.of(RandomShrinkChoices.of(vocabulary.messages(), random)),
               1);
     };
@@ -202,8 +204,8 @@ final class SmallScenarioGenerator implements RandomCandidateGenerator {
       default ->
           vocabulary.facts().isEmpty()
               ? new Anchor.At(Duration.ZERO)
-              : new Anchor.OnFact(
-                  RandomShrinkChoices.of(vocabulary.facts(), random),
+              : new Anchor.OnEvent(
+                  new FactTrigger(RandomShrinkChoices.of(vocabulary.facts(), random)),
                   node,
                   nth,
                   random.nextBoolean()

@@ -2,8 +2,8 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.execution.SimulationFactory;
 import dev.faultline.fault.Anchor;
-import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection.Kept;
@@ -151,7 +151,7 @@ final class Continuations implements LongFunction<Scenario> {
   /** Gives a fault that the prefix leaves active a random end, so that seeds test its recovery. */
   private FaultAction withEnd(FaultAction fault, Duration rest, SeededRandom random) {
     if (fault.lasts().isPresent()
-        || EffectKind.of(fault.effect().kind()).isAdminCommand()
+        || fault.effect().kind().isAdminCommand()
         || !(fault.anchor() instanceof Anchor.At(Duration begin))) {
       return fault;
     }
@@ -210,7 +210,7 @@ final class Continuations implements LongFunction<Scenario> {
   }
 
   private static boolean changesMembersOrDisks(Fault fault) {
-    EffectKind kind = EffectKind.of(fault.effect().kind());
-    return kind == EffectKind.WIPE || kind.isAdminCommand();
+    FaultKind kind = fault.effect().kind();
+    return kind == FaultKind.WIPE || kind.isAdminCommand();
   }
 }

@@ -12,7 +12,6 @@ import dev.faultline.fault.RollingRestarts;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.QuorumOnlyRecoveryValidator;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Rate;
 import java.time.Duration;
@@ -106,7 +105,7 @@ final class ExplicitFaultRescheduler {
       return fault;
     }
     double least =
-        FaultScheduleGenerator.minIntervalNanos(FaultKind.causedBy(fault.effect()), duration, load);
+        FaultScheduleGenerator.minIntervalNanos(fault.effect().kind().injected(), duration, load);
     Duration shortest = rule.lasts().orElseThrow().min();
     return interval(rule.schedule(), shortest).toNanos() < least ? repeated(fault, least) : fault;
   }

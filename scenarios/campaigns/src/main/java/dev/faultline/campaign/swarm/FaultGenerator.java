@@ -4,6 +4,7 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Schedule;
@@ -14,7 +15,7 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.budget.Budgets;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.RandomPartitions;
 import dev.faultline.scenario.fault.Scene;
@@ -131,7 +132,7 @@ public record FaultGenerator(
         .map(ask -> new Effect.Order(ask, spare))
         .<Fault>map(effect ->
             new Fault.Repeated(
-                new FaultRule(effect.kind() + "-targeted-0", schedule, timeout, effect)))
+                new FaultRule(effect.kind().word() + "-targeted-0", schedule, timeout, effect)))
         .toList();
   }
 
@@ -189,7 +190,7 @@ public record FaultGenerator(
     List<Fault> faults = new ArrayList<>();
     for (int i = 1; i <= effects.size(); i++) {
       Effect effect = effects.get(i - 1);
-      FaultKind kind = FaultKind.of(effect);
+      FaultKind kind = effect.kind();
       SeededRandom own = random.at("fault", i);
       if (kinds.contains(kind)) {
         Duration duration = usual.drawn(2, 8, own.at("for"));
@@ -230,7 +231,7 @@ public record FaultGenerator(
    * systems support.
    */
   private static double chance(FaultKind kind, double intensity) {
-    return kind.descriptor().isFrequent() ? Math.min(0.8, 2.5 * intensity) : intensity;
+    return FaultDescriptors.of(kind).isFrequent() ? Math.min(0.8, 2.5 * intensity) : intensity;
   }
 
   private Fault repeated(FaultKind kind, String id, Duration from, SeededRandom random) {
@@ -238,7 +239,7 @@ public record FaultGenerator(
         new FaultScheduleGenerator(scene, load, usual, from, kind, random);
     Schedule schedule = timing.schedule();
     Effect effect =
-        kind.descriptor()
+        FaultDescriptors.of(kind)
             .draw(
                 new FaultParameterGenerator(scene, world, usual, schedule instanceof Each),
                 random.at("effect"));

@@ -1,15 +1,17 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.fault.Anchor.DiskPoint;
+import dev.faultline.fault.FactTrigger;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule.AtRandom;
 import dev.faultline.fault.FaultRule.DiskReached;
 import dev.faultline.fault.FaultRule.Each;
+import dev.faultline.fault.FaultRule.EventOccurred;
 import dev.faultline.fault.FaultRule.Every;
-import dev.faultline.fault.FaultRule.FactReported;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.FaultRule.Trigger;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -76,7 +78,7 @@ final class FaultScheduleGenerator {
     this.usual = usual;
     this.from = from;
     this.random = random;
-    this.brief = random.at("brief").chance(kind.descriptor().brief());
+    this.brief = random.at("brief").chance(FaultDescriptors.of(kind).brief());
     this.minInterval = minIntervalNanos(kind, scene.duration(), load);
   }
 
@@ -159,11 +161,12 @@ final class FaultScheduleGenerator {
     return random.at("point").pick(List.of(DiskPoint.values()));
   }
 
-  private FactReported fact() {
+  private EventOccurred fact() {
     Duration most =
         random.at("later").chance(0.5) ? usual.drawn(1e-4, 1, random.at("after")) : Duration.ZERO;
     Duration least = random.at("exactly").chance(0.5) ? most : Duration.ZERO;
     String fact = random.at("fact").pick(scene.facts());
-    return new FactReported(fact, triggerServer(), new DurationRange(least, most));
+    return new EventOccurred(
+        new FactTrigger(fact), triggerServer(), new DurationRange(least, most));
   }
 }

@@ -1,6 +1,8 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.campaign.swarm.SystemProfile.Frequency;
+import dev.faultline.fault.EventTrigger;
+import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.MessageTrigger;
 import dev.faultline.fault.MessageTrigger.Point;
 import dev.faultline.trace.Appointment;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -182,10 +185,10 @@ final class ProfileRecorder implements Tape {
         !reacted.isEmpty()
             ? reacted.get(reacted.size() / 2)
             : fired.isEmpty() ? assumedTimeScale : fired.getLast();
-    List<Frequency> triggers = new ArrayList<>(frequencies(facts));
-    triggers.removeIf(fact -> !triggerable.isEmpty() && !triggerable.contains(fact.name()));
-    triggers.addAll(triggers(sentByServers, Point.SENT));
-    triggers.addAll(triggers(received, Point.RECEIVED));
+    List<Frequency<EventTrigger>> triggers = new ArrayList<>(frequencies(facts, FactTrigger::new));
+    triggers.removeIf(fact -> !triggerable.isEmpty() && !triggerable.contains(fact.event().name()));
+    triggers.addAll(frequencies(sentByServers, type -> new MessageTrigger(type, Point.SENT)));
+    triggers.addAll(frequencies(received, type -> new MessageTrigger(type, Point.RECEIVED)));
     Map<Set<String>, List<NodeId>> roles = new LinkedHashMap<>();
     sentByServer.forEach(
         (server, types) -> roles.computeIfAbsent(types, first -> new ArrayList<>()).add(server));
@@ -193,7 +196,7 @@ final class ProfileRecorder implements Tape {
         timeScale,
         Stream.of(fired, reacted, List.of(timeScale)).flatMap(List::stream).toList(),
         triggers,
-        frequencies(sent),
+        frequencies(sent, type -> type),
         receivers,
         List.copyOf(roles.values()),
         hasLeader,
@@ -210,19 +213,14 @@ final class ProfileRecorder implements Tape {
     return durations.stream().filter(nanos -> nanos >= MIN_TIMEOUT_NANOS).sorted().toList();
   }
 
-  private List<Frequency> triggers(SortedMap<String, Count> counts, Point point) {
-    return frequencies(counts).stream()
-        .map(each ->
-            new Frequency(
-                new MessageTrigger(each.name(), point).name(), each.perNano(), each.isRare()))
-        .toList();
-  }
-
-  private List<Frequency> frequencies(SortedMap<String, Count> counts) {
+  private <E> List<Frequency<E>> frequencies(
+      SortedMap<String, Count> counts, Function<String, E> event) {
     return counts.entrySet().stream()
         .map(each ->
-            new Frequency(
-                each.getKey(), perNano(each.getValue().all), each.getValue().steady <= MAX_RARE))
+            new Frequency<>(
+                event.apply(each.getKey()),
+                perNano(each.getValue().all),
+                each.getValue().steady <= MAX_RARE))
         .toList();
   }
 }

@@ -6,6 +6,7 @@ import dev.faultline.campaign.swarm.TargetedEffectGenerator.Drawn;
 import dev.faultline.campaign.swarm.TargetedEffectGenerator.Shape;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.EventTrigger;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
@@ -73,7 +74,7 @@ final class QuorumRotationGenerator {
   // As in swarm testing, a run has only some features, which then often occur together.
   private final List<Exclusion> exclusions;
   private final List<Shape> disturbances;
-  private final Optional<String> interruptingEvent;
+  private final Optional<EventTrigger> interruptingEvent;
   private final double restartProbability;
   private final double healingProbability;
 
@@ -95,7 +96,7 @@ final class QuorumRotationGenerator {
     boolean mayCrash = allowed.contains(Exclusion.CRASH);
     this.interruptingEvent =
         mayCrash && !profile.triggers().isEmpty() && random.at("interrupts").chance(0.5)
-            ? Optional.of(any(profile.triggers(), true, random.at("event")).name())
+            ? Optional.of(any(profile.triggers(), true, random.at("event")).event())
             : Optional.empty();
     this.restartProbability = mayCrash ? random.at("restarts").pick(List.of(0.2, 0.7, 1.0)) : 0;
     this.healingProbability = random.at("heals").pick(List.of(0.0, 0.5));
@@ -201,7 +202,7 @@ final class QuorumRotationGenerator {
     Effect crash = Exclusion.CRASH.of(round.intersection());
     if (round.isInterrupted()) {
       faults.addTriggered(
-          new FaultRule.FactReported(
+          new FaultRule.EventOccurred(
               interruptingEvent.orElseThrow(), Optional.empty(), DurationRange.of(Duration.ZERO)),
           new Share(1),
           round.from(),

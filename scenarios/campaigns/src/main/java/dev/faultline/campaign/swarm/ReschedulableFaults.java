@@ -5,7 +5,6 @@ import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
-import dev.faultline.scenario.fault.FaultKind;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,7 @@ record ReschedulableFaults(List<Fault> faults, boolean isBeyondBudget) {
     List<Fault> faults =
         pinned.base().faults().stream()
             .filter(fault ->
-                kinds.isEmpty() || kinds.get().contains(FaultKind.causedBy(fault.effect()).word()))
+                kinds.isEmpty() || kinds.get().contains(fault.effect().kind().injected().word()))
             .filter(
                 fault -> pinned.generator().map(family -> family.reschedules(fault)).orElse(true))
             .toList();

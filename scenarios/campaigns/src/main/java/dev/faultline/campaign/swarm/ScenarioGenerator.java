@@ -4,6 +4,7 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.network.Placement;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.AvailableChecks;
@@ -20,7 +21,7 @@ import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.Vocabulary;
 import dev.faultline.scenario.budget.Budgets;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.service.DefaultTimeout;
@@ -37,7 +38,6 @@ import dev.faultline.values.Rate;
 import dev.faultline.workload.Pacing;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -330,7 +330,7 @@ public final class ScenarioGenerator {
     List<Fault> faults = new ArrayList<>();
     List<FaultKind> kinds = kinds(deployment, upgradable);
     if (draft.recovery == Healing.CORE) {
-      kinds = kinds.stream().filter(kind -> !kind.descriptor().changesMembers()).toList();
+      kinds = kinds.stream().filter(kind -> !FaultDescriptors.of(kind).changesMembers()).toList();
       faults.addAll(draw.lastingPartition(kinds, random.at("remains")));
     }
     if (scene.losable().isEmpty()) {
@@ -432,9 +432,9 @@ public final class ScenarioGenerator {
   /** Returns the kinds of fault that {@code fuzz} allows and the system tolerates. */
   public static List<FaultKind> possibleKinds(
       FuzzSection fuzz, Deployment<?> deployment, boolean upgradable) {
-    return Arrays.stream(FaultKind.values())
+    return FaultKind.ofEffects().stream()
         .filter(kind -> fuzz.faults().map(listed -> listed.contains(kind.word())).orElse(true))
-        .filter(kind -> kind.descriptor().isPossible(deployment, upgradable))
+        .filter(kind -> FaultDescriptors.of(kind).isPossible(deployment, upgradable))
         .toList();
   }
 

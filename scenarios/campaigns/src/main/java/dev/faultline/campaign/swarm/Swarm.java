@@ -5,6 +5,7 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.GuidedScenarios;
 import dev.faultline.check.Invariant;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Expectation;
@@ -14,10 +15,9 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SloSectionPruner;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.Deployment;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -94,7 +94,7 @@ public final class Swarm {
                 "no "
                     + kind.word()
                     + " is drawn: "
-                    + kind.descriptor().whyNever(base.system().protocol()));
+                    + FaultDescriptors.of(kind).whyNever(base.system().protocol()));
     PinnedScenarioSections pinned = PinnedScenarioSections.of(base, protocols);
     ReschedulableFaults stated = ReschedulableFaults.of(pinned, protocols);
     Optional<String> unused =
@@ -119,9 +119,9 @@ public final class Swarm {
   private List<FaultKind> impossibleFaults(Scenario base) {
     Deployment<?> system = protocols.deploy(base.system());
     boolean upgradable = base.system().upgrade().isPresent();
-    return Arrays.stream(FaultKind.values())
+    return FaultKind.ofEffects().stream()
         .filter(kind -> listedFaults(base).contains(kind.word()))
-        .filter(kind -> !kind.descriptor().isPossible(system, upgradable))
+        .filter(kind -> !FaultDescriptors.of(kind).isPossible(system, upgradable))
         .toList();
   }
 

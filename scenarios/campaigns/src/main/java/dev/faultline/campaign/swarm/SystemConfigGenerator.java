@@ -1,5 +1,6 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.ConfigContracts;
@@ -9,7 +10,7 @@ import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Timeout;
@@ -214,7 +215,7 @@ public record SystemConfigGenerator(
   }
 
   private int spares(SystemSection base, SeededRandom random) {
-    boolean orders = FaultKind.ADD.descriptor().isPossible(protocols.deploy(base), false);
+    boolean orders = FaultDescriptors.of(FaultKind.ADD).isPossible(protocols.deploy(base), false);
     return orders ? ValueRangeSampler.draw(DefaultFuzzRanges.SPARES, random) : base.spares().size();
   }
 

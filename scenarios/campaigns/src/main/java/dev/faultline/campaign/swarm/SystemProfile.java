@@ -1,5 +1,6 @@
 package dev.faultline.campaign.swarm;
 
+import dev.faultline.fault.EventTrigger;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -23,8 +24,8 @@ import java.util.Set;
 record SystemProfile(
     double timeScale,
     List<Double> timeouts,
-    List<Frequency> triggers,
-    List<Frequency> messages,
+    List<Frequency<EventTrigger>> triggers,
+    List<Frequency<String>> messages,
     Map<String, Set<NodeId>> receivers,
     List<List<NodeId>> roles,
     boolean hasLeader,
@@ -36,7 +37,7 @@ record SystemProfile(
    *
    * @param isRare whether it hardly occurs without faults, as the steps of a recovery do
    */
-  record Frequency(String name, double perNano, boolean isRare) {}
+  record Frequency<E>(E event, double perNano, boolean isRare) {}
 
   /** Estimates the rate of events under a load. */
   double eventsPerNano(double operationsPerNano) {
@@ -60,8 +61,8 @@ record SystemProfile(
     return ValueRangeSampler.duration(timeout * random.logUniform(least, most));
   }
 
-  static Frequency any(List<Frequency> events, boolean prefersRare, SeededRandom random) {
-    List<Frequency> rare = events.stream().filter(Frequency::isRare).toList();
+  static <E> Frequency<E> any(List<Frequency<E>> events, boolean prefersRare, SeededRandom random) {
+    List<Frequency<E>> rare = events.stream().filter(Frequency::isRare).toList();
     return any(prefersRare && !rare.isEmpty() ? rare : events, random);
   }
 

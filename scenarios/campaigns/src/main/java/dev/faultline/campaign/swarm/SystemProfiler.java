@@ -7,6 +7,7 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Target;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Check;
@@ -16,7 +17,6 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.Vocabulary;
 import dev.faultline.scenario.budget.Budgets;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Options;
@@ -96,7 +96,7 @@ final class SystemProfiler {
     for (Effect effect : effects) {
       Anchor anchor = new Anchor.At(Duration.ofNanos(start));
       Optional<Duration> length = Optional.of(Duration.ofNanos(scale * FAULT));
-      String id = effect.kind() + "-" + (faults.size() + 1);
+      String id = effect.kind().word() + "-" + (faults.size() + 1);
       faults.add(new Fault.Once(new FaultAction(id, anchor, length, effect)));
       start += scale * (FAULT + GAP);
     }
@@ -148,7 +148,7 @@ final class SystemProfiler {
                     new Effect.Partition(new Cut.Isolate(server)),
                     new Effect.Pause(server))
                 .stream()
-                .filter(effect -> kinds.contains(FaultKind.of(effect)) && budgets.bears(effect))
+                .filter(effect -> kinds.contains(effect.kind()) && budgets.bears(effect))
                 .limit(1))
         .toList();
   }

@@ -5,10 +5,12 @@ import static dev.faultline.campaign.swarm.SystemProfile.any;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.Fate;
+import dev.faultline.fault.FaultKind;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.budget.Budgets;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.RandomPartitions;
 import dev.faultline.values.NodeId;
@@ -130,7 +132,7 @@ record TargetedEffectGenerator(
   }
 
   boolean allows(Effect effect) {
-    return kinds.contains(FaultKind.of(effect)) && budgets.bears(effect);
+    return kinds.contains(effect.kind()) && budgets.bears(effect);
   }
 
   private static Optional<Drawn> of(Effect effect, Duration length) {
@@ -184,10 +186,10 @@ record TargetedEffectGenerator(
     return Optional.of(
         switch (random.at("shape").between(0, 5)) {
           case 0, 1 -> new Effect.Partition(new Cut.Groups(List.of(one, others)));
-          case 2 -> new Effect.Partition(new Cut.OneWay(one, others));
-          case 3 -> new Effect.Partition(new Cut.OneWay(others, one));
-          case 4 -> new Effect.Clog(one, others);
-          default -> new Effect.Clog(others, one);
+          case 2 -> new Effect.Partition(new Cut.OneWay(LinkEnd.of(one), LinkEnd.of(others)));
+          case 3 -> new Effect.Partition(new Cut.OneWay(LinkEnd.of(others), LinkEnd.of(one)));
+          case 4 -> new Effect.Clog(LinkEnd.of(one), LinkEnd.of(others));
+          default -> new Effect.Clog(LinkEnd.of(others), LinkEnd.of(one));
         });
   }
 
@@ -212,7 +214,7 @@ record TargetedEffectGenerator(
     }
     String type =
         SystemProfile.any(profile.messages(), random.at("rare").chance(0.4), random.at("type"))
-            .name();
+            .event();
     Duration late = profile.aroundTimeout(0.3, 6, random.at("by"));
     Fate fate =
         switch (random.at("fate").between(0, 4)) {
@@ -226,7 +228,11 @@ record TargetedEffectGenerator(
             && profile.receivers().getOrDefault(type, Set.of()).contains(server);
     return Optional.of(
         new Effect.MessageFault(
-            fate, List.of(), isToOne ? List.of(server) : List.of(), Optional.of(type), count));
+            fate,
+            LinkEnd.ANY,
+            LinkEnd.of(isToOne ? List.of(server) : List.of()),
+            Optional.of(type),
+            count));
   }
 
   /** Draws a fault as an untargeted seed does. */
@@ -235,6 +241,7 @@ record TargetedEffectGenerator(
     return selected.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            any(selected, random.at("kind")).descriptor().draw(parameters, random.at("effect")));
+            FaultDescriptors.of(any(selected, random.at("kind")))
+                .draw(parameters, random.at("effect")));
   }
 }

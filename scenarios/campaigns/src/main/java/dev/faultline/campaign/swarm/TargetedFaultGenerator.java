@@ -6,6 +6,7 @@ import dev.faultline.campaign.swarm.SystemProfile.Frequency;
 import dev.faultline.campaign.swarm.TargetedEffectGenerator.Drawn;
 import dev.faultline.campaign.swarm.TargetedEffectGenerator.Shape;
 import dev.faultline.fault.Anchor.DiskPoint;
+import dev.faultline.fault.EventTrigger;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
@@ -165,13 +166,14 @@ final class TargetedFaultGenerator {
       trigger = new FaultRule.DiskReached(point, Optional.empty());
       perNano = profile.syncsPerNano();
     } else {
-      Frequency event =
+      Frequency<EventTrigger> event =
           any(profile.triggers(), prefersRare && random.at("rare").chance(0.7), random.at("event"));
       Duration after =
           random.at("later").chance(0.3)
               ? profile.time(0.002, 0.5, random.at("after"))
               : Duration.ZERO;
-      trigger = new FaultRule.FactReported(event.name(), Optional.empty(), DurationRange.of(after));
+      trigger =
+          new FaultRule.EventOccurred(event.event(), Optional.empty(), DurationRange.of(after));
       perNano = event.isRare() ? 0 : event.perNano();
     }
     // A common event triggers the fault after a part of the period, and a rare one almost at once.

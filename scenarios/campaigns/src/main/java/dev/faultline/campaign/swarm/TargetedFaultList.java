@@ -57,7 +57,7 @@ final class TargetedFaultList {
   }
 
   private String id(Effect effect) {
-    return effect.kind() + "-targeted-" + (faults.size() + 1);
+    return effect.kind().word() + "-targeted-" + (faults.size() + 1);
   }
 
   /** Rounds a time down to microseconds, which is easier to read. */

@@ -245,7 +245,7 @@ final class TargetedSeeds {
   private static boolean canNameMessages(Deployment<?> deployment, SystemProfile profile) {
     List<String> known = Vocabulary.acceptedBy(deployment).messages();
     return known.isEmpty()
-        || profile.messages().stream().allMatch(type -> known.contains(type.name()));
+        || profile.messages().stream().allMatch(type -> known.contains(type.event()));
   }
 
   /**

@@ -22,7 +22,7 @@ import dev.faultline.simulation.Healing;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -212,7 +212,7 @@ public final class PrefixConverter {
     return scenario.edited(draft -> {
       draft.operations = outline.operations();
       draft.extensions =
-          RecordExtensions.NONE
+          Sections.NONE
               .with(schedule)
               .with(
                   draft

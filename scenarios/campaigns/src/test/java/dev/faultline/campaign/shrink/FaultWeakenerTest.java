@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 class FaultWeakenerTest {
   private static Anchor atRename(Duration from, int nth) {
     CallSite site = new CallSite(CallSite.Call.RENAME, CallSite.Point.BEFORE, List.of());
-    return new Anchor.OnFact(
-        new CallTrigger(site, from).name(), Optional.empty(), nth, Duration.ZERO);
+    return new Anchor.OnEvent(new CallTrigger(site, from), Optional.empty(), nth, Duration.ZERO);
   }
 
   @Test
@@ -31,7 +30,7 @@ class FaultWeakenerTest {
             faults: [{ at: 1s, for: 1s, crash: { target: n1 } }]
             """);
     FaultAction action = ScenarioEditor.actions(crash).getFirst();
-    Effect stall = new ThreadStall(action.effect().aim().orElseThrow()).asEffect();
+    Effect stall = new ThreadStall(action.effect().aim().orElseThrow());
 
     assertThat(
             FaultWeakener.neighbours(

@@ -80,7 +80,7 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
             """);
 
     assertThat(shrink(failing, 1000).scenario().faults())
-        .map(fault -> fault.effect().kind())
+        .map(fault -> fault.effect().kind().word())
         .containsExactly("partition");
   }
 
@@ -128,7 +128,7 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
             1000);
 
     assertThat(minimal.scenario().faults())
-        .map(fault -> fault.effect().kind())
+        .map(fault -> fault.effect().kind().word())
         .containsExactly("crash");
   }
 

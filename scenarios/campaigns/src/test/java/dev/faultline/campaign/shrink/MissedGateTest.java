@@ -112,7 +112,7 @@ class MissedGateTest {
 
     assertThat(
             shrunk.faults().stream()
-                .map(each -> each.effect().kind())
+                .map(each -> each.effect().kind().word())
                 .collect(Collectors.joining(" ")))
         .isEqualTo(kept);
     assertThat(shrunk)
@@ -147,6 +147,8 @@ class MissedGateTest {
             .shrink(sample);
 
     assertThat(sample.violation().message()).contains(kept);
-    assertThat(shrunk.scenario().faults()).map(each -> each.effect().kind()).containsExactly(kept);
+    assertThat(shrunk.scenario().faults())
+        .map(each -> each.effect().kind().word())
+        .containsExactly(kept);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.Fate;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -20,7 +21,8 @@ class NodeRenamerTest {
   @Test
   void nodesAreFoundHoweverDeep() {
     Effect groups = new Effect.Partition(new Cut.Groups(List.of(List.of(N3), List.of(N1, N2))));
-    Effect links = new Effect.Partition(new Cut.Links(List.of(new Cut.Link(N2, N3))));
+    Effect links =
+        new Effect.Partition(new Cut.Links(List.of(new Cut.Link(LinkEnd.of(N2), LinkEnd.of(N3)))));
 
     assertThat(NodeRenamer.nodes(groups)).containsExactly(N1, N2, N3);
     assertThat(NodeRenamer.nodes(links)).containsExactly(N2, N3);
@@ -39,17 +41,20 @@ class NodeRenamerTest {
   @Test
   void allMessagesOfANodeDoNotBecomeAllMessages() {
     Effect drop =
-        new Effect.MessageFault(new Fate.Drop(), List.of(N1), List.of(), Optional.empty(), 1);
+        new Effect.MessageFault(new Fate.Drop(), LinkEnd.of(N1), LinkEnd.ANY, Optional.empty(), 1);
 
     assertThat(NodeRenamer.without(drop, N1)).isEmpty();
   }
 
   @Test
   void nodesGetOtherNames() {
-    Effect link = new Effect.Partition(new Cut.Links(List.of(new Cut.Link(N2, N3))));
+    Effect link =
+        new Effect.Partition(new Cut.Links(List.of(new Cut.Link(LinkEnd.of(N2), LinkEnd.of(N3)))));
 
     assertThat(NodeRenamer.renamed(link, Map.of(N2, N1, N3, N2)))
-        .contains(new Effect.Partition(new Cut.Links(List.of(new Cut.Link(N1, N2)))));
+        .contains(
+            new Effect.Partition(
+                new Cut.Links(List.of(new Cut.Link(LinkEnd.of(N1), LinkEnd.of(N2))))));
     assertThat(NodeRenamer.renamed(link, Map.of(N2, N1))).isEmpty();
   }
 }

@@ -3,9 +3,10 @@ package dev.faultline.campaign.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.Scene;
 import dev.faultline.scenario.form.Roster;
@@ -26,10 +27,10 @@ class FaultParameterGeneratorTest {
   void everyEffectIsDrawnByTheKindThatItIsOf() {
     FaultParameterSource pool = pool();
     Set<Class<?>> drawn = new HashSet<>();
-    for (FaultKind kind : FaultKind.values()) {
+    for (FaultKind kind : FaultKind.ofEffects()) {
       for (int seed = 1; seed <= SEEDS; seed++) {
-        Effect effect = kind.descriptor().draw(pool, SeededRandom.of("test", seed));
-        assertThat(FaultKind.of(effect)).isEqualTo(kind);
+        Effect effect = FaultDescriptors.of(kind).draw(pool, SeededRandom.of("test", seed));
+        assertThat(effect.kind()).isEqualTo(kind);
         drawn.add(effect.getClass());
       }
     }

@@ -8,6 +8,7 @@ import dev.faultline.campaign.swarm.SystemProfile.Frequency;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
@@ -15,7 +16,6 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.fault.FaultKind;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ class TargetedSeedsTest {
   }
 
   private static SystemProfile profile(Scenario scenario) {
-    return new SystemProfiler(scenario, List.of(FaultKind.values()), PROTOCOLS)
+    return new SystemProfiler(scenario, FaultKind.ofEffects(), PROTOCOLS)
         .profile(SimulationStartListener.NONE);
   }
 
@@ -58,7 +58,8 @@ class TargetedSeedsTest {
     assertThat(profile.timeouts()).anyMatch(nanos -> Math.abs(nanos - 5e7) < 1e6);
     assertThat(profile.roles()).extracting(List::size).containsExactlyInAnyOrder(1, 2);
     assertThat(profile.hasLeader()).isTrue();
-    assertThat(profile.triggers().stream().filter(Frequency::isRare).map(Frequency::name))
+    assertThat(
+            profile.triggers().stream().filter(Frequency::isRare).map(each -> each.event().name()))
         .contains("BecameLeader", "sent RequestVote", "received Vote")
         .doesNotContain("sent AppendEntries");
   }
@@ -154,7 +155,7 @@ class TargetedSeedsTest {
         .hasSizeBetween(5, 45)
         .allMatch(each -> hasFault(each, "add-targeted-"))
         .flatExtracting(Scenario::faults)
-        .extracting(fault -> FaultKind.of(fault.effect()))
+        .extracting(fault -> fault.effect().kind())
         .doesNotContain(FaultKind.WIPE, FaultKind.REPLACE);
   }
 

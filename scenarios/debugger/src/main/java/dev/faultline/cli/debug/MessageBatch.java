@@ -2,6 +2,7 @@ package dev.faultline.cli.debug;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.Fate;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.random.Distribution;
 import dev.faultline.trace.TraceEntry.Lost;
 import dev.faultline.trace.TraceEntry.Sent;
@@ -129,13 +130,13 @@ record MessageBatch(NodeId from, NodeId to, long at, List<Message> messages, boo
             ? new Fate.Drop()
             : new Fate.Delay(Duration.ofNanos(lateness(message)));
     return new Effect.MessageFault(
-        fate, List.of(from), List.of(to), Optional.of(message.type()), 1);
+        fate, LinkEnd.of(from), LinkEnd.of(to), Optional.of(message.type()), 1);
   }
 
   private Effect fixedLatency(Duration latency) {
     return new Effect.Noise(
-        List.of(from),
-        List.of(to),
+        LinkEnd.of(from),
+        LinkEnd.of(to),
         Optional.of(new Distribution.Constant(latency)),
         Optional.empty(),
         Optional.empty(),

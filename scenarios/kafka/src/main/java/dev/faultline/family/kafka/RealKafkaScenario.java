@@ -2,10 +2,9 @@ package dev.faultline.family.kafka;
 
 import dev.faultline.execution.Execution;
 import dev.faultline.fault.Anchor;
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.EffectKind;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.GatedRollingRestart;
@@ -35,19 +34,19 @@ public final class RealKafkaScenario {
   /** Real servers elect a controller, register and create the topics within this time. */
   static final Duration START_UP = Duration.ofSeconds(6);
 
-  private static final Set<EffectKind> SUPPORTED_EFFECTS =
+  private static final Set<FaultKind> SUPPORTED_EFFECTS =
       Set.of(
-          EffectKind.PARTITION,
-          EffectKind.CLOG,
-          EffectKind.NETWORK,
-          EffectKind.CRASH,
-          EffectKind.WIPE,
-          EffectKind.KILL,
-          EffectKind.STOP,
-          EffectKind.PAUSE,
-          EffectKind.SLOW,
-          EffectKind.DISK,
-          EffectKind.CLOCK);
+          FaultKind.PARTITION,
+          FaultKind.CLOG,
+          FaultKind.NETWORK,
+          FaultKind.CRASH,
+          FaultKind.WIPE,
+          FaultKind.KILL,
+          FaultKind.STOP,
+          FaultKind.PAUSE,
+          FaultKind.SLOW,
+          FaultKind.DISK,
+          FaultKind.CLOCK);
 
   private final Scenario model;
   private final Protocols protocols;
@@ -116,12 +115,13 @@ public final class RealKafkaScenario {
               + id
               + " waits for an event of the model; expected the trigger at, every or random");
     }
-    if (CustomFaultEffect.unwrap(effect) instanceof GatedRollingRestart) {
+    if (effect instanceof GatedRollingRestart) {
       return Optional.of("only the model supports the waitFor of the fault " + id);
     }
-    return SUPPORTED_EFFECTS.contains(EffectKind.of(RollingRestarts.stepOf(effect).kind()))
+    return SUPPORTED_EFFECTS.contains(RollingRestarts.stepOf(effect).kind())
         ? Optional.empty()
-        : Optional.of("only the model supports the " + effect.kind() + " of the fault " + id);
+        : Optional.of(
+            "only the model supports the " + effect.kind().word() + " of the fault " + id);
   }
 
   public Execution onModel(long seed) {

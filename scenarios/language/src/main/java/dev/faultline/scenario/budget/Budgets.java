@@ -2,7 +2,7 @@ package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
-import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.TimingAssumption;
@@ -63,7 +63,7 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
 
   /** Returns whether the timing assumptions hold under this fault at any severity and length. */
   public boolean bears(Effect effect) {
-    return FaultDescriptor.of(effect).isBorne(effect, timing(effect))
+    return FaultDescriptors.of(effect).isBorne(effect, timing(effect))
         && !corruptsExcludedGroup(effect);
   }
 

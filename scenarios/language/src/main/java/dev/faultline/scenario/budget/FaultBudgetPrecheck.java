@@ -4,9 +4,9 @@ import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.LinkTargets;
+import dev.faultline.fault.LinkEnds;
 import dev.faultline.fault.Target;
-import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.ReplicaSet;
@@ -161,7 +161,7 @@ public final class FaultBudgetPrecheck {
 
   private void checkLeaderTargets() {
     if (servers.stream().noneMatch(budgets::mayLead)) {
-      first(effect -> LinkTargets.uses(effect, new Target.Leader()))
+      first(effect -> LinkEnds.uses(effect, new Target.Leader()))
           .ifPresent(window ->
               found.add(
                   CommonDiagnostics.NO_LEADER.of(
@@ -267,7 +267,7 @@ public final class FaultBudgetPrecheck {
   private static void stopNamed(Effect effect, ServerConnectivityTracker connectivity) {
     if (effect instanceof Effect.Partition(Cut cut) && !hasRandomTarget(effect)) {
       connectivity.cut(cut);
-    } else if (FaultDescriptor.of(effect).stops(effect)
+    } else if (FaultDescriptors.of(effect).stops(effect)
         && effect.aim().orElseThrow() instanceof Target.Named(var nodes)) {
       connectivity.stop(nodes);
     }
@@ -293,7 +293,7 @@ public final class FaultBudgetPrecheck {
         default -> scope.drawn(target);
       };
     }
-    return FaultDescriptor.of(effect).stops(effect) ? scope.drawn(target) : 0;
+    return FaultDescriptors.of(effect).stops(effect) ? scope.drawn(target) : 0;
   }
 
   private static boolean hasRandomTarget(Effect effect) {

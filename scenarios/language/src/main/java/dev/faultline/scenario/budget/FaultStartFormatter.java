@@ -26,10 +26,10 @@ final class FaultStartFormatter {
     return switch (window.fault().start()) {
       case PlannedFault.Once(Anchor.At at) when window.fault().rollingRestart().isPresent() ->
           " during the rolling restart that begins" + time;
-      case PlannedFault.Once(Anchor.OnFact call) when CallTrigger.of(call).isPresent() ->
+      case PlannedFault.Once(Anchor.OnEvent call) when CallTrigger.of(call).isPresent() ->
           at(CallTrigger.of(call), call.node());
-      case PlannedFault.Once(Anchor.OnFact fact) ->
-          after(fact.offset()) + nth(fact.nth()) + fact.fact() + on(fact.node());
+      case PlannedFault.Once(Anchor.OnEvent fact) ->
+          after(fact.offset()) + nth(fact.nth()) + fact.event().name() + on(fact.node());
       case PlannedFault.Once(Anchor.OnDisk disk) ->
           around(disk.point()) + nth(disk.nth()) + "sync" + on(disk.node());
       case PlannedFault.Repeated(FaultRule.Each each) -> of(each);
@@ -41,9 +41,10 @@ final class FaultStartFormatter {
   private static String of(FaultRule.Each each) {
     String rest = on(each.trigger().node()) + from(each);
     return switch (each.trigger()) {
-      case FaultRule.FactReported call when CallTrigger.of(call).isPresent() ->
+      case FaultRule.EventOccurred call when CallTrigger.of(call).isPresent() ->
           at(CallTrigger.of(call), call.node());
-      case FaultRule.FactReported fact -> after(fact.after().min()) + "any " + fact.fact() + rest;
+      case FaultRule.EventOccurred fact ->
+          after(fact.after().min()) + "any " + fact.event().name() + rest;
       case FaultRule.DiskReached disk -> around(disk.point()) + "any sync" + rest;
     };
   }

@@ -2,7 +2,7 @@ package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.LinkTargets;
+import dev.faultline.fault.LinkEnds;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
@@ -17,14 +17,18 @@ import java.util.function.Function;
  */
 record FaultTargetOverlap(List<NodeId> servers, Function<String, List<NodeId>> groups) {
   boolean with(Effect effect) {
-    if (LinkTargets.of(effect).stream().anyMatch(this::with)) {
+    if (LinkEnds.targets(effect).stream().anyMatch(this::with)) {
       return true;
     }
     if (effect instanceof Effect.Partition partition) {
       return with(partition);
     }
-    return LinkTargets.ends(effect)
-        .map(ends -> with(ends.from(), ends.to()))
+    return LinkEnds.of(effect)
+        .map(ends ->
+            ends.from().isAny()
+                || ends.to().isAny()
+                || hasAny(ends.from().listed())
+                || hasAny(ends.to().listed()))
         .or(() -> effect.aim().map(this::with))
         .orElse(true);
   }

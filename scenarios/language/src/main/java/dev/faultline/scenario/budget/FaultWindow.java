@@ -67,7 +67,7 @@ record FaultWindow(long from, long to, long duration, Effect effect, PlannedFaul
     return switch (start) {
       case PlannedFault.Once(Anchor.At(Duration time)) ->
           Stream.of(new StartTimes(time.toNanos(), time.toNanos()));
-      case PlannedFault.Once(Anchor.OnFact fact) ->
+      case PlannedFault.Once(Anchor.OnEvent fact) ->
           Stream.of(new StartTimes(fact.offset().toNanos(), end));
       case PlannedFault.Once(Anchor.OnDisk disk) -> Stream.of(new StartTimes(0, end));
       case PlannedFault.Repeated(FaultRule.Schedule schedule) -> starts(schedule, end);
@@ -94,7 +94,7 @@ record FaultWindow(long from, long to, long duration, Effect effect, PlannedFaul
 
   private static DurationRange after(FaultRule.Trigger trigger) {
     return switch (trigger) {
-      case FaultRule.FactReported reported -> reported.after();
+      case FaultRule.EventOccurred reported -> reported.after();
       case FaultRule.DiskReached reached -> DurationRange.of(Duration.ZERO);
     };
   }
@@ -110,7 +110,7 @@ record FaultWindow(long from, long to, long duration, Effect effect, PlannedFaul
     long lastOffset = rolling.turns(targets, Optional.empty()).getLast().start().toNanos();
     boolean hasFixedTimes =
         fault.start() instanceof PlannedFault.Once(Anchor.At at)
-            && !(fault.kind() instanceof GatedRollingRestart);
+            && !(fault.stated() instanceof GatedRollingRestart);
     long lastStart = hasFixedTimes ? Math.min(to, from + lastOffset) : to;
     Effect anyBatch = effect.aimedAt(new Target.RandomSets(1, rolling.batches(targets)));
     return new FaultWindow(from, Math.min(end, lastStart + duration), duration, anyBatch, fault);

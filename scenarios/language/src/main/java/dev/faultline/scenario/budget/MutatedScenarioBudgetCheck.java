@@ -49,7 +49,9 @@ public final class MutatedScenarioBudgetCheck {
         written.stream()
             .collect(
                 Collectors.toMap(
-                    window -> window.effect().kind(), MutatedScenarioBudgetCheck::size, Math::max));
+                    window -> window.effect().kind().word(),
+                    MutatedScenarioBudgetCheck::size,
+                    Math::max));
     // Shrinking may replace a fault with one of a simpler kind.
     long ofNewKinds =
         written.stream()
@@ -61,7 +63,8 @@ public final class MutatedScenarioBudgetCheck {
         variant.system().config().equals(original.system().config())
             && windowsWithDuration(variant, protocols).stream()
                 .allMatch(window ->
-                    size(window) <= longest.getOrDefault(window.effect().kind(), ofNewKinds));
+                    size(window)
+                        <= longest.getOrDefault(window.effect().kind().word(), ofNewKinds));
   }
 
   /** Leaves out faults on a single message, whose size is not their duration. */

@@ -5,7 +5,7 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
-import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
@@ -25,7 +25,7 @@ public final class RestartTimingPrecheck {
   public static List<Diagnostic> of(RunSettings run, Budgets budgets) {
     PlannedFaults faults = PlannedFaults.of(run);
     boolean membersChange =
-        faults.effects().anyMatch(effect -> FaultDescriptor.of(effect).changesMembers());
+        faults.effects().anyMatch(effect -> FaultDescriptors.of(effect).changesMembers());
     return faults.stream()
         .flatMap(fault ->
             Stream.of(

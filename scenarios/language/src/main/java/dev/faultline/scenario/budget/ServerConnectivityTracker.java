@@ -1,6 +1,7 @@
 package dev.faultline.scenario.budget;
 
 import dev.faultline.fault.Cut;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
 import java.util.Arrays;
@@ -40,9 +41,9 @@ final class ServerConnectivityTracker {
   void cut(Cut cut) {
     switch (cut) {
       case Cut.Groups(List<List<NodeId>> groups) -> disconnect(groups);
-      case Cut.OneWay(List<NodeId> from, List<NodeId> to) -> disconnect(List.of(from, to));
+      case Cut.OneWay(LinkEnd from, LinkEnd to) -> disconnect(List.of(from.listed(), to.listed()));
       case Cut.Links(List<Cut.Link> links) ->
-          links.forEach(link -> disconnect(List.of(List.of(link.a()), List.of(link.b()))));
+          links.forEach(link -> disconnect(List.of(link.a().listed(), link.b().listed())));
       case Cut.Bridge(Target over) -> bridge(named(over));
       case Cut.Ring ring -> ring();
       case Cut.Isolate(Target target) -> isolate(indexes(named(target)));

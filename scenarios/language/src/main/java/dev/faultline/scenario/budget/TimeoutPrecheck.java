@@ -2,7 +2,7 @@ package dev.faultline.scenario.budget;
 
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
@@ -79,7 +79,7 @@ public final class TimeoutPrecheck {
 
   private boolean duplicatesByFault() {
     PlannedFaults faults = PlannedFaults.of(settings);
-    return faults.effects().anyMatch(effect -> EffectKind.of(effect.kind()) == EffectKind.DUPLICATE)
+    return faults.effects().anyMatch(effect -> effect.kind() == FaultKind.DUPLICATE)
         || faults.network().anyMatch(noise -> noise.duplicate().isPresent());
   }
 

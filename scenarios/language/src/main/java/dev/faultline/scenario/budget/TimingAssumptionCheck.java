@@ -4,7 +4,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.random.Distribution;
-import dev.faultline.scenario.fault.FaultDescriptor;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.Norm;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.TimingAssumption;
@@ -108,7 +108,7 @@ final class TimingAssumptionCheck {
                 reliedOn.connected() && window.effect() instanceof Effect.Partition
                     ? Optional.empty() // Already reported by partition().
                     : late(
-                        FaultDescriptor.of(window.effect())
+                        FaultDescriptors.of(window.effect())
                             .travel(window.effect(), Duration.ofNanos(window.duration()), baseline),
                         reliedOn,
                         "lose messages",
@@ -160,7 +160,7 @@ final class TimingAssumptionCheck {
         .or(() ->
             first((window, reliedOn) ->
                 pauseViolation(
-                    FaultDescriptor.of(window.effect())
+                    FaultDescriptors.of(window.effect())
                         .standstill(window.effect(), Duration.ofNanos(window.duration()), baseline),
                     reliedOn,
                     window.effect() instanceof Effect.Pause

@@ -1,6 +1,7 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
 import java.time.Duration;
@@ -22,7 +23,9 @@ record ClogFaultDescriptor() implements DelayingFaultDescriptor<Effect> {
 
   @Override
   public Effect draw(FaultParameterSource parameters, SeededRandom random) {
-    return new Effect.Clog(parameters.some(random.at("from")), parameters.some(random.at("to")));
+    return new Effect.Clog(
+        LinkEnd.of(parameters.some(random.at("from"))),
+        LinkEnd.of(parameters.some(random.at("to"))));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.ConnectionReset;
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
@@ -23,12 +22,12 @@ record ConnectionResetDescriptor() implements FaultDescriptor<Effect> {
       @About("The port on which they accept it; any if omitted.") Optional<Integer> port) {
 
     static ResetKeys of(Effect effect) {
-      ConnectionReset reset = (ConnectionReset) CustomFaultEffect.unwrap(effect);
+      ConnectionReset reset = (ConnectionReset) effect;
       return new ResetKeys(reset.from(), reset.to(), reset.port());
     }
 
     Effect effect() {
-      return new ConnectionReset(from, to, port).asEffect();
+      return new ConnectionReset(from, to, port);
     }
   }
 
@@ -43,6 +42,8 @@ record ConnectionResetDescriptor() implements FaultDescriptor<Effect> {
         .anyBetween(ResetKeys.class)
         .with("from", codecs.all().nodes())
         .with("to", codecs.all().nodes())
+        .orElse("from", List.of())
+        .orElse("to", List.of())
         .with("port", Codecs.count(1, ConnectionReset.MAX_PORT))
         .as(ResetKeys::effect, ResetKeys::of);
   }
@@ -58,8 +59,7 @@ record ConnectionResetDescriptor() implements FaultDescriptor<Effect> {
     boolean namesCaller = servers.size() > 1 && random.at("namesCaller").chance(0.2);
     boolean namesCallee = !namesCaller && random.at("namesCallee").chance(0.75);
     return new ConnectionReset(
-            namesCaller ? one : List.of(), namesCallee ? one : List.of(), Optional.empty())
-        .asEffect();
+        namesCaller ? one : List.of(), namesCallee ? one : List.of(), Optional.empty());
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.CorruptDisk;
 import dev.faultline.fault.Effect.FailSyncs;
@@ -76,7 +75,7 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
 
   @Override
   public Duration standstill(Effect effect, Duration duration, Norm baseline) {
-    return switch (CustomFaultEffect.unwrap(effect)) {
+    return switch (effect) {
       case SlowDisk slow -> Norm.times(baseline.sync(), slow.factor());
       case SlowSyncs slow -> slow.time();
       default -> Duration.ZERO;

@@ -1,6 +1,5 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.ClockDrift;
 import dev.faultline.fault.Effect.ClockJump;
@@ -10,6 +9,7 @@ import dev.faultline.fault.Effect.FailSyncs;
 import dev.faultline.fault.Effect.FullDisk;
 import dev.faultline.fault.Effect.Noise;
 import dev.faultline.fault.Effect.SlowDisk;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.MessageClog;
 import dev.faultline.fault.SlowSyncs;
 import dev.faultline.fault.Target;
@@ -17,10 +17,8 @@ import dev.faultline.network.BurstLoss;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.About;
 import dev.faultline.values.Drift;
-import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -69,7 +67,7 @@ final class EffectKeys {
     }
 
     static Disk of(Effect effect) {
-      return switch (CustomFaultEffect.unwrap(effect)) {
+      return switch (effect) {
         case SlowDisk(Target target, double factor) ->
             disk(target, Optional.of(new SyncSlowdown.Factor(factor)), false, false);
         case SlowSyncs(Target target, Duration time) ->
@@ -124,29 +122,29 @@ final class EffectKeys {
   record ClogKeys(
       @About(
               "The senders whose messages are held back: nodes, or a target such as leader; all if omitted.")
-          List<NodeId> from,
+          LinkEnd from,
       @About(
               "The receivers whose messages are held back: nodes, or a target such as leader; all if omitted.")
-          List<NodeId> to,
+          LinkEnd to,
       @About("The only type of message that is held back; all if omitted.")
           Optional<String> message) {
     static ClogKeys of(Effect effect) {
-      return CustomFaultEffect.unwrap(effect) instanceof MessageClog clog
+      return effect instanceof MessageClog clog
           ? new ClogKeys(clog.from(), clog.to(), Optional.of(clog.message()))
           : new ClogKeys(((Clog) effect).from(), ((Clog) effect).to(), Optional.empty());
     }
 
     Effect effect() {
       return message
-          .map(type -> new MessageClog(from, to, type).asEffect())
+          .<Effect>map(type -> new MessageClog(from, to, type))
           .orElseGet(() -> new Clog(from, to));
     }
   }
 
   /** The keys of {@code network}: the links, and at least one setting that overrides theirs. */
   record Links(
-      @About("The senders: nodes, or a target such as leader; all if omitted.") List<NodeId> from,
-      @About("The receivers: nodes, or a target such as leader; all if omitted.") List<NodeId> to,
+      @About("The senders: nodes, or a target such as leader; all if omitted.") LinkEnd from,
+      @About("The receivers: nodes, or a target such as leader; all if omitted.") LinkEnd to,
       @About("The one-way message latency.") Optional<Distribution> latency,
       @About("Share of messages lost.") Optional<Share> loss,
       @About("Share of messages delivered twice.") Optional<Share> duplicate,

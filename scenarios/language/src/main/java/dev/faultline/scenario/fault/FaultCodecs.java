@@ -1,5 +1,6 @@
 package dev.faultline.scenario.fault;
 
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -54,7 +55,7 @@ record FaultCodecs(
 
   /** Like {@link #between}, but an omitted side means all nodes. */
   <K extends Record> RecordCodec<K> anyBetween(Class<K> keys) {
-    return between(keys).orElse("from", List.of()).orElse("to", List.of());
+    return between(keys).orElse("from", LinkEnd.ANY).orElse("to", LinkEnd.ANY);
   }
 
   /** Returns the codec for a record that selects individual messages. */

@@ -13,9 +13,6 @@ import java.util.stream.Stream;
  * Its {@link Effect} implements the fault itself.
  */
 public interface FaultDescriptor<E extends Effect> {
-  static FaultDescriptor<Effect> of(Effect effect) {
-    return FaultKind.of(effect).descriptor();
-  }
 
   /** Returns the description for users. */
   String about();

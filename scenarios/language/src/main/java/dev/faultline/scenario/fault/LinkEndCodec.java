@@ -1,6 +1,6 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.fault.LinkTargets;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for the senders or receivers of a fault on links: nodes, or a target such as {@code
  * leader}. Unlike in other targets, a region, zone or rack includes its clients.
  */
-record LinkEndCodec(Codecs codecs, TargetCodec target) implements Codec<List<NodeId>> {
+record LinkEndCodec(Codecs codecs, TargetCodec target) implements Codec<LinkEnd> {
   LinkEndCodec(Codecs codecs) {
     this(codecs, TargetCodec.nodes(codecs));
   }
@@ -27,12 +27,14 @@ record LinkEndCodec(Codecs codecs, TargetCodec target) implements Codec<List<Nod
   }
 
   @Override
-  public List<NodeId> read(Value value) {
+  public LinkEnd read(Value value) {
     if (value.tree() instanceof Tree.Sequence || isNameOfNodes(value)) {
-      return codecs.nodes().read(value);
+      return LinkEnd.of(codecs.nodes().read(value));
     }
     Target read = target.read(value);
-    return read instanceof Target.Named(List<NodeId> nodes) ? nodes : LinkTargets.side(read);
+    return read instanceof Target.Named(List<NodeId> nodes)
+        ? LinkEnd.of(nodes)
+        : new LinkEnd.Selected(read);
   }
 
   /** A system's own names take precedence, as a service may be called {@code leader}. */
@@ -44,9 +46,11 @@ record LinkEndCodec(Codecs codecs, TargetCodec target) implements Codec<List<Nod
   }
 
   @Override
-  public Tree write(List<NodeId> value) {
-    List<Target> stored = LinkTargets.in(value).targets();
-    return stored.isEmpty() ? codecs.nodes().write(value) : target.write(stored.getFirst());
+  public Tree write(LinkEnd value) {
+    return value
+        .selection()
+        .map(target::write)
+        .orElseGet(() -> codecs.nodes().write(value.listed()));
   }
 
   @Override

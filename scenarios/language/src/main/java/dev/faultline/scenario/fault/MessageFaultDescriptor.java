@@ -2,6 +2,7 @@ package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.Effect.MessageFault;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
 import java.time.Duration;
@@ -66,8 +67,8 @@ record MessageFaultDescriptor(
     boolean anyMessage = messages.isEmpty() || random.at("anyMessage").chance(0.2);
     return new MessageFault(
         fate.apply(parameters, random),
-        parameters.someOrAny(random.at("from")),
-        parameters.someOrAny(random.at("to")),
+        LinkEnd.of(parameters.someOrAny(random.at("from"))),
+        LinkEnd.of(parameters.someOrAny(random.at("to"))),
         anyMessage ? Optional.empty() : Optional.of(random.at("message").pick(messages)),
         (int) random.at("count").logUniform(1, 300));
   }

@@ -5,10 +5,9 @@ import dev.faultline.fault.Effect.Fate.Delay;
 import dev.faultline.fault.Effect.Fate.Drop;
 import dev.faultline.fault.Effect.Fate.Duplicate;
 import dev.faultline.fault.Effect.MessageFault;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.values.About;
-import dev.faultline.values.NodeId;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** The YAML keys of faults that affect individual messages. */
@@ -18,9 +17,9 @@ final class MessageKeys {
   /** The keys of {@code drop} and {@code corrupt}. */
   record Selected(
       @About("The senders to match: nodes, or a target such as leader; all if omitted.")
-          List<NodeId> from,
+          LinkEnd from,
       @About("The receivers to match: nodes, or a target such as leader; all if omitted.")
-          List<NodeId> to,
+          LinkEnd to,
       @About("The message type to match, such as AppendEntries; all if omitted.")
           Optional<String> message,
       @About("The number of messages affected.") int count) {
@@ -39,9 +38,9 @@ final class MessageKeys {
 
   record Delayed(
       @About("The senders to match: nodes, or a target such as leader; all if omitted.")
-          List<NodeId> from,
+          LinkEnd from,
       @About("The receivers to match: nodes, or a target such as leader; all if omitted.")
-          List<NodeId> to,
+          LinkEnd to,
       @About("The message type to match, such as AppendEntries; all if omitted.")
           Optional<String> message,
       @About("The number of messages affected.") int count,
@@ -58,9 +57,9 @@ final class MessageKeys {
 
   record Duplicated(
       @About("The senders to match: nodes, or a target such as leader; all if omitted.")
-          List<NodeId> from,
+          LinkEnd from,
       @About("The receivers to match: nodes, or a target such as leader; all if omitted.")
-          List<NodeId> to,
+          LinkEnd to,
       @About("The message type to match, such as AppendEntries; all if omitted.")
           Optional<String> message,
       @About("The number of messages affected.") int count,

@@ -1,6 +1,7 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Effect.Noise;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
@@ -33,8 +34,8 @@ record NetworkFaultDescriptor() implements DelayingFaultDescriptor<Noise> {
     boolean doubling = random.at("doubling").chance(0.3);
     boolean losing = random.at("losing").chance(0.5) || !(slower || bursts || doubling);
     return new Noise(
-        parameters.someOrAny(random.at("from")),
-        parameters.someOrAny(random.at("to")),
+        LinkEnd.of(parameters.someOrAny(random.at("from"))),
+        LinkEnd.of(parameters.someOrAny(random.at("to"))),
         given(
             slower, () -> parameters.around(parameters.time(0.01, 2, random.at("latency")), tail)),
         given(losing, () -> parameters.share(random.at("loss"))),

@@ -1,16 +1,15 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Cut;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.values.About;
-import dev.faultline.values.NodeId;
-import java.util.List;
 
 /** The YAML keys of a one-way partition. */
 record OneWayKeys(
     @About("The senders whose messages are dropped: nodes, or a target such as leader.")
-        List<NodeId> from,
+        LinkEnd from,
     @About("The receivers that these messages do not reach: nodes, or a target such as leader.")
-        List<NodeId> to) {
+        LinkEnd to) {
   static OneWayKeys of(Cut.OneWay cut) {
     return new OneWayKeys(cut.from(), cut.to());
   }

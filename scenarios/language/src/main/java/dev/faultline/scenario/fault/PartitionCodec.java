@@ -9,7 +9,7 @@ import dev.faultline.fault.Cut.Links;
 import dev.faultline.fault.Cut.OneWay;
 import dev.faultline.fault.Cut.Ring;
 import dev.faultline.fault.Cut.Split;
-import dev.faultline.fault.LinkTargets;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -169,30 +169,29 @@ final class PartitionCodec implements Codec<Cut> {
     @Override
     public Links read(Value value) {
       List<Link> links = new ArrayList<>();
-      List<Target> targets = new ArrayList<>();
+
       for (Value link : value.items(this)) {
-        List<List<NodeId>> ends = link.items(this).stream().map(this::end).toList();
-        List<Target> own =
-            ends.stream().flatMap(end -> LinkTargets.in(end).targets().stream()).toList();
+        List<LinkEnd> ends = link.items(this).stream().map(this::end).toList();
+
         // Two random choices, such as two followers, are different nodes.
-        if (own.isEmpty()) {
-          NodeListReader.distinct(link, this, new LinkEndCodec(codecs));
+        if (ends.stream().allMatch(LinkEnd.Listed.class::isInstance)) {
+          NodeListReader.distinct(
+              link, this, new LinkEndCodec(codecs).as(LinkEnd::listed, LinkEnd::of));
         }
         if (ends.size() != 2) {
           throw link.error("expected the two ends of a link, got " + ends.size());
         }
-        links.add(new Link(ends.getFirst().getFirst(), ends.getLast().getFirst()));
-        targets.addAll(own);
+        links.add(new Link(ends.getFirst(), ends.getLast()));
       }
       if (links.isEmpty()) {
         throw value.expected(what());
       }
-      return new Links(new LinkTargets(targets).storedIn(links));
+      return new Links(links);
     }
 
-    private List<NodeId> end(Value value) {
-      List<NodeId> end = new LinkEndCodec(codecs).read(value);
-      if (end.size() != 1 || !LinkTargets.in(end).targets().stream().allMatch(Target::isOne)) {
+    private LinkEnd end(Value value) {
+      LinkEnd end = new LinkEndCodec(codecs).read(value);
+      if (!end.selection().map(Target::isOne).orElse(end.listed().size() == 1)) {
         throw value.expected("one node: its name, leader, follower, reporter or { random: 1 }");
       }
       return end;
@@ -200,12 +199,9 @@ final class PartitionCodec implements Codec<Cut> {
 
     @Override
     public Tree write(Links value) {
-      LinkTargets targets = LinkTargets.in(value.links());
+
       return pairs()
-          .write(
-              value.links().stream()
-                  .map(link -> List.of(targets.sideOf(link.a()), targets.sideOf(link.b())))
-                  .toList());
+          .write(value.links().stream().map(link -> List.of(link.a(), link.b())).toList());
     }
 
     @Override
@@ -213,7 +209,7 @@ final class PartitionCodec implements Codec<Cut> {
       return pairs().schema(schemas);
     }
 
-    private Codec<List<List<List<NodeId>>>> pairs() {
+    private Codec<List<List<LinkEnd>>> pairs() {
       return Codecs.list(Codecs.list(new LinkEndCodec(codecs), "the two ends of a link"), what());
     }
   }

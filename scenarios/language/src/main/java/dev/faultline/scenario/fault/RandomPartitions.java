@@ -1,6 +1,7 @@
 package dev.faultline.scenario.fault;
 
 import dev.faultline.fault.Cut;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.values.NodeId;
@@ -32,7 +33,9 @@ public final class RandomPartitions {
       case 5 -> new Cut.Bridge(parameters.one(random));
       case 6 -> new Cut.Ring();
       case 7 ->
-          new Cut.OneWay(parameters.some(random.at("from")), parameters.some(random.at("to")));
+          new Cut.OneWay(
+              LinkEnd.of(parameters.some(random.at("from"))),
+              LinkEnd.of(parameters.some(random.at("to"))));
       default -> groups(parameters.scene(), random);
     };
   }
@@ -47,7 +50,9 @@ public final class RandomPartitions {
       case 1, 2 -> new Cut.Bridge(parameters.one(random));
       case 3 -> new Cut.Ring();
       case 4 ->
-          new Cut.OneWay(parameters.some(random.at("from")), parameters.some(random.at("to")));
+          new Cut.OneWay(
+              LinkEnd.of(parameters.some(random.at("from"))),
+              LinkEnd.of(parameters.some(random.at("to"))));
       default -> links(parameters.scene().servers(), random);
     };
   }
@@ -76,12 +81,13 @@ public final class RandomPartitions {
     for (int i = 0; i < servers.size(); i++) {
       for (NodeId other : servers.subList(i + 1, servers.size())) {
         if (random.at(servers.get(i).name()).at(other.name()).chance(chance)) {
-          links.add(new Cut.Link(servers.get(i), other));
+          links.add(new Cut.Link(LinkEnd.of(servers.get(i)), LinkEnd.of(other)));
         }
       }
     }
     return links.isEmpty()
-        ? new Cut.Links(List.of(new Cut.Link(servers.getFirst(), servers.getLast())))
+        ? new Cut.Links(
+            List.of(new Cut.Link(LinkEnd.of(servers.getFirst()), LinkEnd.of(servers.getLast()))))
         : new Cut.Links(links);
   }
 

@@ -1,6 +1,5 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.RollingRestart;
 import dev.faultline.fault.GatedRollingRestart;
@@ -43,7 +42,7 @@ record RollingRestartFaultDescriptor() implements FaultDescriptor<Effect> {
     }
 
     static RestartKeys of(Effect effect) {
-      return CustomFaultEffect.unwrap(effect) instanceof GatedRollingRestart gated
+      return effect instanceof GatedRollingRestart gated
           ? of(gated.restart(), Optional.of(ISR))
           : of((RollingRestart) effect, Optional.empty());
     }
@@ -57,7 +56,7 @@ record RollingRestartFaultDescriptor() implements FaultDescriptor<Effect> {
           effect.down(),
           Optional.of(effect.every()),
           effect.batch(),
-          each.kind(),
+          each.kind().word(),
           grace.filter(given -> !given.equals(Effect.Stop.USUAL_GRACE)),
           waitFor);
     }
@@ -70,7 +69,7 @@ record RollingRestartFaultDescriptor() implements FaultDescriptor<Effect> {
             default -> new Effect.Stop(target, grace.orElse(Effect.Stop.USUAL_GRACE));
           };
       RollingRestart restart = new RollingRestart(each, down, every.orElse(down), batch);
-      return waitFor.isPresent() ? new GatedRollingRestart(restart).asEffect() : restart;
+      return waitFor.isPresent() ? new GatedRollingRestart(restart) : restart;
     }
   }
 

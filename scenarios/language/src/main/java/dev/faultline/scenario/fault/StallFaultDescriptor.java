@@ -1,6 +1,5 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.fault.CustomFaultEffect;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.fault.ThreadStall;
@@ -21,13 +20,13 @@ record StallFaultDescriptor() implements FaultDescriptor<Effect> {
   public Codec<Effect> codec(FaultCodecs codecs) {
     return codecs.targetOnly(
         codecs.servers(),
-        target -> new ThreadStall(target).asEffect(),
-        effect -> ((ThreadStall) CustomFaultEffect.unwrap(effect)).target());
+        target -> new ThreadStall(target),
+        effect -> ((ThreadStall) effect).target());
   }
 
   @Override
   public Effect draw(FaultParameterSource parameters, SeededRandom random) {
-    return new ThreadStall(new Target.Reporter()).asEffect();
+    return new ThreadStall(new Target.Reporter());
   }
 
   @Override

@@ -25,7 +25,7 @@ sealed interface SyncSlowdown {
   record Time(Duration time) implements SyncSlowdown {
     @Override
     public Effect on(Target target) {
-      return new SlowSyncs(target, time).asEffect();
+      return new SlowSyncs(target, time);
     }
   }
 

@@ -8,8 +8,10 @@ import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Ask;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
@@ -24,7 +26,7 @@ import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
-import dev.faultline.values.RecordExtensions;
+import dev.faultline.values.Sections;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,7 +94,8 @@ class FaultBudgetPrecheckTest {
         new FaultRule(
             "r" + rules.size(),
             new FaultRule.Each(
-                new FaultRule.FactReported("Voted", Optional.empty(), DurationRange.parse("1s")),
+                new FaultRule.EventOccurred(
+                    new FactTrigger("Voted"), Optional.empty(), DurationRange.parse("1s")),
                 Share.ALL,
                 Duration.ZERO,
                 Duration.ofSeconds(3),
@@ -142,7 +145,7 @@ class FaultBudgetPrecheckTest {
             RunSettings.Bounds.DEFAULT,
             Duration.ZERO,
             Retention.FULL,
-            RecordExtensions.NONE);
+            Sections.NONE);
     return FaultBudgetPrecheck.warnings(
         settings,
         "raft",
@@ -241,7 +244,7 @@ class FaultBudgetPrecheckTest {
     actions.add(
         new FaultAction(
             "f",
-            new Anchor.OnFact("BecameLeader", Optional.empty(), 1, Duration.ZERO),
+            new Anchor.OnEvent(new FactTrigger("BecameLeader"), Optional.empty(), 1, Duration.ZERO),
             Optional.of(Duration.ofMillis(1)),
             crash(new Target.Leader())));
     at(30, 1, crash(nodes("n1", "n2")));
@@ -323,12 +326,27 @@ class FaultBudgetPrecheckTest {
 
   @Test
   void aLinkThatWorksOneWayIsNoLink() {
-    at(1, 1, cut(new Cut.OneWay(ids("n1", "n2"), ids("n3", "n4", "n5"))));
+    at(1, 1, cut(new Cut.OneWay(LinkEnd.of(ids("n1", "n2")), LinkEnd.of(ids("n3", "n4", "n5")))));
     assertThat(warnings()).isEmpty();
 
-    at(1, 1, cut(new Cut.Links(List.of(new Cut.Link(NodeId.of("n3"), NodeId.of("n4"))))));
-    at(1, 1, cut(new Cut.Links(List.of(new Cut.Link(NodeId.of("n3"), NodeId.of("n5"))))));
-    at(1, 1, cut(new Cut.Links(List.of(new Cut.Link(NodeId.of("n4"), NodeId.of("n5"))))));
+    at(
+        1,
+        1,
+        cut(
+            new Cut.Links(
+                List.of(new Cut.Link(LinkEnd.of(NodeId.of("n3")), LinkEnd.of(NodeId.of("n4")))))));
+    at(
+        1,
+        1,
+        cut(
+            new Cut.Links(
+                List.of(new Cut.Link(LinkEnd.of(NodeId.of("n3")), LinkEnd.of(NodeId.of("n5")))))));
+    at(
+        1,
+        1,
+        cut(
+            new Cut.Links(
+                List.of(new Cut.Link(LinkEnd.of(NodeId.of("n4")), LinkEnd.of(NodeId.of("n5")))))));
     assertThat(warnings()).containsExactly(stops(3, "1 s"));
   }
 
@@ -523,7 +541,7 @@ class FaultBudgetPrecheckTest {
 
   @Test
   void noiseStopsNobody() {
-    at(1, 1, new Effect.Clog(ids("n1"), ids("n2")));
+    at(1, 1, new Effect.Clog(LinkEnd.of(ids("n1")), LinkEnd.of(ids("n2"))));
     at(1, 1, new Effect.SlowDisk(new Target.All(), 10));
     at(1, 1, new Effect.Slow(new Target.All(), 10, Duration.ZERO));
 

@@ -3,6 +3,7 @@ package dev.faultline.scenario.budget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Cut;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.values.NodeId;
@@ -46,7 +47,8 @@ class ServerConnectivityTrackerTest {
             new Partition(new Cut.Isolate(target), (a, b) -> some.contains(a)),
             new Partition(new Cut.Split(target), (a, b) -> some.contains(a) && !some.contains(b)),
             new Partition(
-                new Cut.OneWay(some, last), (a, b) -> some.contains(a) && last.contains(b)),
+                new Cut.OneWay(LinkEnd.of(some), LinkEnd.of(last)),
+                (a, b) -> some.contains(a) && last.contains(b)),
             new Partition(
                 new Cut.Ring(),
                 (a, b) -> {

@@ -79,7 +79,7 @@ final class FaultImpactJson {
   /** Writes what a fault was, and when. */
   static void span(JsonGenerator json, FaultSpan fault) {
     json.writeStringProperty("id", fault.id());
-    json.writeStringProperty("kind", fault.kind());
+    json.writeStringProperty("kind", fault.kind().word());
     json.writeStringProperty("fault", fault.label());
     json.writeNumberProperty("fromMillis", JsonValues.millis(fault.from()));
     json.writeNumberProperty("toMillis", JsonValues.millis(fault.to()));

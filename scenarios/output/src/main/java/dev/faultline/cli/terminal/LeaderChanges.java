@@ -23,7 +23,7 @@ final class LeaderChanges {
 
   /** Returns whether the fault hit only the node that led when it began. */
   boolean isOfLeader(FaultSpan fault) {
-    return fault.effectKind().haltsNodes() && fault.nodes().size() == 1 && hitsLeader(fault, spans);
+    return fault.kind().haltsNodes() && fault.nodes().size() == 1 && hitsLeader(fault, spans);
   }
 
   static boolean hitsLeader(FaultSpan fault, List<LeaderSpan> spans) {

@@ -166,7 +166,7 @@ final class MqttConfigWarnings {
 
   private static boolean restartsBroker(PlannedFault fault) {
     return restartsWithDisk(fault)
-        || fault.kind() instanceof Effect.FailSyncs
-        || fault.kind() instanceof Effect.Upgrade;
+        || fault.stated() instanceof Effect.FailSyncs
+        || fault.stated() instanceof Effect.Upgrade;
   }
 }

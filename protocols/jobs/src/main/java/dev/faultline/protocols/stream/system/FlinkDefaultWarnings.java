@@ -105,7 +105,7 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
   /** A pause beyond the heartbeat timeout restarts the job in the model too. */
   private Stream<Diagnostic> leaderLease() {
     return differenceIf(
-        durations(fault -> fault.kind() instanceof Effect.Pause, StreamConfig.JOB_MANAGERS)
+        durations(fault -> fault.stated() instanceof Effect.Pause, StreamConfig.JOB_MANAGERS)
             .anyMatch(pause ->
                 pause.compareTo(LEADER_LEASE) >= 0
                     && pause.compareTo(config.flink().heartbeatTimeout()) < 0),
@@ -116,7 +116,7 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
 
   private Stream<Misfit> processingTime() {
     Predicate<PlannedFault> onlyMultiplies =
-        fault -> fault.kind() instanceof Effect.Slow slow && slow.by().isZero();
+        fault -> fault.stated() instanceof Effect.Slow slow && slow.by().isZero();
     return Misfit.warningIf(
         config.processingTime().isZero()
             && durations(onlyMultiplies, StreamConfig.TASK_MANAGERS).findAny().isPresent(),

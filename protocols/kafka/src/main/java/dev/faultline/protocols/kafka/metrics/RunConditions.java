@@ -2,6 +2,7 @@ package dev.faultline.protocols.kafka.metrics;
 
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
@@ -106,7 +107,7 @@ public final class RunConditions {
         .orElse(0);
   }
 
-  private static boolean includes(List<NodeId> ends, NodeId node) {
-    return ends.isEmpty() || ends.contains(node);
+  private static boolean includes(LinkEnd end, NodeId node) {
+    return end.isAny() || end.listed().contains(node);
   }
 }

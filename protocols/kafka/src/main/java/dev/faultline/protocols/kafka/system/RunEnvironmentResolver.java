@@ -22,7 +22,7 @@ final class RunEnvironmentResolver {
   static RunEnvironment of(ResolvedClusterConfig plan, RunSettings run) {
     List<NodeId> spares = ResolvedClusterConfig.BROKERS.among(run.spares());
     Map<String, Integer> finalPartitions =
-        run.customEffects(AddPartitions.class)
+        run.effects(AddPartitions.class)
             .collect(Collectors.toMap(AddPartitions::topic, AddPartitions::to, Math::max));
     boolean hasCommands =
         !spares.isEmpty()

@@ -5,12 +5,14 @@ import dev.faultline.campaign.swarm.FaultParameterGenerator;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.FaultKind;
+import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.values.DurationRange;
@@ -91,8 +93,8 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, OrchestrationSpec 
             ? ValueRangeSampler.duration(random.at("after").logUniform(1e7, 1e10))
             : Duration.ZERO;
     return new FaultRule.Each(
-        new FaultRule.FactReported(
-            random.at("fact").pick(sizes.scene().facts()),
+        new FaultRule.EventOccurred(
+            new FactTrigger(random.at("fact").pick(sizes.scene().facts())),
             Optional.empty(),
             DurationRange.of(after)),
         random.at("chance").pick(List.of(Share.ALL, Share.ALL, new Share(0.3))),
@@ -147,7 +149,7 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, OrchestrationSpec 
   private Effect effect(FaultKind kind, boolean isTriggered, SeededRandom random) {
     FaultParameterSource parameters =
         new ContainerFaultParameterSource(sizes, parts, canHitPods(kind));
-    Effect drawn = kind.descriptor().draw(parameters, random);
+    Effect drawn = FaultDescriptors.of(kind).draw(parameters, random);
     // Most facts are steps of the control plane, which must survive an interruption after each.
     if (isTriggered && canHitPods(kind) && random.at("interrupts").chance(INTERRUPT_PROBABILITY)) {
       return drawn.aimedAt(

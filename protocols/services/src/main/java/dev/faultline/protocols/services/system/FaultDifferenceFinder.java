@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.system;
 
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
-import dev.faultline.fault.EffectKind;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.order.Release;
 import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.ServicesDiagnostics;
@@ -84,8 +84,7 @@ record FaultDifferenceFinder(ResolvedCallGraph plan, RunSettings run) {
         PlannedFaults.of(run)
             .effects()
             .anyMatch(effect ->
-                EffectKind.of(effect.kind()) == EffectKind.DRAIN
-                    || (effect.keepsDown() && hitsHost(effect)));
+                effect.kind() == FaultKind.DRAIN || (effect.keepsDown() && hitsHost(effect)));
     return plan.services().stream()
         .filter(service -> movesPods || service.spec().autoscaler().isPresent())
         .filter(service -> service.spec().pod().imagePullPolicy() != PodSpec.ImagePullPolicy.ALWAYS)

@@ -168,13 +168,13 @@ class ContainerScenarioGeneratorTest {
             .toList();
 
     assertThat(rules)
-        .extracting(
-            rule -> ((FaultRule.FactReported) ((FaultRule.Each) rule.schedule()).trigger()).fact())
+        .extracting(rule ->
+            ((FaultRule.EventOccurred) ((FaultRule.Each) rule.schedule()).trigger()).event().name())
         .contains("RolloutStarted", "PrimaryPromoted");
     assertThat(rules)
         .filteredOn(
             rule -> rule.effect().isAimedAt(new Target.Named(List.of(NodeId.of("kube-apiserver")))))
-        .extracting(rule -> rule.effect().kind())
+        .extracting(rule -> rule.effect().kind().word())
         .contains("crash")
         .isSubsetOf("crash", "kill", "stop", "pause", "slow");
   }

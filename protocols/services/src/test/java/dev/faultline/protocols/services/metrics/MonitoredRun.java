@@ -4,6 +4,7 @@ import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.check.Ending;
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
@@ -70,7 +71,13 @@ final class MonitoredRun {
   MonitoredRun harmlessFault(String id, long from, long to) {
     faults.add(
         new FaultSpan(
-            id, "crash", "crash h1", List.of(NodeId.of("h1")), seconds(from), seconds(to), ""));
+            id,
+            FaultKind.CRASH,
+            "crash h1",
+            List.of(NodeId.of("h1")),
+            seconds(from),
+            seconds(to),
+            ""));
     return this;
   }
 

@@ -132,7 +132,7 @@ class RolloutOutcomesTest {
             ".api.endpoints={ default: { errors: 2% } }");
     FaultImpact impact =
         FaultImpact.of(run.result().ending()).stream()
-            .filter(each -> !each.fault().effectKind().haltsNodes())
+            .filter(each -> !each.fault().kind().haltsNodes())
             .findFirst()
             .orElseThrow();
 

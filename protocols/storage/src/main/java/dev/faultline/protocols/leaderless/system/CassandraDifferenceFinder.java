@@ -150,6 +150,6 @@ final class CassandraDifferenceFinder {
         || faults
             .network()
             .anyMatch(noise ->
-                noise.latency().isPresent() && !(noise.from().isEmpty() && noise.to().isEmpty()));
+                noise.latency().isPresent() && !(noise.from().isAny() && noise.to().isAny()));
   }
 }

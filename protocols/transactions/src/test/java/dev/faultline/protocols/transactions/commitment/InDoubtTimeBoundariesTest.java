@@ -2,6 +2,7 @@ package dev.faultline.protocols.transactions.commitment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.DoubtLevel;
@@ -34,7 +35,8 @@ class InDoubtTimeBoundariesTest {
   private void fault(long from, long to, String skipped) {
     collector.onFaults(
         List.of(
-            new FaultSpan("f", "crash", "crash n1", List.of(NodeId.of("n1")), from, to, skipped)));
+            new FaultSpan(
+                "f", FaultKind.CRASH, "crash n1", List.of(NodeId.of("n1")), from, to, skipped)));
   }
 
   private String longest() {
