@@ -11,7 +11,6 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunResult;
@@ -356,8 +355,7 @@ class VocabularyTest {
   void aCommonKeyIsAcceptedOrGetsAdviceInsteadOfAListOfKeys(String protocol) {
     Class<?> config = PROTOCOLS.require(protocol).defaults().getClass();
     for (CommonConfigKey common : CommonConfigKey.values()) {
-      if (!AcceptedConfigKeys.of(config)
-          .accepts(RenamedScenarioKeys.of(config).former(common.key()))) {
+      if (!AcceptedConfigKeys.of(config).accepts(common.key())) {
         assertThatThrownBy(() -> parse(system(protocol, common.key() + ": 1")))
             .hasMessageContaining(common.key() + ": unknown key")
             .hasMessageNotContainingAny("expected", "it is a setting of", "did you mean");

@@ -57,7 +57,7 @@ record Hasty(Deployment<?> base) implements Deployment<RaftMessage> {
   @Override
   public Client<RaftMessage, ?, ?> client(String service, Context<RaftMessage> context) {
     return new KvClient<>(
-        context, SERVERS, new RaftClientCodec(CONFIG), RaftClientCodec.patience(CONFIG));
+        context, SERVERS, new RaftClientCodec(CONFIG), RaftClientCodec.timeouts(CONFIG));
   }
 
   @Override

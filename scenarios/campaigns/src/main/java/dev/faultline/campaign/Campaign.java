@@ -216,7 +216,7 @@ public final class Campaign {
   }
 
   private void awaitAndCount(long seed, WatchdogFuture<Completed> future) {
-    switch (future.await(settings.patience(), this::isInterrupted)) {
+    switch (future.await(settings.hangTimeout(), this::isInterrupted)) {
       case WatchdogFuture.End.Done<Completed>(Completed(Trial trial, SeedRun run)) -> {
         outOfMemory = OutOfMemoryReserve.isNeededAfter(run.result());
         if (!outOfMemory) {
@@ -250,7 +250,7 @@ public final class Campaign {
     @Nullable Completed exhausted = null;
     for (Pending next : pending) {
       WatchdogFuture.End<Completed> last =
-          next.future().await(settings.patience(), watcher::interrupts);
+          next.future().await(settings.hangTimeout(), watcher::interrupts);
       if (exhausted == null
           && last instanceof WatchdogFuture.End.Done<Completed>(Completed completed)
           && OutOfMemoryReserve.isNeededAfter(completed.run().result())) {

@@ -11,10 +11,10 @@ import java.util.OptionalLong;
  * @param time the wall-clock time after which no seed starts; empty for no limit
  * @param jobs how many seeds run at once; at least 1
  * @param stopAfter the number of failed seeds that ends the campaign; empty for no limit
- * @param patience the timeout after which a handler or a check counts as hanging
+ * @param hangTimeout the timeout after which a handler or a check counts as hanging
  */
 public record CampaignSettings(
-    Seeds seeds, Optional<Duration> time, int jobs, OptionalLong stopAfter, Duration patience) {
+    Seeds seeds, Optional<Duration> time, int jobs, OptionalLong stopAfter, Duration hangTimeout) {
   /** Returns settings with one thread, the default hang timeout and no other limit. */
   public static CampaignSettings of(Seeds seeds) {
     return new CampaignSettings(
@@ -22,7 +22,7 @@ public record CampaignSettings(
   }
 
   public CampaignSettings within(Duration limit) {
-    return new CampaignSettings(seeds, Optional.of(limit), jobs, stopAfter, patience);
+    return new CampaignSettings(seeds, Optional.of(limit), jobs, stopAfter, hangTimeout);
   }
 
   /** Returns whether the time limit has passed since the given {@link System#nanoTime}. */
@@ -37,18 +37,18 @@ public record CampaignSettings(
 
   /** Returns a copy for other seeds. */
   public CampaignSettings over(Seeds range) {
-    return new CampaignSettings(range, time, jobs, stopAfter, patience);
+    return new CampaignSettings(range, time, jobs, stopAfter, hangTimeout);
   }
 
   CampaignSettings withoutTimeLimit() {
-    return new CampaignSettings(seeds, Optional.empty(), jobs, stopAfter, patience);
+    return new CampaignSettings(seeds, Optional.empty(), jobs, stopAfter, hangTimeout);
   }
 
   public CampaignSettings stoppingAfter(long failures) {
-    return new CampaignSettings(seeds, time, jobs, OptionalLong.of(failures), patience);
+    return new CampaignSettings(seeds, time, jobs, OptionalLong.of(failures), hangTimeout);
   }
 
   public CampaignSettings withJobs(int count) {
-    return new CampaignSettings(seeds, time, count, stopAfter, patience);
+    return new CampaignSettings(seeds, time, count, stopAfter, hangTimeout);
   }
 }

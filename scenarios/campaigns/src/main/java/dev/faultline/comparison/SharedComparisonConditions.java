@@ -29,7 +29,7 @@ public final class SharedComparisonConditions {
   private static final List<Section> INHERITED =
       List.of(
           new Section(Pacing.KEY, scenario -> scenario.extensions().get(Pacing.class)),
-          new Section("randomness", Scenario::chance),
+          new Section("randomness", Scenario::randomness),
           new Section("measure", Scenario::measure),
           new Section("history", Scenario::retention),
           new Section("recovery", Scenario::recovery));

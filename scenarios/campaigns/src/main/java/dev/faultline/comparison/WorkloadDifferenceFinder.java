@@ -2,7 +2,6 @@ package dev.faultline.comparison;
 
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.Inline;
 import dev.faultline.values.RecordShape;
@@ -111,7 +110,6 @@ public final class WorkloadDifferenceFinder {
       map.forEach((key, entry) -> parts.put(String.valueOf(key), new Part(entry, false)));
     } else if (value instanceof Record record) {
       RecordShape shape = RecordShape.of(record.getClass());
-      RenamedScenarioKeys keys = RenamedScenarioKeys.of(record.getClass());
       for (int i = 0; i < shape.size(); i++) {
         RecordComponent component = shape.components().get(i);
         Object read = shape.read(record, i);
@@ -120,8 +118,7 @@ public final class WorkloadDifferenceFinder {
           parts.putAll(parts(given));
         } else {
           parts.put(
-              keys.current(shape.key(i)),
-              new Part(given, component.isAnnotationPresent(DefinesWork.class)));
+              shape.key(i), new Part(given, component.isAnnotationPresent(DefinesWork.class)));
         }
       }
     }

@@ -6,10 +6,8 @@ import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
@@ -112,13 +110,8 @@ final class WorkloadTimeoutWarning {
   }
 
   private static String names(List<Timeout> timeouts, Deployment<?> system) {
-    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(GuardedDeployment.typeOf(system));
     return timeouts.stream()
-        .map(timeout ->
-            renamed.currentPath(timeout.setting())
-                + " ("
-                + Durations.words(timeout.longest())
-                + ")")
+        .map(timeout -> timeout.setting() + " (" + Durations.words(timeout.longest()) + ")")
         .distinct()
         .limit(MAX_NAMED)
         .collect(Collectors.joining(" or "));

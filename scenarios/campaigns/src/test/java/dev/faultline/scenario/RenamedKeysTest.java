@@ -98,7 +98,7 @@ class RenamedKeysTest {
     Scenario scenario =
         new ScenarioLoader(own).parse(file, "test", List.of("system.config.patience=90ms"));
 
-    assertThat(((PaxosConfig) scenario.system().config()).patience()).hasMillis(90);
+    assertThat(((PaxosConfig) scenario.system().config()).timeout()).hasMillis(90);
   }
 
   @ParameterizedTest
@@ -116,7 +116,7 @@ class RenamedKeysTest {
     String file = system("raft", "") + "checks: [{ level: { queue: { most: '< 2' } } }]\n";
     assertThat(read(file, "checks[0].gauge.queue.most='< 3'"))
         .isEqualTo(read(file.replace("< 2", "< 3")));
-    assertThat(read(file + "chance: {}\n", "randomness=null").chance()).isEmpty();
+    assertThat(read(file + "chance: {}\n", "randomness=null").randomness()).isEmpty();
   }
 
   @Test
@@ -152,14 +152,6 @@ class RenamedKeysTest {
                 .map(Diagnostic::sentence)
                 .toList())
         .anyMatch(warning -> warning.startsWith("initialBalance has no effect"));
-  }
-
-  @Test
-  void campaignsSeeTheNameOfTheComponent() {
-    Scenario scenario =
-        read(system("paxos", "timeout: 70ms") + "fuzz: { config: { timeout: 80ms } }\n");
-    assertThat(scenario.fuzz().orElseThrow().config().orElseThrow()).containsOnlyKeys("patience");
-    assertThat(scenario.system().stated()).contains(List.of("patience"));
   }
 
   @ParameterizedTest

@@ -73,11 +73,11 @@ class SlowNetworkTest {
   @DisplayName("proposers wait for each phase, and back off for longer than one takes")
   void proposersWaitForAnswers() {
     PaxosConfig paxos = (PaxosConfig) config("paxos");
-    assertThat(paxos.patience()).isEqualTo(Duration.ofMillis(401));
+    assertThat(paxos.timeout()).isEqualTo(Duration.ofMillis(401));
     assertThat(paxos.backOff().max()).isEqualTo(Duration.ofMillis(406));
     assertThat(paxos.clientRetry()).isEqualTo(Duration.ofMillis(801));
     ConsensusConfig consensus = (ConsensusConfig) config("consensus");
-    assertThat(consensus.groupPatience()).isBetween(Duration.ofMillis(400), consensus.patience());
+    assertThat(consensus.groupTimeout()).isBetween(Duration.ofMillis(400), consensus.timeout());
   }
 
   @Test
@@ -87,8 +87,8 @@ class SlowNetworkTest {
         read("system: { protocol: consensus, config: { patience: 50ms } }\n" + SLOW)
             .system()
             .config();
-    assertThat(((ConsensusConfig) config).groupPatience())
-        .isEqualTo(ConsensusConfig.DEFAULT.groupPatience());
+    assertThat(((ConsensusConfig) config).groupTimeout())
+        .isEqualTo(ConsensusConfig.DEFAULT.groupTimeout());
   }
 
   @Test

@@ -58,7 +58,7 @@ final class CheckCodec implements Codec<Check> {
   @Override
   public Check read(Value value) {
     return value.tree() instanceof Mapping
-        ? new Check.Limit(limits.read(RENAMED.normalize(value)))
+        ? new Check.Limit(limits.read(value))
         : named(value, Codecs.TEXT.read(value));
   }
 

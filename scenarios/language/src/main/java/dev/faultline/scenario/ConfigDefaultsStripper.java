@@ -1,6 +1,5 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
@@ -26,7 +25,7 @@ final class ConfigDefaultsStripper {
     RecordShape shape = RecordShape.of(present.getClass());
     List<Entry> entries = new ArrayList<>();
     for (int i : shape.differing(present, usual)) {
-      String key = RenamedScenarioKeys.of(present.getClass()).current(shape.key(i));
+      String key = shape.key(i);
       written
           .find(key)
           .map(Entry::value)

@@ -40,8 +40,7 @@ record FuzzConfigCodec(Optional<RecordCodec<?>> settings)
         readProperties(name, section.get(), stated.get(), possible);
         continue;
       }
-      keys.read(name, codec(known, name))
-          .ifPresent(values -> possible.put(known.renamed().former(name), values));
+      keys.read(name, codec(known, name)).ifPresent(values -> possible.put(name, values));
     }
     return possible;
   }
@@ -77,7 +76,7 @@ record FuzzConfigCodec(Optional<RecordCodec<?>> settings)
             .computeIfAbsent(steps[0], name -> new ArrayList<>())
             .add(Tree.entry(steps[1], write(codec(section.get(), steps[1]), values)));
       } else {
-        String name = settings.orElseThrow().renamed().current(path);
+        String name = path;
         entries.add(Tree.entry(name, write(codec(settings.orElseThrow(), name), values)));
       }
     });

@@ -6,7 +6,6 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlPrinter;
@@ -106,7 +105,7 @@ public final class Glossary {
     List<RecordComponent> components = shape.components();
     List<Setting> settings = new ArrayList<>();
     for (int i = 0; i < shape.size(); i++) {
-      String key = RenamedScenarioKeys.of(defaults.getClass()).current(shape.key(i));
+      String key = shape.key(i);
       String name = prefix + key;
       About about = components.get(i).getAnnotation(About.class);
       Optional<Record> section = shape.section(defaults, i);

@@ -1,6 +1,5 @@
 package dev.faultline.scenario;
 
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.CommonConfigKey;
@@ -134,7 +133,6 @@ final class OtherProtocolKeyHints {
 
   private boolean accepts(String owner, String key) {
     Class<?> config = configs.get(owner);
-    return config != null
-        && AcceptedConfigKeys.of(config).accepts(RenamedScenarioKeys.of(config).former(key));
+    return config != null && AcceptedConfigKeys.of(config).accepts(key);
   }
 }

@@ -177,7 +177,7 @@ final class PreparedRunBuilder {
     RunSettings settings =
         new RunSettings(
             scenario.seed(),
-            scenario.chance().orElse(Chance.PLAIN),
+            scenario.randomness().orElse(Chance.PLAIN),
             scenario.duration(),
             scenario.system().nodes(),
             scenario.system().spares(),

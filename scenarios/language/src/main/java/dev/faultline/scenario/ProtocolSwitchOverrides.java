@@ -125,7 +125,7 @@ public record ProtocolSwitchOverrides(
     List<String> changed = changedKeys(original, protocols);
     List<String> paths = new ArrayList<>();
     for (String spelling : configKeys(tree)) {
-      String key = renamed(first, protocols).former(spelling);
+      String key = renamed(first, protocols).current(spelling);
       if (!sharedKeys(first, protocols).contains(key)
           || (!changed.contains(key) && !sharedKeys(other, protocols).contains(key))) {
         paths.add(CONFIG + "." + spelling);
@@ -162,7 +162,7 @@ public record ProtocolSwitchOverrides(
       return path.equals(FLAW) && original.system().flaw().isPresent();
     }
     String first = original.system().protocol();
-    String key = renamed(first, protocols).former(path.substring(CONFIG.length() + 1));
+    String key = renamed(first, protocols).current(path.substring(CONFIG.length() + 1));
     // A stored scenario lists every default, so only the differing values are the user's.
     return changedKeys(original, protocols).contains(key)
         || !(original.isStored() || sharedKeys(first, protocols).contains(key));
@@ -215,10 +215,9 @@ public record ProtocolSwitchOverrides(
 
   private static String refusal(
       String earlier, String present, List<String> left, Protocols protocols) {
-    RenamedScenarioKeys renamed = renamed(earlier, protocols);
     List<String> shared =
         left.stream()
-            .map(renamed::former)
+            .map(renamed(earlier, protocols)::current)
             .filter(sharedKeys(earlier, protocols)::contains)
             .toList();
     if (shared.isEmpty()) {
@@ -241,7 +240,7 @@ public record ProtocolSwitchOverrides(
             .toList();
     return present
         + " cannot run the scenario's own "
-        + String.join(", ", shared.stream().map(renamed::current).toList())
+        + String.join(", ", shared)
         + ": it has only its built-in ones. Expected "
         + WordListFormatter.either(able)
         + ", or also set "
@@ -261,14 +260,14 @@ public record ProtocolSwitchOverrides(
 
   private static boolean hasKey(String protocol, String key, Protocols protocols) {
     return AcceptedConfigKeys.of(defaults(protocol, protocols).getClass())
-        .accepts(renamed(protocol, protocols).former(key));
+        .accepts(renamed(protocol, protocols).current(key));
   }
 
   private static boolean definesWork(String protocol, String key, Protocols protocols) {
     return components(protocol, protocols)
         .filter(component -> component.isAnnotationPresent(DefinesWork.class))
         .map(RecordShape::key)
-        .anyMatch(renamed(protocol, protocols).former(key)::equals);
+        .anyMatch(renamed(protocol, protocols).current(key)::equals);
   }
 
   private static RenamedScenarioKeys renamed(String protocol, Protocols protocols) {

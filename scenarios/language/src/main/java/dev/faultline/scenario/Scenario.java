@@ -44,7 +44,7 @@ public record Scenario(
         Semantics semantics,
     @About("The seed of every random decision.") long seed,
     @About("Salts and priorities that change random draws without changing the seed.")
-        Optional<Chance> chance,
+        Optional<Chance> randomness,
     @About("The length of the fault phase, in virtual time.") Duration duration,
     @About("The system under test.") SystemSection system,
     @About("The links between all nodes, clients included.") NetworkSection network,

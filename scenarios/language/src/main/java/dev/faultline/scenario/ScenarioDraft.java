@@ -21,7 +21,7 @@ public final class ScenarioDraft {
   public Optional<Recording> recorded;
   public Semantics semantics;
   public long seed;
-  public Optional<Chance> chance;
+  public Optional<Chance> randomness;
   public Duration duration;
   public SystemSection system;
   public NetworkSection network;
@@ -47,7 +47,7 @@ public final class ScenarioDraft {
     recorded = from.recorded();
     semantics = from.semantics();
     seed = from.seed();
-    chance = from.chance();
+    randomness = from.randomness();
     duration = from.duration();
     system = from.system();
     network = from.network();
@@ -74,7 +74,7 @@ public final class ScenarioDraft {
         recorded,
         semantics,
         seed,
-        chance,
+        randomness,
         duration,
         system,
         network,

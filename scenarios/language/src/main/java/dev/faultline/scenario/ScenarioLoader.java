@@ -215,15 +215,17 @@ public final class ScenarioLoader {
 
   /** Returns the other name of the last key of a path, if that key was renamed. */
   static Optional<String> alias(List<String> path, Optional<Protocol<?>> protocol) {
-    Optional<Class<?>> owner =
-        switch (path.size() == 1 ? "" : path.getFirst()) {
-          case "" -> Optional.of(Scenario.class);
-          case "checks" -> path.size() == 3 ? Optional.of(Check.class) : Optional.empty();
-          case "system", "fuzz" ->
-              path.size() > 2 ? protocol.flatMap(ScenarioLoader::configClass) : Optional.empty();
-          default -> Optional.empty();
-        };
-    return owner.flatMap(type -> RenamedScenarioKeys.of(type).alias(path.getLast()));
+    return RenamedScenarioKeys.at(
+            path.subList(0, path.size() - 1), protocol.flatMap(ScenarioLoader::configClass))
+        .alias(path.getLast());
+  }
+
+  private Tree withCurrentKeys(Tree tree) {
+    return RenamedScenarioKeys.translate(
+        tree,
+        ProtocolSwitchOverrides.protocol(tree, protocols)
+            .map(protocols::guarded)
+            .flatMap(ScenarioLoader::configClass));
   }
 
   /** Returns the class of a protocol's configuration; empty if its defaults are invalid. */
@@ -236,7 +238,7 @@ public final class ScenarioLoader {
   }
 
   private Tree overridden(Tree original, List<String> overrides) {
-    Tree tree = original;
+    Tree tree = withCurrentKeys(original);
     Optional<String> replaced = Optional.empty();
     for (String override : overrides) {
       Optional<String> before = ProtocolSwitchOverrides.protocol(tree, protocols);
@@ -245,6 +247,7 @@ public final class ScenarioLoader {
         replaced = before;
       }
     }
+    tree = overrides.isEmpty() ? tree : withCurrentKeys(tree);
     if (replaced.isPresent()) {
       ProtocolSwitchOverrides.rejectLeftoverSettings(replaced.get(), tree, protocols);
     }

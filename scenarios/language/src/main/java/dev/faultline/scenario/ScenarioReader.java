@@ -8,7 +8,6 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.GeographyCodecs;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
@@ -248,9 +247,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
     }
     PreparedRunBuilder.refusal(scenario, protocols)
         .ifPresent(misfit -> {
-          throw root.refusal(
-              "system.config."
-                  + RenamedScenarioKeys.of(scenario.system().config().getClass()).sentence(misfit));
+          throw root.refusal("system.config." + misfit.sentence());
         });
     return scenario;
   }

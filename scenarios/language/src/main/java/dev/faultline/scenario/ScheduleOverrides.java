@@ -68,7 +68,7 @@ public final class ScheduleOverrides {
       draft.clocks = defaults.clocks();
       draft.workload =
           scenario.workload().map(load -> workload(load, defaults.workload().orElseThrow()));
-      draft.chance = Optional.empty();
+      draft.randomness = Optional.empty();
       draft.measure = Optional.empty();
       draft.extensions =
           draft.extensions.without(Pacing.class).without(ServiceLevelObjective.class);

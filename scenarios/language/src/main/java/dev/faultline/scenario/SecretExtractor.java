@@ -183,7 +183,7 @@ public final class SecretExtractor {
     String key = RecordShape.key(component);
     RenamedScenarioKeys renamed = RenamedScenarioKeys.of(component.getDeclaringRecord());
     return IntStream.rangeClosed(1, steps.size())
-        .filter(length -> renamed.former(String.join(".", steps.subList(0, length))).equals(key))
+        .filter(length -> renamed.current(String.join(".", steps.subList(0, length))).equals(key))
         .boxed()
         .flatMap(length ->
             textKeys(component.getGenericType(), key, steps.subList(length, steps.size())));

@@ -4,9 +4,7 @@ import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.fault.Effect;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.simulation.DiagnosticLookup;
-import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFaults;
@@ -36,15 +34,13 @@ public final class SettingDiagnostics {
     SystemSection system = scenario.system();
     Optional<List<String>> stated = system.stated().filter(any -> !scenario.isStored());
     Predicate<String> isDefault = path -> stated.filter(all -> !all.contains(path)).isPresent();
-    RenamedScenarioKeys renamed =
-        RenamedScenarioKeys.of(GuardedDeployment.typeOf(run.deployment()));
     return Stream.of(
             stated.stream()
                 .flatMap(paths ->
                     ofStated(protocols.guarded(system.protocol()), system, paths, run.settings())),
             stated.flatMap(any -> idleUpgrade(scenario, run.settings())).stream(),
             run.deployment().misfits(run.settings()).stream()
-                .map(misfit -> diagnostic(CommonDiagnostics.SETTING_UNSUITABLE, misfit, renamed)),
+                .map(misfit -> diagnostic(CommonDiagnostics.SETTING_UNSUITABLE, misfit)),
             DiagnosticLookup.beforeRun(run.deployment(), run.settings(), isDefault).stream())
         .flatMap(all -> all)
         .toList();
@@ -63,9 +59,8 @@ public final class SettingDiagnostics {
         .withSubject(name);
   }
 
-  private static Diagnostic diagnostic(
-      DiagnosticType type, Misfit misfit, RenamedScenarioKeys renamed) {
-    return type.of(renamed.sentence(misfit)).withSubject(renamed.currentPath(misfit.setting()));
+  private static Diagnostic diagnostic(DiagnosticType type, Misfit misfit) {
+    return type.of(misfit.sentence()).withSubject(misfit.setting());
   }
 
   private static <C extends Record> Stream<Diagnostic> ofStated(
@@ -83,23 +78,19 @@ public final class SettingDiagnostics {
             .map(InactiveSetting::name)
             .collect(Collectors.toSet());
     NavigableSet<String> sorted = new TreeSet<>(stated);
-    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(config.getClass());
     Stream<Diagnostic> inactive =
         protocol.inactiveSettings(config, run).stream()
             .filter(setting -> afterUpgrade.contains(setting.name()))
-            .flatMap(setting -> inactive(setting, system.flaw(), sorted, renamed).stream());
+            .flatMap(setting -> inactive(setting, system.flaw(), sorted).stream());
     Stream<Diagnostic> unsuitable =
         protocol.unsuitableDefaults(config, run).stream()
             .filter(misfit -> !stated.contains(misfit.setting()))
-            .map(misfit -> diagnostic(CommonDiagnostics.DEFAULT_UNSUITABLE, misfit, renamed));
+            .map(misfit -> diagnostic(CommonDiagnostics.DEFAULT_UNSUITABLE, misfit));
     return Stream.concat(inactive, unsuitable);
   }
 
   private static Optional<Diagnostic> inactive(
-      InactiveSetting setting,
-      Optional<String> flaw,
-      NavigableSet<String> stated,
-      RenamedScenarioKeys renamed) {
+      InactiveSetting setting, Optional<String> flaw, NavigableSet<String> stated) {
     List<String> paths =
         stated.subSet(setting.name(), setting.name() + Character.MAX_VALUE).stream()
             .filter(setting::covers)
@@ -108,10 +99,9 @@ public final class SettingDiagnostics {
         paths.isEmpty()
             ? flaw.filter(setting.name()::equals).map(id -> "flaw " + id)
             : Optional.of(
-                    paths.size() == 1 && !paths.getFirst().endsWith("]")
-                        ? paths.getFirst()
-                        : setting.name())
-                .map(renamed::currentPath);
+                paths.size() == 1 && !paths.getFirst().endsWith("]")
+                    ? paths.getFirst()
+                    : setting.name());
     return subject.map(name -> noEffect(name, setting.needs()));
   }
 }

@@ -1,7 +1,6 @@
 package dev.faultline.scenario;
 
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlPrinter;
 import dev.faultline.values.BuiltInCode;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -84,8 +82,7 @@ public final class SettingDifferenceFinder {
   }
 
   private boolean isStated(List<String> key) {
-    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(written.system().config().getClass());
-    String path = key.stream().map(renamed::former).collect(Collectors.joining("."));
+    String path = String.join(".", key);
     return written.system().stated().orElse(List.of()).stream()
         .anyMatch(each ->
             each.equals(path) || each.startsWith(path + ".") || each.startsWith(path + "["));

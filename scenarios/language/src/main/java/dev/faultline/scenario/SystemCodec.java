@@ -6,7 +6,6 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.ImpliedSettings;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.scenario.form.Roster;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.ValidationMessage;
@@ -86,14 +85,15 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
     List<NodeId> servers = Stream.concat(members.stream(), spareNodes.stream()).toList();
     RecordCodec<C> codec = config(defaults, servers);
     Optional<Tree> written = keys.get("config").map(Value::tree);
-    ExplicitSettingsFinder settings = new ExplicitSettingsFinder(codec.renamed());
+
     C read = keys.read("config", codec).orElse(defaults);
     C config =
-        protocol.adaptDefaults(read, Set.copyOf(written.map(settings::in).orElse(List.of())));
+        protocol.adaptDefaults(
+            read, Set.copyOf(written.map(ExplicitSettingsFinder::in).orElse(List.of())));
     Stream<String> chosen =
         keys.get("config").stream()
             .flatMap(value -> Stream.of(value, withFiles(value, codec)).map(Value::tree).distinct())
-            .flatMap(tree -> settings.chosenIn(tree, read, defaults, codec).stream());
+            .flatMap(tree -> ExplicitSettingsFinder.chosenIn(tree, read, defaults, codec).stream());
     Stream<String> confirmed =
         keys.get("config").stream().flatMap(value -> codec.confirmedSettings(value).stream());
     List<String> stated = Stream.concat(chosen, confirmed).distinct().toList();
@@ -114,19 +114,15 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
   /** Returns valid settings with the keys of their files in place of the files' names. */
   private static Value withFiles(Value config, RecordCodec<?> codec) {
     return PropertySectionFinder.areIn(codec.type())
-        ? PropertySectionFinder.withFiles(codec.renamed().normalize(config), codec)
+        ? PropertySectionFinder.withFiles(config, codec)
         : config;
   }
 
   /** Checks that the system can be deployed, before and after an upgrade. */
   private static void check(
       Protocol<?> protocol, SystemSection system, Keys keys, RecordCodec<?> codec) {
-    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(system.config().getClass());
     Value config =
-        keys.get("config")
-            .map(renamed::normalize)
-            .map(written -> withFiles(written, codec))
-            .orElse(keys.mapping());
+        keys.get("config").map(written -> withFiles(written, codec)).orElse(keys.mapping());
     Deployment<?> deployment = config.checked(() -> deploy(protocol, system, keys));
     if (deployment.administrator().isEmpty() && !system.spares().isEmpty()) {
       throw keys.get("spares")
@@ -136,7 +132,6 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
                   + " supports no admin commands, so a spare server could never be added");
     }
     keys.get("upgrade")
-        .map(renamed::normalize)
         .ifPresent(
             upgrade -> upgrade.checked(() -> PreparedRunBuilder.checkedUpgrade(protocol, system)));
   }

@@ -13,9 +13,9 @@ public sealed interface BalancerMessage {
    * @param session identifies the sender's incarnation
    * @param sequence numbers the session's calls to this receiver, from 1
    * @param attempt identifies the attempt within its request, across all hops; 0 for the first
-   * @param patienceNanos the sender's timeout; it is relative because clocks differ
+   * @param timeoutNanos the sender's timeout; it is relative because clocks differ
    */
-  record Call(Demand demand, int session, long sequence, int attempt, long patienceNanos)
+  record Call(Demand demand, int session, long sequence, int attempt, long timeoutNanos)
       implements BalancerMessage, Sized {
     @Override
     public long bytes() {

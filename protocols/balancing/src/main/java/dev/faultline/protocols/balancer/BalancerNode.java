@@ -71,7 +71,7 @@ public final class BalancerNode
           caller.exchange(
               call.demand(),
               call.nextHop(),
-              call.patienceNanos(),
+              call.timeoutNanos(),
               answer -> answer(client, call, answer));
       open.add(client, call, exchange);
       endpoint.loadChanged(++requests);

@@ -76,7 +76,7 @@ public final class RequestAttemptSender<R> {
     if (upstream == null) {
       return null;
     }
-    long timeoutNanos = calls.patienceNanos(leftNanos);
+    long timeoutNanos = calls.timeoutNanos(leftNanos);
     RequestAttempt attempt = upstream.begin(context.nanoTime(), timeoutNanos, done, earlier);
     deadlines.add(attempt);
     hostSet.sent(upstream, attempt.sentNanos);

@@ -95,7 +95,7 @@ public final class ServerNode implements Node<BalancerMessage> {
       stats.began(now);
       Job job = new Job(from, call, now, fails);
       open.add(from, call, job);
-      workers.submit(job, call.patienceNanos());
+      workers.submit(job, call.timeoutNanos());
       loadChanged(now);
       // A caller that gets responses never resubscribes, so a request counts as a subscription.
       reporter.subscribe(from);

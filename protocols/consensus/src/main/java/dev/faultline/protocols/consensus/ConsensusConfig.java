@@ -28,12 +28,12 @@ public record ConsensusConfig(
             "How long a proposer waits for a group's leader before it tries the next"
                 + " member; at least 5ms and below timeout, and each of the first three consecutive"
                 + " timeouts doubles it. On a slow network the default is three round trips.")
-        Duration groupPatience,
+        Duration groupTimeout,
     @About(
             "How long a proposer waits for enough groups before its next ballot; at least"
                 + " 5ms, and each of the first three timeouts doubles it. On a slow network the"
                 + " default is four round trips.")
-        Duration patience,
+        Duration timeout,
     @About(
             "How long a proposer waits after a refusal before its next ballot, randomized"
                 + " each time; each of the next three refusals doubles it; a range at least 5ms wide. On a slow network the default is four round trips wide.")
@@ -56,7 +56,7 @@ public record ConsensusConfig(
           Optional.empty());
 
   public ConsensusConfig {
-    Pace.require(patience, backOff);
+    Pace.require(timeout, backOff);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
   }
@@ -69,8 +69,8 @@ public record ConsensusConfig(
     Pace pace = DEFAULT.pace().fitting(roundTrip.multipliedBy(2));
     return new ConsensusConfig(
         DEFAULT.quorum,
-        Waits.fitting(DEFAULT.groupPatience, 3, roundTrip),
-        pace.patience(),
+        Waits.fitting(DEFAULT.groupTimeout, 3, roundTrip),
+        pace.timeout(),
         pace.backOff(),
         Waits.fitting(DEFAULT.clientRetry, 6, roundTrip),
         Optional.empty());
@@ -82,18 +82,18 @@ public record ConsensusConfig(
    * @throws IllegalArgumentException if it is not
    */
   public void check() {
-    if (groupPatience.compareTo(Pace.LEAST) < 0 || groupPatience.compareTo(patience) >= 0) {
+    if (groupTimeout.compareTo(Pace.LEAST) < 0 || groupTimeout.compareTo(timeout) >= 0) {
       throw new IllegalArgumentException(
           "groupTimeout must be at least "
               + Durations.format(Pace.LEAST)
               + " and below 'timeout', so that a group can fail over before the ballot times out, got "
-              + Durations.format(groupPatience)
+              + Durations.format(groupTimeout)
               + " and timeout "
-              + Durations.format(patience));
+              + Durations.format(timeout));
     }
   }
 
   public Pace pace() {
-    return new Pace(patience, backOff);
+    return new Pace(timeout, backOff);
   }
 }

@@ -74,7 +74,7 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
     leader = new AcceptorGroupLeader(context, groups.of(context.self()));
     channels =
         groups.groups().stream()
-            .map(group -> new AcceptorGroupChannel(context, group, config.groupPatience()))
+            .map(group -> new AcceptorGroupChannel(context, group, config.groupTimeout()))
             .toList();
   }
 

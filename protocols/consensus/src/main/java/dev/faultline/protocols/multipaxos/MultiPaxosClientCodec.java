@@ -22,7 +22,7 @@ public final class MultiPaxosClientCodec implements Wire<MultiPaxosMessage> {
   }
 
   /** Returns a client's request timeout, and its backoff after a redirect without a leader hint. */
-  public static KvClient.Patience patience(MultiPaxosConfig config) {
+  public static KvClient.Patience timeouts(MultiPaxosConfig config) {
     return new KvClient.Patience(config.clientRetry(), config.heartbeat());
   }
 

@@ -93,7 +93,7 @@ final class KeyProposer {
    * would overload a cluster that has no quorum.
    */
   private boolean hasRecentRequest() {
-    return context.nanoTime() - lastRequestAt < pace.longestPatience().toNanos();
+    return context.nanoTime() - lastRequestAt < pace.longestTimeout().toNanos();
   }
 
   /** Phase 1a: starts a new ballot. */
@@ -106,7 +106,7 @@ final class KeyProposer {
     highestAccepted = Optional.empty();
     context.report(new BallotStarted(key, next));
     wires.ask(new Prepare(key, next));
-    timer.restart(pace.patienceAfter(timeouts));
+    timer.restart(pace.timeoutAfter(timeouts));
   }
 
   void receive(NodeId acceptor, Promise promise) {
@@ -126,7 +126,7 @@ final class KeyProposer {
   private void issue(Proposal proposal) {
     context.report(new Issued(key, proposal));
     wires.ask(new Accept(key, proposal));
-    timer.restart(pace.patienceAfter(timeouts));
+    timer.restart(pace.timeoutAfter(timeouts));
   }
 
   /**

@@ -9,10 +9,10 @@ import java.time.Duration;
  * The timeout and back-off of a Paxos proposer. Each doubles with every occurrence, up to {@link
  * #MOST_DOUBLINGS} times.
  *
- * @param patience the timeout for a quorum of responses; at least {@link #LEAST}
+ * @param timeout the timeout for a quorum of responses; at least {@link #LEAST}
  * @param backOff the range of the random delay after a refusal; at least {@link #LEAST} wide
  */
-public record Pace(Duration patience, DurationRange backOff) {
+public record Pace(Duration timeout, DurationRange backOff) {
   /**
    * The minimum timeout, and the minimum width of the back-off range. Without faults, both Paxos
    * phases take much less.
@@ -23,7 +23,7 @@ public record Pace(Duration patience, DurationRange backOff) {
   public static final int MOST_DOUBLINGS = 3;
 
   public Pace {
-    require(patience, backOff);
+    require(timeout, backOff);
   }
 
   /**
@@ -33,7 +33,7 @@ public record Pace(Duration patience, DurationRange backOff) {
   public Pace fitting(Duration phase) {
     Duration width = backOff.max().minus(backOff.min());
     return new Pace(
-        Waits.fitting(patience, 2, phase),
+        Waits.fitting(timeout, 2, phase),
         new DurationRange(backOff.min(), backOff.min().plus(Waits.fitting(width, 2, phase))));
   }
 
@@ -43,8 +43,8 @@ public record Pace(Duration patience, DurationRange backOff) {
    *
    * @param silences how many ballots for the key have timed out
    */
-  public Duration patienceAfter(int silences) {
-    return doubled(patience, silences);
+  public Duration timeoutAfter(int silences) {
+    return doubled(timeout, silences);
   }
 
   /** Doubles a wait the given number of times, but at most {@link #MOST_DOUBLINGS} times. */
@@ -52,8 +52,8 @@ public record Pace(Duration patience, DurationRange backOff) {
     return wait.multipliedBy(1L << Math.min(times, MOST_DOUBLINGS));
   }
 
-  public Duration longestPatience() {
-    return patienceAfter(MOST_DOUBLINGS);
+  public Duration longestTimeout() {
+    return timeoutAfter(MOST_DOUBLINGS);
   }
 
   /**
@@ -61,13 +61,13 @@ public record Pace(Duration patience, DurationRange backOff) {
    *
    * @throws IllegalArgumentException when one is too short
    */
-  public static void require(Duration patience, DurationRange backOff) {
-    if (patience.compareTo(LEAST) < 0) {
+  public static void require(Duration timeout, DurationRange backOff) {
+    if (timeout.compareTo(LEAST) < 0) {
       throw new IllegalArgumentException(
           "timeout must be at least "
               + Durations.format(LEAST)
               + ", so that a ballot can complete, got "
-              + Durations.format(patience));
+              + Durations.format(timeout));
     }
     if (backOff.max().minus(backOff.min()).compareTo(LEAST) < 0) {
       throw new IllegalArgumentException(

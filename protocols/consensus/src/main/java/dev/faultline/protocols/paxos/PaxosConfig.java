@@ -35,7 +35,7 @@ public record PaxosConfig(
     @About(
             "How long a proposer waits for a quorum before its next ballot; at least 5ms, and each of the first three timeouts doubles it. On a slow network the default is"
                 + " two round trips.")
-        Duration patience,
+        Duration timeout,
     @About(
             "How long a proposer waits after a refusal before its next ballot, randomized"
                 + " each time; each of the next three refusals doubles it; a range at least 5ms wide. On a slow network the default is two round trips wide.")
@@ -65,7 +65,7 @@ public record PaxosConfig(
     proposers = List.copyOf(proposers);
     acceptors = List.copyOf(acceptors);
     learners = List.copyOf(learners);
-    Pace.require(patience, backOff);
+    Pace.require(timeout, backOff);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
   }
@@ -83,13 +83,13 @@ public record PaxosConfig(
         DEFAULT.quorum,
         DEFAULT.learning,
         DEFAULT.thrifty,
-        pace.patience(),
+        pace.timeout(),
         pace.backOff(),
         Waits.fitting(DEFAULT.clientRetry, 4, roundTrip),
         Optional.empty());
   }
 
   public Pace pace() {
-    return new Pace(patience, backOff);
+    return new Pace(timeout, backOff);
   }
 }

@@ -25,7 +25,7 @@ public final class RaftClientCodec implements Wire<RaftMessage> {
   }
 
   /** Returns a client's request timeout, and its backoff after a redirect without a leader hint. */
-  public static KvClient.Patience patience(RaftConfig config) {
+  public static KvClient.Patience timeouts(RaftConfig config) {
     return new KvClient.Patience(config.clientRetry(), config.heartbeat());
   }
 

@@ -172,7 +172,7 @@ class FlawStoriesTest {
             new Quorum.Majority(),
             Learning.FROM_PROPOSER,
             false,
-            usual.patience(),
+            usual.timeout(),
             usual.backOff(),
             usual.clientRetry(),
             Optional.empty());

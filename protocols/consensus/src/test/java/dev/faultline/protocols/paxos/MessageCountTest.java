@@ -63,7 +63,7 @@ class MessageCountTest {
         new Quorum.Majority(),
         Learning.FROM_PROPOSER,
         false,
-        usual.patience(),
+        usual.timeout(),
         usual.backOff(),
         usual.clientRetry(),
         Optional.empty());

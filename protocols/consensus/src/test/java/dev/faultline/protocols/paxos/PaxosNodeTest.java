@@ -68,7 +68,7 @@ class PaxosNodeTest {
         .containsOnly(new Accept("k", new Proposal(own(5), "b")));
     assertThat(receive(node, "n1", new Promise("k", own(5), Optional.empty()))).isEmpty();
     assertThat(context.timer("ballot for k").delayNanos())
-        .isEqualTo(PaxosConfig.DEFAULT.patience().toNanos());
+        .isEqualTo(PaxosConfig.DEFAULT.timeout().toNanos());
   }
 
   @Test

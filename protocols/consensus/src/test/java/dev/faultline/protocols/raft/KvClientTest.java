@@ -38,7 +38,7 @@ class KvClientTest {
           context,
           servers,
           new RaftClientCodec(RaftConfig.DEFAULT),
-          RaftClientCodec.patience(RaftConfig.DEFAULT));
+          RaftClientCodec.timeouts(RaftConfig.DEFAULT));
   private final List<Outcome<KvResult>> outcomes = new ArrayList<>();
   private final FakeTimer retry = context.timer("retry");
 
@@ -247,7 +247,7 @@ class KvClientTest {
             context,
             servers,
             new RaftClientCodec(RaftConfig.DEFAULT),
-            RaftClientCodec.patience(RaftConfig.DEFAULT));
+            RaftClientCodec.timeouts(RaftConfig.DEFAULT));
     next.start();
     next.invoke(new Put("k", "b"), outcomes::add);
 
@@ -274,7 +274,7 @@ class KvClientTest {
     RaftConfig config = RaftConfig.DEFAULT.withSessions(1);
     KvClient<RaftMessage> limited =
         new KvClient<>(
-            context, servers, new RaftClientCodec(config), RaftClientCodec.patience(config));
+            context, servers, new RaftClientCodec(config), RaftClientCodec.timeouts(config));
     limited.start();
     return limited;
   }

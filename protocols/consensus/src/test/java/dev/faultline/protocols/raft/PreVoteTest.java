@@ -173,8 +173,8 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("patience is over after the shortest election timeout, not before")
-  void patience() {
+  @DisplayName("timeout is over after the shortest election timeout, not before")
+  void timeout() {
     FakeContext<RaftMessage> context = new FakeContext<>("n2");
     RaftConfig config = RaftConfig.DEFAULT.withPreVote(true);
     List<NodeId> servers = List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3"));

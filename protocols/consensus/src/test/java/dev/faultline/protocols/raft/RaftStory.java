@@ -169,7 +169,7 @@ final class RaftStory extends SteppedSimulationFixture<RaftStory>
   public Client<RaftMessage, ?, ?> client(String service, Context<RaftMessage> context) {
     RaftConfig config = configuring.apply(RaftConfig.DEFAULT);
     return new KvClient<>(
-        context, servers(), new RaftClientCodec(config), RaftClientCodec.patience(config));
+        context, servers(), new RaftClientCodec(config), RaftClientCodec.timeouts(config));
   }
 
   @Override

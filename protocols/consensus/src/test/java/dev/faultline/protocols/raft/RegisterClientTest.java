@@ -34,7 +34,7 @@ class RegisterClientTest {
               context,
               List.of(NodeId.of("n1")),
               new RaftClientCodec(RaftConfig.DEFAULT),
-              RaftClientCodec.patience(RaftConfig.DEFAULT)));
+              RaftClientCodec.timeouts(RaftConfig.DEFAULT)));
 
   static Stream<Arguments> operations() {
     return Stream.of(

@@ -101,16 +101,16 @@ public final class Waits {
 
   /** Declares the timeout of a coordinator that collects votes. */
   public static Timeout ofVotes(Duration timeout) {
-    return ofPeer("patience", timeout, "transactions are aborted before their votes arrive");
+    return ofPeer("timeout", timeout, "transactions are aborted before their votes arrive");
   }
 
   /**
-   * Declares the timeout {@code patience}: how long a Paxos proposer waits for a quorum before its
+   * Declares the timeout {@code timeout}: how long a Paxos proposer waits for a quorum before its
    * next ballot.
    *
    * @param quorum the minimum number of servers that must respond
    */
   public static Timeout ofBallots(Duration longest, int quorum) {
-    return new Timeout("patience", longest, Waiting.SERVERS, quorum, "no ballot can succeed");
+    return new Timeout("timeout", longest, Waiting.SERVERS, quorum, "no ballot can succeed");
   }
 }

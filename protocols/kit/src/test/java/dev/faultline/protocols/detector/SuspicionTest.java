@@ -13,7 +13,7 @@ class SuspicionTest {
   private long now;
 
   /** The silence that is borne after a window of these two intervals in turn, milliseconds. */
-  private long patienceAfter(long one, long other) {
+  private long timeoutAfter(long one, long other) {
     for (int i = 0; i < PhiSettings.DEFAULT.window(); i++) {
       now += (i % 2 == 0 ? one : other) * MS;
       phi.heard(now);
@@ -23,18 +23,18 @@ class SuspicionTest {
 
   @Test
   void phiReachesEightAt5point61Deviations() {
-    assertThat(patienceAfter(900, 1100)).isEqualTo(1561);
+    assertThat(timeoutAfter(900, 1100)).isEqualTo(1561);
   }
 
   @Test
   void jitterIsForgottenDownToTheLeastDeviation() {
-    patienceAfter(500, 1500);
-    assertThat(patienceAfter(1000, 1000)).isEqualTo(1112);
+    timeoutAfter(500, 1500);
+    assertThat(timeoutAfter(1000, 1000)).isEqualTo(1112);
   }
 
   @Test
   void outagesDoNotBlindIt() {
-    assertThat(patienceAfter(0, 60_000))
+    assertThat(timeoutAfter(0, 60_000))
         .isLessThan(PhiSettings.DEFAULT.longestSilence(LONGEST).toMillis());
   }
 

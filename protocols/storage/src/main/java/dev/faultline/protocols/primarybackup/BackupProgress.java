@@ -55,7 +55,7 @@ final class BackupProgress {
     this.end = end;
     this.rounds = rounds;
     matched = end != null && node.log().canResumeFrom(end) ? end.index() : 0;
-    suspicion = new FixedTimeoutDetector(node.config().silence(), node.now());
+    suspicion = new FixedTimeoutDetector(node.config().failureTimeout(), node.now());
     probeTimer = node.context().timer("batch overdue", this::probeAgain);
     probeTimeoutNanos = node.config().heartbeat().toNanos();
   }

@@ -58,7 +58,7 @@ final class Election {
         && now - backOffUntil >= 0
         && node.rules().mayTakeOver(node.self(), vacancy.roster())) {
       vacancies.put(monitor, now);
-      vacancies.values().removeIf(time -> now - time > node.config().silence().toNanos());
+      vacancies.values().removeIf(time -> now - time > node.config().failureTimeout().toNanos());
       if (vacancies.size() >= node.monitorMajority()) {
         campaign(0, Optional.empty());
       }
@@ -96,7 +96,7 @@ final class Election {
 
   private void withdraw() {
     candidacy = null;
-    backOffUntil = node.now() + node.config().silence().toNanos();
+    backOffUntil = node.now() + node.config().failureTimeout().toNanos();
   }
 
   void tick() {
@@ -183,7 +183,7 @@ final class Election {
 
     private void fence(Roster latest) {
       roster = latest;
-      deadline = node.now() + node.config().silence().toNanos();
+      deadline = node.now() + node.config().failureTimeout().toNanos();
       logEnds.put(node.self(), node.log().end());
       tick();
       concludeIfComplete(latest);

@@ -42,7 +42,7 @@ public record PrimaryBackupConfig(
         Detector detector,
     @About(
             "How long a server may be unresponsive before it is suspected; at least two heartbeats. On a slow network the default is five round trips; if that is too short, five heartbeats.")
-        Duration silence,
+        Duration failureTimeout,
     @About("The settings of the phi accrual failure detector.") PhiSettings phi,
     @About(
             "How long an asynchronous primary may respond after sending a heartbeat that a majority of monitors acknowledged; at least two heartbeats. On a slow network the default is four round trips; if that is too short, 4/5 of the failureTimeout.")
@@ -124,7 +124,7 @@ public record PrimaryBackupConfig(
 
   /** Rejects timeouts that are shorter than two heartbeat intervals. */
   public void requireTimeForHeartbeats() {
-    requireTwoHeartbeats("failureTimeout", silence);
+    requireTwoHeartbeats("failureTimeout", failureTimeout);
     if (hasLeases()) {
       requireTwoHeartbeats("lease", lease);
     }
@@ -163,7 +163,7 @@ public record PrimaryBackupConfig(
 
   /** Returns how long a promotion may take before other nodes give up on it. */
   Duration promotionTimeout() {
-    return silence.multipliedBy(2);
+    return failureTimeout.multipliedBy(2);
   }
 
   /** Returns the minimum size of the in-sync set for a group of the given size. */
@@ -179,16 +179,16 @@ public record PrimaryBackupConfig(
 
   Suspicion suspicion(long now) {
     return switch (detector) {
-      case FIXED -> new FixedTimeoutDetector(silence, now);
-      case PHI -> new PhiAccrual(phi, heartbeat, silence, now);
+      case FIXED -> new FixedTimeoutDetector(failureTimeout, now);
+      case PHI -> new PhiAccrual(phi, heartbeat, failureTimeout, now);
     };
   }
 
   /** Returns the longest time that a monitor can take to suspect a failed primary. */
   public Duration longestSilence() {
     return switch (detector) {
-      case FIXED -> silence;
-      case PHI -> phi.longestSilence(silence);
+      case FIXED -> failureTimeout;
+      case PHI -> phi.longestSilence(failureTimeout);
     };
   }
 }

@@ -25,7 +25,7 @@ public final class Books {
   private static final SequencedMap<String, List<Entry>> NONE =
       Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
 
-  private final long opening;
+  private final long initialBalance;
 
   /** The current value of each balance that has been used; never iterated. */
   private final Map<String, Long> left = new HashMap<>();
@@ -115,8 +115,8 @@ public final class Books {
       long held)
       implements Change {}
 
-  public Books(long opening) {
-    this.opening = opening;
+  public Books(long initialBalance) {
+    this.initialBalance = initialBalance;
   }
 
   /** Creates the next entry without applying it. */
@@ -244,7 +244,7 @@ public final class Books {
   }
 
   public long left(String shelf) {
-    return left.getOrDefault(shelf, opening);
+    return left.getOrDefault(shelf, initialBalance);
   }
 
   /**

@@ -8,9 +8,9 @@ import java.util.Optional;
  * A workflow definition, independent of the protocol that runs it. The constants define the default
  * workflow, a shop order.
  *
- * @param opening the initial balance of every resource
+ * @param initialBalance the initial balance of every resource
  */
-public record Business(List<String> services, List<Step> steps, long opening) {
+public record Business(List<String> services, List<Step> steps, long initialBalance) {
   public static final List<String> SERVICES = List.of("orders", "payment", "stock", "shipping");
 
   public static final long OPENING = OrdersOperation.OPENING;
@@ -55,14 +55,14 @@ public record Business(List<String> services, List<Step> steps, long opening) {
   private void requireEnough() {
     for (Step step : steps) {
       long taken = step.take().map(Amount::count).orElse(0L);
-      if (taken > opening) {
+      if (taken > initialBalance) {
         throw new IllegalArgumentException(
             "initialBalance: the step '"
                 + step.name()
                 + "' takes "
                 + taken
                 + ", so no order can complete with a balance of "
-                + opening);
+                + initialBalance);
       }
     }
   }
@@ -75,7 +75,7 @@ public record Business(List<String> services, List<Step> steps, long opening) {
   public void requireSame(Business upgraded) {
     requireSame("services", services, upgraded.services);
     requireSame("steps", steps, upgraded.steps);
-    requireSame("initialBalance", opening, upgraded.opening);
+    requireSame("initialBalance", initialBalance, upgraded.initialBalance);
   }
 
   private static void requireSame(String setting, Object before, Object after) {

@@ -160,7 +160,7 @@ public final class Plan {
   }
 
   private void validateStep(int index, Step step) {
-    if (step.sticks().isPresent() && step.undo().isEmpty()) {
+    if (step.undoFails().isPresent() && step.undo().isEmpty()) {
       throw invalid(
           index,
           "undoFails",

@@ -51,7 +51,7 @@ final class ReconciliationJob {
     for (Entry effect : List.copyOf(books.toReconcile())) {
       if (effect.step().equals(step.name())) {
         write.accept(
-            StepExecutor.happensWith(step.sticks(), context)
+            StepExecutor.happensWith(step.undoFails(), context)
                 ? books.next(effect.id(), step.name(), State.UNRECONCILED, Optional.empty())
                 : books.next(
                     effect.id(), step.name(), State.RECONCILED, effect.shift().map(this::refund)));

@@ -35,7 +35,7 @@ public record Step(
     @DefinesWork @About("The share of orders that it refuses regardless of the balance.")
         Optional<Share> refuses,
     @About("The share of its compensations that fail until the order is resumed.")
-        Optional<Share> sticks,
+        Optional<Share> undoFails,
     @About(
             "Whether it is the pivot: once it is executed nothing is compensated, and later"
                 + " steps are retried until they succeed. The last step is the pivot if it has no"
@@ -102,7 +102,7 @@ public record Step(
         Optional.of(amount),
         Optional.of(owner),
         refuses,
-        sticks,
+        undoFails,
         pivot,
         within,
         duration,
@@ -161,7 +161,7 @@ public record Step(
         take,
         of,
         refuses,
-        sticks,
+        undoFails,
         Optional.of(true),
         within,
         duration,
@@ -244,7 +244,7 @@ public record Step(
         take,
         of,
         refuses,
-        sticks,
+        undoFails,
         pivot,
         within,
         duration,

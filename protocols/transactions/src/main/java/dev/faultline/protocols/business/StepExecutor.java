@@ -292,7 +292,7 @@ public final class StepExecutor {
     }
     Optional<Entry> before = books.entry(id, step.name());
     if (rules.givesBack(before.map(Entry::state))) {
-      if (!mended && (isStuck(before) || happensWith(step.sticks(), context))) {
+      if (!mended && (isStuck(before) || happensWith(step.undoFails(), context))) {
         before
             .filter(entry -> !isStuck(before))
             .ifPresent(entry -> enter(id, step, State.STUCK, entry.shift().map(this::unchanged)));

@@ -23,16 +23,16 @@ public interface WorkflowConfig {
 
   List<Step> steps();
 
-  long opening();
+  long initialBalance();
 
-  Duration patience();
+  Duration timeout();
 
   DurationRange retry();
 
   Duration clientRetry();
 
   default Business business() {
-    return new Business(services(), steps(), opening());
+    return new Business(services(), steps(), initialBalance());
   }
 
   /** Returns the default backoff for a network with this round-trip time. */

@@ -44,7 +44,7 @@ public final class WorkflowConfigWarnings {
             inactiveForLateEffects(business, plan),
             InactiveSetting.unless(takes(business), TAKING, "isolation", "T15"),
             InactiveSetting.unless(
-                steps.stream().anyMatch(step -> step.sticks().isPresent()),
+                steps.stream().anyMatch(step -> step.undoFails().isPresent()),
                 "a step with undoFails",
                 "attempts"))
         .flatMap(each -> each)
@@ -82,11 +82,11 @@ public final class WorkflowConfigWarnings {
 
   /** An atomic commit protocol rolls back; it neither compensates nor has a pivot. */
   public static List<InactiveSetting> inactiveInTransaction(Business business) {
-    return inactiveOutsideSagas(business, "undo", "pivot", "sticks");
+    return inactiveOutsideSagas(business, "undo", "pivot", "undoFails");
   }
 
   public static List<InactiveSetting> inactiveAtOnce(Business business) {
-    return inactiveOutsideSagas(business, "after", "pivot", "sticks");
+    return inactiveOutsideSagas(business, "after", "pivot", "undoFails");
   }
 
   private static List<InactiveSetting> inactiveOutsideSagas(Business business, String... keys) {
@@ -104,7 +104,7 @@ public final class WorkflowConfigWarnings {
 
   private static Stream<InactiveSetting> inactiveAnywhere(Business business) {
     return Stream.concat(
-        InactiveSetting.unless(takes(business), TAKING, "opening"),
+        InactiveSetting.unless(takes(business), TAKING, "initialBalance"),
         eachStep(business, "of", "the key take in the same step", step -> step.take().isPresent()));
   }
 
@@ -158,22 +158,22 @@ public final class WorkflowConfigWarnings {
     return business.steps().stream()
         .filter(step -> step.take().isPresent())
         .max(Comparator.comparingLong(step -> step.take().orElseThrow().count()))
-        .flatMap(step -> shortage(step, perKey, business.opening()))
+        .flatMap(step -> shortage(step, perKey, business.initialBalance()))
         .stream()
         .toList();
   }
 
-  private static Optional<Misfit> shortage(Step step, double orders, long opening) {
+  private static Optional<Misfit> shortage(Step step, double orders, long initialBalance) {
     Amount take = step.take().orElseThrow();
     long needed = Math.round(orders * (double) take.count());
     String owner = step.of().orElse(Owner.ITEM).name().toLowerCase(Locale.ROOT);
-    return needed <= opening
+    return needed <= initialBalance
         ? Optional.empty()
         : Optional.of(
             new Misfit(
-                "opening",
+                "initialBalance",
                 "the default initial balance of "
-                    + opening
+                    + initialBalance
                     + " runs out, and '"
                     + step.name()
                     + "' refuses orders from then on: this load takes about "

@@ -108,16 +108,16 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
 
   private Timeout timeoutOf(Step step) {
     String setting =
-        step.within().isPresent() ? "steps[" + plan.steps().indexOf(step) + "].within" : "patience";
+        step.within().isPresent() ? "steps[" + plan.steps().indexOf(step) + "].within" : "timeout";
     return Waits.ofPeer(
-        setting, plan.limit(step, config.patience()), "orders time out before a step can complete");
+        setting, plan.limit(step, config.timeout()), "orders time out before a step can complete");
   }
 
   @Override
   public final List<Misfit> misfits(RunSettings run) {
     return run.replayed()
         ? List.of()
-        : WorkflowConfigWarnings.ofSlowSteps(plan, config.patience(), "timeout");
+        : WorkflowConfigWarnings.ofSlowSteps(plan, config.timeout(), "timeout");
   }
 
   @Override
@@ -139,8 +139,8 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
   /** Returns the longest timeout of any step; {@code within} can exceed the default. */
   protected final Duration longestStep() {
     return plan.steps().stream()
-        .map(step -> plan.limit(step, config.patience()))
-        .reduce(config.patience(), BinaryOperator.maxBy(Comparator.<Duration>naturalOrder()));
+        .map(step -> plan.limit(step, config.timeout()))
+        .reduce(config.timeout(), BinaryOperator.maxBy(Comparator.<Duration>naturalOrder()));
   }
 
   /**
@@ -148,7 +148,7 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
    * attempts, and a server whose retries all fail makes only one per maximum backoff.
    */
   protected final Duration failingToUndo(int attempts) {
-    long failing = plan.steps().stream().filter(step -> step.sticks().isPresent()).count();
+    long failing = plan.steps().stream().filter(step -> step.undoFails().isPresent()).count();
     return config.retry().max().multipliedBy(failing * attempts);
   }
 

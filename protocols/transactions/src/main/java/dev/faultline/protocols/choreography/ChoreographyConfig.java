@@ -19,12 +19,12 @@ import java.util.Optional;
 public record ChoreographyConfig(
     @Shared @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
     @Shared @About("The steps of each order.") List<Step> steps,
-    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long opening,
+    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long initialBalance,
     @About(WorkflowConfig.ABOUT_ISOLATION) List<Countermeasure> isolation,
     @About(
             "How long a step may take before the order is abandoned and compensated; above 0."
                 + " On a slow network the default is twelve round trips.")
-        Duration patience,
+        Duration timeout,
     @About(
             "The backoff before services and the broker resend an event, first..longest; above"
                 + " 0, and doubled with each retry. On a slow network the default begins with three"
@@ -44,7 +44,7 @@ public record ChoreographyConfig(
     services = List.copyOf(services);
     steps = List.copyOf(steps);
     isolation = List.copyOf(isolation);
-    SagaConfig.check(opening, patience, retry, attempts, clientRetry);
+    SagaConfig.check(initialBalance, timeout, retry, attempts, clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
@@ -54,9 +54,9 @@ public record ChoreographyConfig(
     return new ChoreographyConfig(
         saga.services(),
         saga.steps(),
-        saga.opening(),
+        saga.initialBalance(),
         saga.isolation(),
-        Waits.fitting(saga.patience(), 12, roundTrip),
+        Waits.fitting(saga.timeout(), 12, roundTrip),
         WorkflowConfig.defaultRetry(roundTrip),
         saga.attempts(),
         Waits.fitting(saga.clientRetry(), 30, roundTrip),

@@ -173,7 +173,7 @@ final class OrderFrontend {
       if (!awaited.contains(step)) {
         timeouts.cancel(late);
       } else if (!timeouts.isSet(late)) {
-        timeouts.set(late, plan.limit(step, config.patience()));
+        timeouts.set(late, plan.limit(step, config.timeout()));
       }
     }
   }

@@ -85,7 +85,7 @@ final class Participant implements Role<ChoreographyMessage> {
     this.plan = plan;
     this.places = places;
     this.rules = rules;
-    this.service = new SagaParticipantState(plan, config.opening());
+    this.service = new SagaParticipantState(plan, config.initialBalance());
     this.log =
         new ParticipantOutboxLog(
             context,

@@ -33,9 +33,9 @@ final class SagaParticipantState {
   private final ReplyCache<ClientRequest> replies = new ReplyCache<>();
   private long count;
 
-  SagaParticipantState(Plan plan, long opening) {
+  SagaParticipantState(Plan plan, long initialBalance) {
     this.plan = plan;
-    this.books = new Books(opening);
+    this.books = new Books(initialBalance);
   }
 
   void apply(ParticipantLogRecord change) {

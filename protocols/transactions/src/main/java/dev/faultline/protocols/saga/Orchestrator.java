@@ -225,7 +225,7 @@ final class Orchestrator implements Role<SagaMessage> {
         context.report(new Asked(saga.id(), step.name()));
         calls.ask(call);
         if (!plan.isBehindPivot(step)) {
-          timeouts.set(call, plan.limit(step, config.patience()));
+          timeouts.set(call, plan.limit(step, config.timeout()));
         }
       }
     }
@@ -303,7 +303,7 @@ final class Orchestrator implements Role<SagaMessage> {
           .ifPresent(it -> context.report(new StepTimedOut(id, step)));
       if (plan.isPivot(plan.step(step))) {
         saga.ifPresent(it -> askToRefuse(it, step));
-        timeouts.set(call, config.patience());
+        timeouts.set(call, config.timeout());
       } else if (saga.isPresent()) {
         recordTimeout(saga.get(), step);
         startCompensation(saga.get(), step);

@@ -63,7 +63,7 @@ final class Participant implements Role<SagaMessage> {
     this.context = context;
     this.orchestrator = orchestrator;
     this.plan = plan;
-    this.books = new Books(config.opening());
+    this.books = new Books(config.initialBalance());
     this.wal =
         new DurableState<>(
             context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);

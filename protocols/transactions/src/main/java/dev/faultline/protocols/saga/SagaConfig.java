@@ -20,12 +20,12 @@ import java.util.Optional;
 public record SagaConfig(
     @Shared @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
     @Shared @About("The steps of each order.") List<Step> steps,
-    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long opening,
+    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long initialBalance,
     @About(WorkflowConfig.ABOUT_ISOLATION) List<Countermeasure> isolation,
     @About(
             "How long a step may take before the order is abandoned and compensated; above 0."
                 + " On a slow network the default is eight round trips.")
-        Duration patience,
+        Duration timeout,
     @About(
             "The orchestrator's backoff before it retries a request, first..longest; above 0, and doubled with each retry. On a slow network the default begins with three round"
                 + " trips.")
@@ -48,15 +48,19 @@ public record SagaConfig(
     services = List.copyOf(services);
     steps = List.copyOf(steps);
     isolation = List.copyOf(isolation);
-    check(opening, patience, retry, attempts, clientRetry);
+    check(initialBalance, timeout, retry, attempts, clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
   }
 
   /** Throws {@link IllegalArgumentException} if a setting of either kind of saga is invalid. */
   public static void check(
-      long opening, Duration patience, DurationRange retry, int attempts, Duration clientRetry) {
-    Require.atLeast(0, "initialBalance", opening);
-    Require.positive("timeout", patience);
+      long initialBalance,
+      Duration timeout,
+      DurationRange retry,
+      int attempts,
+      Duration clientRetry) {
+    Require.atLeast(0, "initialBalance", initialBalance);
+    Require.positive("timeout", timeout);
     Require.positive("retry", retry.min());
     Require.atLeast(1, "attempts", attempts);
     Require.positive("clientRetry", clientRetry);

@@ -160,7 +160,7 @@ final class Coordinator implements Role<TccMessage> {
     for (Step step : plan.steps()) {
       Call call = new Call(Phase.TRY, id, step.name());
       context.report(new Asked(id, step.name()));
-      timeouts.set(call, step.within().orElse(config.patience()));
+      timeouts.set(call, step.within().orElse(config.timeout()));
       calls.ask(call);
     }
   }

@@ -64,7 +64,7 @@ final class Participant implements Role<TccMessage> {
     this.config = config;
     this.plan = plan;
     this.rules = rules;
-    this.books = new Books(config.opening());
+    this.books = new Books(config.initialBalance());
     this.wal =
         new DurableState<>(
             context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);

@@ -23,11 +23,11 @@ public record TccConfig(
             "The steps of each order, which are reserved in parallel and then confirmed or"
                 + " cancelled; after, pivot and undoFails have no effect here.")
         List<Step> steps,
-    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long opening,
+    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long initialBalance,
     @About(
             "How long a service may take to reserve before the order is cancelled; above 0. On"
                 + " a slow network the default is eight round trips.")
-        Duration patience,
+        Duration timeout,
     @About(
             "The coordinator's backoff before it retries a request, first..longest; above 0, and doubled with each retry. On a slow network the default begins with three round"
                 + " trips.")
@@ -49,8 +49,8 @@ public record TccConfig(
   public TccConfig {
     services = List.copyOf(services);
     steps = List.copyOf(steps);
-    Require.atLeast(0, "initialBalance", opening);
-    Require.positive("timeout", patience);
+    Require.atLeast(0, "initialBalance", initialBalance);
+    Require.positive("timeout", timeout);
     Require.positive("retry", retry.min());
     Require.positive("expires", expires);
     Require.positive("clientRetry", clientRetry);

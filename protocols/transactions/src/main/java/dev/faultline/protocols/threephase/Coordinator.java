@@ -89,7 +89,7 @@ final class Coordinator {
     this.preCommitPhase = server.preCommitPhase();
     this.voteTimeouts =
         new TransactionTimeoutQueue(
-            context, "votes", server.config().patience(), this::onVoteTimeout);
+            context, "votes", server.config().timeout(), this::onVoteTimeout);
   }
 
   /**

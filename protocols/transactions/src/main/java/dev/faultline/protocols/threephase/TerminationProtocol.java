@@ -46,7 +46,7 @@ final class TerminationProtocol {
     this.finish = finish;
     this.reminders =
         new TransactionTimeoutQueue(
-            context, "in doubt", server.config().patience(), this::onTimeout);
+            context, "in doubt", server.config().timeout(), this::onTimeout);
   }
 
   /** Starts to track a transaction for which this server votes yes. */

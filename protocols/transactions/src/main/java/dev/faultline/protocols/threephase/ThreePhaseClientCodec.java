@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Adapts client requests and replies to the messages of three-phase commit. */
 public final class ThreePhaseClientCodec implements TransactionWire<ThreePhaseMessage> {
-  public static TransactionClient.Patience patience(ThreePhaseConfig config) {
+  public static TransactionClient.Patience timeouts(ThreePhaseConfig config) {
     return new TransactionClient.Patience(config.clientRetry(), config.backOff());
   }
 

@@ -21,14 +21,14 @@ public record ThreePhaseConfig(
             "How long the coordinator waits for votes before it aborts, and any server before"
                 + " it resends an unanswered message; above 0. On a slow network the default is four"
                 + " round trips.")
-        Duration patience,
+        Duration timeout,
     @About("The interval between heartbeats; above 0.") Duration heartbeat,
     @About(
             "How long a server may be silent before it is suspected; longer than heartbeat. The"
                 + " system is safe while message delays and pauses stay within a quarter of the"
                 + " difference; on a slow network the default is eight round trips; where it would be"
                 + " too short, five heartbeats.")
-        Duration silence,
+        Duration failureTimeout,
     @About("How long a client backs off before it retries an aborted transaction.")
         @Alias("backoff")
         DurationRange backOff,
@@ -48,7 +48,7 @@ public record ThreePhaseConfig(
           Optional.empty());
 
   public ThreePhaseConfig {
-    Require.positive("timeout", patience);
+    Require.positive("timeout", timeout);
     Require.positive("heartbeat", heartbeat);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
@@ -58,15 +58,15 @@ public record ThreePhaseConfig(
   public static ThreePhaseConfig fitting(Duration roundTrip) {
     return new ThreePhaseConfig(
         DEFAULT.locks,
-        Waits.fitting(DEFAULT.patience, 4, roundTrip),
+        Waits.fitting(DEFAULT.timeout, 4, roundTrip),
         DEFAULT.heartbeat,
-        Waits.fitting(DEFAULT.silence, 8, roundTrip),
+        Waits.fitting(DEFAULT.failureTimeout, 8, roundTrip),
         DEFAULT.backOff,
         Waits.fitting(DEFAULT.clientRetry, 8, roundTrip),
         Optional.empty());
   }
 
   public Heartbeats heartbeats() {
-    return new Heartbeats(heartbeat, silence);
+    return new Heartbeats(heartbeat, failureTimeout);
   }
 }

@@ -51,7 +51,7 @@ public final class ThreePhaseNode implements Node<ThreePhaseMessage> {
     this.detector =
         new FailureDetector(
             context, peers, config.heartbeats(), this::sendHeartbeat, this::onSuspected);
-    this.preCommitPhase = new PreCommitPhase(context, config.patience(), rules);
+    this.preCommitPhase = new PreCommitPhase(context, config.timeout(), rules);
     ThreePhaseServerContext server =
         new ThreePhaseServerContext(context, config, rules, log, detector, preCommitPhase);
     this.coordinator = new Coordinator(server, shards);

@@ -127,14 +127,14 @@ final class Coordinator {
     this.decisions = decisions;
     this.log = log;
     this.voteTimeouts =
-        new TransactionTimeoutQueue(context, "votes", config.patience(), this::onVoteTimeout);
+        new TransactionTimeoutQueue(context, "votes", config.timeout(), this::onVoteTimeout);
     this.commitRetries =
         new TransactionTimeoutQueue(
-            context, "acknowledgements", config.patience(), this::sendCommit);
+            context, "acknowledgements", config.timeout(), this::sendCommit);
     this.steps =
         WorkflowTransactionMapper.of(config, shards.participants())
             .map(own ->
-                new WorkflowStepDispatcher(context, own, config.patience(), new StepListener()));
+                new WorkflowStepDispatcher(context, own, config.timeout(), new StepListener()));
   }
 
   private final class StepListener implements WorkflowStepDispatcher.Listener {

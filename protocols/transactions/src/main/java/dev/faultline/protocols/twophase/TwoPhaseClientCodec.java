@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Adapts client requests and replies to the messages of two-phase commit. */
 public final class TwoPhaseClientCodec implements TransactionWire<TwoPhaseMessage> {
-  public static TransactionClient.Patience patience(TwoPhaseConfig config) {
+  public static TransactionClient.Patience timeouts(TwoPhaseConfig config) {
     return new TransactionClient.Patience(config.clientRetry(), config.backOff());
   }
 

@@ -46,7 +46,7 @@ public record TwoPhaseConfig(
             "How long the coordinator waits for reads or votes before it aborts, and for"
                 + " acknowledgements before it resends a decision; above 0. On a slow network the"
                 + " default is four round trips.")
-        Duration patience,
+        Duration timeout,
     @About(
             "How long a participant is in doubt before it asks for the decision, and between"
                 + " such inquiries; above 0. On a slow network the default is three round trips,"
@@ -76,7 +76,7 @@ public record TwoPhaseConfig(
     @Shared
         @DefinesWork
         @About("The initial balance of every resource of the steps; 100 if omitted.")
-        Optional<Long> opening,
+        Optional<Long> initialBalance,
     @About(
             "How long a step without within may take, including its wait for locks, before the order is rolled back; above 0. If omitted, 1s or twice the timeout, whichever is longer.")
         Optional<Duration> stepTimeout) {
@@ -103,14 +103,14 @@ public record TwoPhaseConfig(
   public TwoPhaseConfig {
     Require.atLeast(1, "replicas", replicas);
     Require.positive("electionTimeout", electionTimeout.min());
-    Require.positive("timeout", patience);
+    Require.positive("timeout", timeout);
     Require.positive("inquiry", inquiry);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
     services = services.map(List::copyOf);
     steps = steps.map(List::copyOf);
-    opening.ifPresent(balance -> Require.atLeast(0, "initialBalance", balance));
-    stepTimeout.ifPresent(timeout -> Require.positive("stepTimeout", timeout));
+    initialBalance.ifPresent(balance -> Require.atLeast(0, "initialBalance", balance));
+    stepTimeout.ifPresent(limit -> Require.positive("stepTimeout", limit));
   }
 
   /** Returns the defaults for a network with this round-trip time. */
@@ -120,7 +120,7 @@ public record TwoPhaseConfig(
         DEFAULT.replicas,
         DEFAULT.electionTimeout,
         DEFAULT.locks,
-        Waits.fitting(DEFAULT.patience, 4, roundTrip),
+        Waits.fitting(DEFAULT.timeout, 4, roundTrip),
         Waits.fitting(DEFAULT.inquiry, 3, roundTrip),
         DEFAULT.backOff,
         Waits.fitting(DEFAULT.clientRetry, 6, roundTrip),
@@ -138,17 +138,17 @@ public record TwoPhaseConfig(
 
   /** Returns the scenario's own workflow; empty if it states no part of one. */
   public Optional<Business> business() {
-    return services.isEmpty() && steps.isEmpty() && opening.isEmpty()
+    return services.isEmpty() && steps.isEmpty() && initialBalance.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new Business(
                 services.orElse(Business.SERVICES),
                 steps.orElse(Business.STEPS),
-                opening.orElse(Business.OPENING)));
+                initialBalance.orElse(Business.OPENING)));
   }
 
   Duration effectiveStepTimeout() {
     return stepTimeout.orElseGet(
-        () -> Collections.max(List.of(STEP_TIMEOUT, patience.multipliedBy(2))));
+        () -> Collections.max(List.of(STEP_TIMEOUT, timeout.multipliedBy(2))));
   }
 }

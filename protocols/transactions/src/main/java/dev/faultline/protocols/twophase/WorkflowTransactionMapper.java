@@ -48,7 +48,7 @@ public record WorkflowTransactionMapper(
           Duration transaction =
               plan.steps().stream()
                   .map(each -> plan.limit(each, step))
-                  .reduce(config.patience(), Duration::plus);
+                  .reduce(config.timeout(), Duration::plus);
           return new WorkflowTransactionMapper(
               business, plan, new Places(business.services(), participants), step, transaction);
         });
@@ -69,7 +69,7 @@ public record WorkflowTransactionMapper(
   private Item item(Step step, Order order) {
     long amount = step.take().map(Amount::count).orElse(0L);
     return new Item.Take(
-        step.shelf(order).orElse(step.name()), step.name(), amount, business.opening());
+        step.shelf(order).orElse(step.name()), step.name(), amount, business.initialBalance());
   }
 
   @Override

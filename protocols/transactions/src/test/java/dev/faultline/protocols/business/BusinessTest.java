@@ -93,7 +93,7 @@ class BusinessTest {
                 charge.take(),
                 charge.of(),
                 charge.refuses(),
-                charge.sticks(),
+                charge.undoFails(),
                 charge.pivot(),
                 charge.within(),
                 charge.duration(),

@@ -31,7 +31,7 @@ class PlanTest {
         plain.take(),
         plain.of(),
         plain.refuses(),
-        plain.sticks(),
+        plain.undoFails(),
         plain.pivot(),
         plain.within(),
         Optional.empty(),
@@ -136,7 +136,7 @@ class PlanTest {
         "steps[0].undo: the pivot step is never compensated; remove this key", step("a").asPivot());
     refuses(
         "steps[0].undoFails: the step 'a' has no compensation; remove this key",
-        ConfigOverrides.with(last("a"), "sticks", Optional.of(Share.ALL)));
+        ConfigOverrides.with(last("a"), "undoFails", Optional.of(Share.ALL)));
     refuses(
         "steps[1].undo: steps after the pivot 'a' are never compensated; remove this key",
         last("a").asPivot(),

@@ -158,7 +158,7 @@ class SlowStepExecutorTest {
 
   @Test
   void aRefundThatFailsInReconciliationIsNotTriedAgain() {
-    set("sticks", Share.ALL);
+    set("undoFails", Share.ALL);
     chargeLate();
     pass(5000);
 

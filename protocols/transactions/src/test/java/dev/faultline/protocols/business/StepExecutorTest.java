@@ -196,7 +196,7 @@ class StepExecutorTest {
     StepExecutor executor = executor(Countermeasure.values());
     executor.carryOut(FIRST, ORDER, RESERVE);
     executor.undo(
-        FIRST, ORDER, ConfigOverrides.with(RESERVE, "sticks", Optional.of(Share.ALL)), false);
+        FIRST, ORDER, ConfigOverrides.with(RESERVE, "undoFails", Optional.of(Share.ALL)), false);
     executor.undo(FIRST, ORDER, RESERVE, false);
 
     assertThat(books.entries()).map(Books.Entry::state).containsExactly(State.DONE, State.STUCK);

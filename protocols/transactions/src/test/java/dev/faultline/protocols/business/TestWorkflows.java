@@ -38,10 +38,12 @@ public final class TestWorkflows {
 
   /** Deploys steps of the default services on five servers. */
   public static <C extends Record> Deployment<?> deploy(
-      Protocol<C> protocol, List<Step> steps, long opening) {
+      Protocol<C> protocol, List<Step> steps, long initialBalance) {
     C config =
         ConfigOverrides.with(
-            ConfigOverrides.with(protocol.defaults(), "steps", steps), "opening", opening);
+            ConfigOverrides.with(protocol.defaults(), "steps", steps),
+            "initialBalance",
+            initialBalance);
     return protocol.deploy(
         config, Stream.of("n1", "n2", "n3", "n4", "n5").map(NodeId::of).toList(), Optional.empty());
   }

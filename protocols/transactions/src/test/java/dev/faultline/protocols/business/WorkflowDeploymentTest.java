@@ -83,10 +83,10 @@ class WorkflowDeploymentTest {
 
     assertThat(saga(steps).timeouts())
         .map(Timeout::setting)
-        .containsExactly("clientRetry", "retry", "steps[0].within", "steps[1].within", "patience");
+        .containsExactly("clientRetry", "retry", "steps[0].within", "steps[1].within", "timeout");
     assertThat(byEvents(steps).timeouts())
         .map(Timeout::setting)
-        .containsExactly("clientRetry", "retry", "steps[1].within", "patience");
+        .containsExactly("clientRetry", "retry", "steps[1].within", "timeout");
   }
 
   @ParameterizedTest
@@ -126,7 +126,10 @@ class WorkflowDeploymentTest {
     List<Step> steps = TestWorkflows.with("open", "within", Duration.ofSeconds(5));
     steps =
         TestWorkflows.with(
-            TestWorkflows.with(steps, "open", "sticks", Share.ALL), "charge", "sticks", Share.ALL);
+            TestWorkflows.with(steps, "open", "undoFails", Share.ALL),
+            "charge",
+            "undoFails",
+            Share.ALL);
     Recovery usual = saga(Business.STEPS).recovery();
 
     assertThat(saga(steps).recovery().bound().minus(usual.bound())).hasSeconds(2 * (5 - 1));

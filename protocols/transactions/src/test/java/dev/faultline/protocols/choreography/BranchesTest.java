@@ -54,7 +54,7 @@ class BranchesTest {
   @DisplayName("an order that nobody can undo is named, set aside, and resumed by whoever mends it")
   void setAside() {
     ChoreographyConfig stuck =
-        ChoreographyStory.with(refusing("ship"), "charge", "sticks", Optional.of(Share.ALL));
+        ChoreographyStory.with(refusing("ship"), "charge", "undoFails", Optional.of(Share.ALL));
     ChoreographyStory story = ChoreographyStory.ofOne(stuck).at(2000, "c2", new Resume("k1"));
     story.begin().runUntil(1999);
     assertThat(story.facts(SetAside.class)).extracting(SetAside::step).containsExactly("charge");

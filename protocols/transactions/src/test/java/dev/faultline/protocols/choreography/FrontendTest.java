@@ -93,7 +93,7 @@ class FrontendTest {
   @ValueSource(ints = {1, 1000})
   void anOrderStaysAsideAcrossARestartUntilItsOwnCustomerIsResumed(int compactEvery) {
     ChoreographyConfig stuck =
-        ChoreographyStory.with(REFUSING, "charge", "sticks", Optional.of(Share.ALL));
+        ChoreographyStory.with(REFUSING, "charge", "undoFails", Optional.of(Share.ALL));
     ChoreographyStory story =
         ChoreographyStory.ofOne(compacting(stuck, compactEvery))
             .at(1000, "c2", new Resume("k2"))

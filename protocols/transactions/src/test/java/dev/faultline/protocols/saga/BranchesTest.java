@@ -75,7 +75,7 @@ class BranchesTest {
     List<Step> steps =
         List.of(chain.steps().getFirst(), ConfigOverrides.with(pivot, "at", "service1"));
     SagaConfig config =
-        ConfigOverrides.with(ConfigOverrides.with(chain, "steps", steps), "opening", 3L);
+        ConfigOverrides.with(ConfigOverrides.with(chain, "steps", steps), "initialBalance", 3L);
     SagaStory story = run(config).at(9, "c2", new Order("k1", "k2")).begin().runFor(100);
     assertThat(story.facts(CarriedOut.class)).extracting(CarriedOut::step).containsOnly("s1");
     story.runFor(5000);
@@ -88,7 +88,7 @@ class BranchesTest {
   void setAside() {
     SagaConfig refusing = diamond("s4", "refuses", Optional.of(Share.ALL));
     List<Step> steps = new ArrayList<>(refusing.steps());
-    steps.set(1, ConfigOverrides.with(steps.get(1), "sticks", Optional.of(Share.ALL)));
+    steps.set(1, ConfigOverrides.with(steps.get(1), "undoFails", Optional.of(Share.ALL)));
     SagaStory story =
         run(ConfigOverrides.with(refusing, "steps", steps))
             .at(2000, "c2", new Resume("k1"))

@@ -68,7 +68,7 @@ class CrashTest {
   @DisplayName("whatever a crash spares, the client hears that its order is set aside")
   void sparedAside() {
     List<Step> steps = refusing("ship");
-    steps.set(2, ConfigOverrides.with(steps.get(2), "sticks", Optional.of(Share.ALL)));
+    steps.set(2, ConfigOverrides.with(steps.get(2), "undoFails", Optional.of(Share.ALL)));
     SagaConfig config = ConfigOverrides.with(SagaConfig.DEFAULT, "steps", steps);
     double aside = SagaStory.ofOne(config).begin().runFor(1000).times(SetAside.class).get(0) / 1e6;
     for (double time = aside - STEP; time < aside; time += STEP / 16) {
@@ -89,7 +89,7 @@ class CrashTest {
     List<Step> steps =
         List.of(chain.steps().getFirst(), ConfigOverrides.with(pivot, "at", "service1"));
     SagaConfig config =
-        ConfigOverrides.with(ConfigOverrides.with(chain, "steps", steps), "opening", 3L);
+        ConfigOverrides.with(ConfigOverrides.with(chain, "steps", steps), "initialBalance", 3L);
     double refusal = twoOrders(config).runFor(5000).times(Declined.class).getFirst() / 1e6;
     for (double time = refusal - 4; time < refusal + 4; time += STEP / 2) {
       SagaStory story = twoOrders(config).runUntil(time).crash("n1");

@@ -32,7 +32,7 @@ class CompactionTest {
     TccConfig config =
         ConfigOverrides.with(
             ConfigOverrides.with(TccConfig.DEFAULT, "compactEvery", Optional.of(3)),
-            "opening",
+            "initialBalance",
             (long) STOCK);
     Places places = new Places(config.services(), List.of(participant.self()));
     Plan plan = Plan.atOnce(config.steps(), config.services());

@@ -127,7 +127,7 @@ class CoordinatorTest {
   @DisplayName("who takes too long to reserve is asked to cancel, whether it did or not")
   void timeLimit() {
     Txid id = order(1);
-    context.pass(CONFIG.patience());
+    context.pass(CONFIG.timeout());
     context.timer("time limit").fire();
     assertThat(sent()).containsExactly(new Cancel(id, id, ORDER, STEP));
     assertThat(said(SERVICE, new Reserved(id, STEP))).isEmpty();

@@ -66,7 +66,7 @@ class CoordinatorDecisionTest {
   }
 
   private List<Sent<TwoPhaseMessage>> afterTheTimeout() {
-    context.runFor(CONFIG.patience());
+    context.runFor(CONFIG.timeout());
     return context.takeSent();
   }
 

@@ -60,7 +60,7 @@ class CoordinatorIsolationTest {
   @Test
   void aReadThatTimesOutLeavesNothingToAbort() {
     submitUpdate();
-    stage.context.runFor(TwoPhaseConfig.DEFAULT.patience());
+    stage.context.runFor(TwoPhaseConfig.DEFAULT.timeout());
 
     assertThat(stage.sent()).containsExactly(new Busy(1, 1, FIRST));
     assertThat(deliver(new ReadResponse(FIRST, seen("a")))).isEmpty();
@@ -98,7 +98,7 @@ class CoordinatorIsolationTest {
 
     assertThat(deliver(new ReadResponse(FIRST, seen("a"))))
         .containsExactly(new Done(1, 1, Optional.of(seen("a"))));
-    stage.context.runFor(TwoPhaseConfig.DEFAULT.patience());
+    stage.context.runFor(TwoPhaseConfig.DEFAULT.timeout());
     assertThat(stage.sent()).isEmpty();
   }
 }

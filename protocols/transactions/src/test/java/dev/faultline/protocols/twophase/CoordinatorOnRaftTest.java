@@ -141,7 +141,7 @@ class CoordinatorOnRaftTest {
     followOther();
     stage.sent();
 
-    stage.context.runFor(TwoPhaseConfig.DEFAULT.patience());
+    stage.context.runFor(TwoPhaseConfig.DEFAULT.timeout());
 
     assertThat(stage.sent()).isEmpty();
   }

@@ -36,7 +36,7 @@ final class CoordinatorStage {
             coordinators.size(),
             usual.electionTimeout(),
             usual.locks(),
-            usual.patience(),
+            usual.timeout(),
             usual.inquiry(),
             usual.backOff(),
             usual.clientRetry(),

@@ -69,7 +69,7 @@ final class FailureGroupShrinker {
         new CancellableTasks(
             listener::isCancelled,
             settings.jobs(),
-            settings.patience(),
+            settings.hangTimeout(),
             CancellableTasks.LONG_GRACE);
   }
 

@@ -288,7 +288,7 @@ public final class FuzzCampaign {
   }
 
   private Swarm swarm() {
-    Swarm usual = new Swarm(protocols).withHangTimeout(plan.settings().patience());
+    Swarm usual = new Swarm(protocols).withHangTimeout(plan.settings().hangTimeout());
     return plan.beyondBudget() ? usual.beyondBudget() : usual;
   }
 
@@ -354,7 +354,7 @@ public final class FuzzCampaign {
     }
     CancellableTasks tasks =
         new CancellableTasks(
-            listener::isCancelled, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE);
+            listener::isCancelled, 1, plan.settings().hangTimeout(), CancellableTasks.SHORT_GRACE);
     WrittenRun written = WrittenRun.of(scenario, swarm(), protocols, tasks);
     listener.afterSearch(written.diagnostics());
     if (written.failure().isPresent()) {

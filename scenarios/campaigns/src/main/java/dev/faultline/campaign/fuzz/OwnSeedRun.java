@@ -31,14 +31,14 @@ public record OwnSeedRun(CampaignResult result, List<String> doubts) {
     }
     Scenario scenario =
         OlderFailures.withFailingSeed(
-            plan.scenario(), plan.protocols(), plan.settings().patience(), isCancelled);
+            plan.scenario(), plan.protocols(), plan.settings().hangTimeout(), isCancelled);
     CampaignSettings settings =
         new CampaignSettings(
             new Seeds(scenario.seed(), 1),
             Optional.empty(),
             1,
             OptionalLong.empty(),
-            plan.settings().patience());
+            plan.settings().hangTimeout());
     List<SeedRun> runs = new ArrayList<>();
     CampaignResult result =
         Campaign.runUntil(

@@ -104,7 +104,7 @@ final class RegressionCorpusRunner {
       CampaignThreadPool pool,
       CampaignSettings settings,
       BooleanSupplier isInterrupted) {
-    WatchdogFuture.End<SeedRun> end = future.await(settings.patience(), isInterrupted);
+    WatchdogFuture.End<SeedRun> end = future.await(settings.hangTimeout(), isInterrupted);
     if (end instanceof WatchdogFuture.End.Stuck<SeedRun>) {
       pool.replaceOne();
     }

@@ -97,8 +97,8 @@ record FailingRun(
 
   /** Returns the scenario with additional forks. */
   Scenario forked(List<EventFork> forks) {
-    Chance chance = scenario.chance().orElse(Chance.PLAIN).withForks(forks);
-    return scenario.edited(draft -> draft.chance = Optional.of(chance));
+    Chance chance = scenario.randomness().orElse(Chance.PLAIN).withForks(forks);
+    return scenario.edited(draft -> draft.randomness = Optional.of(chance));
   }
 
   /** Runs a future, and checks that it is this run up to the first of its forks. */

@@ -34,7 +34,7 @@ record PctStrategy(LongFunction<Scenario> swarm) implements Strategy {
         Stream.generate(() -> Duration.ofNanos(random.nextLong(length))).limit(depth).toList();
     Chance chance =
         new Chance(List.of(), Optional.of(new Chance.Priorities(salt, changes)), List.of());
-    return Trial.of(drawn.edited(draft -> draft.chance = Optional.of(chance)));
+    return Trial.of(drawn.edited(draft -> draft.randomness = Optional.of(chance)));
   }
 
   @Override

@@ -43,9 +43,9 @@ final class ScenarioMutator {
       switch (change) {
         case SEED -> {
           draft.seed = other.seed();
-          draft.chance = Optional.empty();
+          draft.randomness = Optional.empty();
         }
-        case FUTURE -> draft.chance = Optional.of(reseedFromRandomTime(parent, random));
+        case FUTURE -> draft.randomness = Optional.of(reseedFromRandomTime(parent, random));
         case NETWORK -> draft.network = other.network();
         case DISK -> draft.disk = other.disk();
         case CLOCKS -> draft.clocks = other.clocks();
@@ -73,7 +73,7 @@ final class ScenarioMutator {
    * salts are dropped, because the run that they led to no longer happens.
    */
   private static Chance reseedFromRandomTime(Scenario parent, KeyedRandom random) {
-    Chance chance = parent.chance().orElse(Chance.PLAIN);
+    Chance chance = parent.randomness().orElse(Chance.PLAIN);
     Duration from = Duration.ofNanos(random.nextLong(parent.duration().toNanos()));
     Stream<Salt> earlier = chance.salts().stream().filter(salt -> salt.from().compareTo(from) < 0);
     List<Salt> salts =

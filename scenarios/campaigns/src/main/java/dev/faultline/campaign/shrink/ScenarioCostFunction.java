@@ -95,7 +95,7 @@ record ScenarioCostFunction(Scenario defaults) {
         + NOISE * scenario.network().delays().size()
         + NOISE * SettingsShrinker.differences(scenario.clocks(), ClockSettings.TRUE)
         + NOISE * scenario.system().serviceTime().stream().count()
-        + NOISE * scenario.chance().stream().count()
+        + NOISE * scenario.randomness().stream().count()
         + (hasUsualWorkload(scenario) ? 0 : WORKLOAD)
         + SETTING * SettingsShrinker.differences(scenario.disk(), DiskSettings.DEFAULT)
         + SETTING

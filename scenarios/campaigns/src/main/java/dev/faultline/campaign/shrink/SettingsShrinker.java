@@ -45,7 +45,7 @@ final class SettingsShrinker {
           draft.disk = defaults.disk();
           draft.clocks = defaults.clocks();
           draft.measure = Optional.empty();
-          draft.chance = Optional.empty();
+          draft.randomness = Optional.empty();
           draft.extensions = draft.extensions.without(Prefix.class);
           draft.bounds = defaults.bounds();
           draft.system =
@@ -69,7 +69,7 @@ final class SettingsShrinker {
     for (Section section : SECTIONS) {
       simpler.add(section.set().apply(scenario, section.get().apply(defaults)));
     }
-    simpler.add(scenario.edited(draft -> draft.chance = Optional.empty()));
+    simpler.add(scenario.edited(draft -> draft.randomness = Optional.empty()));
     simpler.add(
         scenario.edited(draft -> draft.extensions = draft.extensions.without(Prefix.class)));
     simpler.add(scenario.edited(draft -> draft.bounds = defaults.bounds()));

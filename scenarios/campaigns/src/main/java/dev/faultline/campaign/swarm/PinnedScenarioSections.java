@@ -103,7 +103,7 @@ public record PinnedScenarioSections(
         && listed.stream().allMatch(Kept.SYSTEM::equals)
         && base.fuzz().isEmpty()
         && !base.isStored()
-        && base.chance().isEmpty()
+        && base.randomness().isEmpty()
         && base.measure().isEmpty()
         && CheckSelection.withAllListed(base).extensions().values().isEmpty()
         && base.network().geography().equals(Geography.NONE);

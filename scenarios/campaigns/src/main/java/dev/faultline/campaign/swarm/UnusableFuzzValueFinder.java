@@ -6,7 +6,6 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.simulation.SocketDeployment;
 import dev.faultline.values.RecordShape;
 import java.util.List;
@@ -60,7 +59,7 @@ record UnusableFuzzValueFinder(Scenario base, Protocols protocols, LongFunction<
         .filter(setting -> values(setting).anyMatch(value -> neverFits(setting, value)))
         .map(setting ->
             "fuzz.config."
-                + RenamedScenarioKeys.of(type).current(setting)
+                + setting
                 + " has a value that "
                 + base.system().protocol()
                 + " rejects, so no seed uses that value; 'run --set' says why");

@@ -227,7 +227,7 @@ public final class PrefixConverter {
       draft.duration = schedule.duration();
       draft.faults = List.of();
       draft.recovery = Healing.NONE;
-      draft.chance = Optional.empty();
+      draft.randomness = Optional.empty();
       draft.recorded = Optional.empty();
       draft.found = Optional.empty();
       draft.fuzz = Optional.empty();

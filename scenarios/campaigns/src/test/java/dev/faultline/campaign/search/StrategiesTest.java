@@ -70,11 +70,11 @@ class StrategiesTest {
     assertThat(drawn).isEqualTo(next(Search.PCT.over(StrategiesTest::draw), 1, 100));
     List<Integer> depths = new ArrayList<>();
     for (Scenario scenario : drawn) {
-      Chance.Priorities priorities = scenario.chance().orElseThrow().priorities().orElseThrow();
+      Chance.Priorities priorities = scenario.randomness().orElseThrow().priorities().orElseThrow();
       assertThat(priorities.changes())
           .allMatch(change -> change.compareTo(scenario.duration()) < 0);
       depths.add(priorities.changes().size());
-      assertThat(scenario.edited(draft -> draft.chance = Optional.empty()))
+      assertThat(scenario.edited(draft -> draft.randomness = Optional.empty()))
           .isEqualTo(draw(scenario.seed()));
     }
     assertThat(depths).contains(0, 1, 2, 3, 4).allMatch(depth -> depth <= 4);
@@ -91,7 +91,7 @@ class StrategiesTest {
     long changed =
         later.stream().filter(scenario -> !scenario.equals(draw(scenario.seed()))).count();
     assertThat(changed).isBetween(25L, 75L);
-    assertThat(later).anyMatch(scenario -> scenario.chance().isPresent());
+    assertThat(later).anyMatch(scenario -> scenario.randomness().isPresent());
   }
 
   @Example

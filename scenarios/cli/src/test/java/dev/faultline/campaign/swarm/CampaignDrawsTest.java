@@ -308,7 +308,7 @@ class CampaignDrawsTest {
     assertThat(configs("saga", SagaConfig.class))
         .flatMap(SagaConfig::steps)
         .anyMatch(step -> step.refuses().isPresent())
-        .anyMatch(step -> step.sticks().isPresent());
+        .anyMatch(step -> step.undoFails().isPresent());
   }
 
   @Test

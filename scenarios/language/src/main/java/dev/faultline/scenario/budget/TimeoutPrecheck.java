@@ -7,9 +7,7 @@ import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.RoundTrips;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.GuardedDeployment;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.SocketDeployment;
@@ -40,14 +38,12 @@ public final class TimeoutPrecheck {
 
   public static List<Diagnostic> of(RunSettings settings, Deployment<?> deployment) {
     TimeoutPrecheck precheck = new TimeoutPrecheck(settings);
-    RenamedScenarioKeys renamed = RenamedScenarioKeys.of(GuardedDeployment.typeOf(deployment));
     return Stream.of(
             precheck.implausibleDistance().stream().map(CommonDiagnostics.NETWORK_IMPLAUSIBLE::of),
             precheck
                 .ignoredByTcp(deployment.capability(SocketDeployment.class).isPresent())
                 .map(CommonDiagnostics.NETWORK_NO_EFFECT::of),
-            deployment.timeouts().stream()
-                .flatMap(timeout -> precheck.warning(timeout, renamed).stream()))
+            deployment.timeouts().stream().flatMap(timeout -> precheck.warning(timeout).stream()))
         .flatMap(all -> all)
         .toList();
   }
@@ -102,7 +98,7 @@ public final class TimeoutPrecheck {
                 + ", less than between any real regions; check the figure and its unit");
   }
 
-  private Optional<Diagnostic> warning(Timeout timeout, RenamedScenarioKeys renamed) {
+  private Optional<Diagnostic> warning(Timeout timeout) {
     List<NodeId> waiting = waiting(timeout);
     if (waiting.isEmpty()) {
       return Optional.empty();
@@ -112,15 +108,15 @@ public final class TimeoutPrecheck {
         ? Optional.empty()
         : Optional.of(
             CommonDiagnostics.NETWORK_TOO_SLOW
-                .of(sentence(timeout, soonest, renamed))
-                .withSubject(renamed.currentPath(timeout.setting())));
+                .of(sentence(timeout, soonest))
+                .withSubject(timeout.setting()));
   }
 
-  private static String sentence(Timeout timeout, Duration soonest, RenamedScenarioKeys renamed) {
+  private static String sentence(Timeout timeout, Duration soonest) {
     return "a round trip takes "
         + Durations.format(soonest)
         + ", but "
-        + renamed.currentPath(timeout.setting())
+        + timeout.setting()
         + " is at most "
         + Durations.format(timeout.longest())
         + ": "

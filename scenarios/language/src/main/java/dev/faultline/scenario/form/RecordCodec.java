@@ -35,9 +35,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Codec for a record: a mapping with a key for each component. The key is the component's name,
- * unless {@link dev.faultline.values.Spelled} or {@link RenamedScenarioKeys} gives another.
- * Optional components and those with a default can be omitted. An empty optional is not written,
- * nor is an empty list whose default is empty.
+ * unless {@link dev.faultline.values.Spelled} gives another. Optional components and those with a
+ * default can be omitted. An empty optional is not written, nor is an empty list whose default is
+ * empty.
  *
  * <p>A <em>section</em> is a component whose type has {@link dev.faultline.values.Defaults}. Its
  * omitted keys come from the enclosing record's default, if that enables the section. A disabled
@@ -82,10 +82,8 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   }
 
   /** The components of a record class and their keys, which are slow to find by reflection. */
-  private record Layout(
-      RenamedScenarioKeys renamed, List<Component> components, List<String> keys) {
+  private record Layout(List<Component> components, List<String> keys) {
     static Layout of(Class<?> type) {
-      RenamedScenarioKeys renamed = RenamedScenarioKeys.of(type);
       List<Component> components = new ArrayList<>();
       List<RecordComponent> all = RecordShape.of(type).components();
       for (int index = 0; index < all.size(); index++) {
@@ -93,11 +91,10 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
         if (declared.isAnnotationPresent(WithoutKey.class)) {
           continue;
         }
-        String key = renamed.current(RecordShape.key(declared));
+        String key = RecordShape.key(declared);
         components.add(new Component(declared, index, key, AcceptedConfigKeys.valueType(declared)));
       }
-      return new Layout(
-          renamed, List.copyOf(components), components.stream().map(Component::key).toList());
+      return new Layout(List.copyOf(components), components.stream().map(Component::key).toList());
     }
 
     Component component(String key) {
@@ -119,7 +116,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
   }
 
   public RenamedScenarioKeys renamed() {
-    return layout.renamed();
+    return RenamedScenarioKeys.of(type());
   }
 
   public RecordCodec<R> orElse(String key, Object value) {
@@ -156,7 +153,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     return "{ " + String.join(", ", names()) + " }";
   }
 
-  /** Checks a mapping for unknown keys, and gives renamed keys their current names. */
+  /** Checks a mapping for unknown keys. */
   public Keys keys(Value value) {
     Value resolved =
         propertyKeys()
@@ -165,7 +162,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
     List<String> known = new ArrayList<>(names());
     known.addAll(otherKeys);
     return Keys.of(
-        renamed().normalize(resolved),
+        resolved,
         known,
         this,
         key ->

@@ -1,30 +1,30 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.InputException;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.scenario.tree.Tree.Sequence;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Aliases of scenario keys. A renamed key is documented and written under its current name, and
- * read under either name. Record components keep the former name, because it is released API and
- * keys random draws. Messages use the current name.
+ * The former names of scenario keys. The loader replaces them by the current names, which are the
+ * only ones that other code, messages and written files use.
  *
  * @param currentByFormer the current name of each renamed key
  */
 public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
   private static final RenamedScenarioKeys NONE = new RenamedScenarioKeys(new TreeMap<>());
-  private static final Pattern KEY = Pattern.compile("[^.\\[\\]]+");
+  private static final Set<String> CONFIG_KEYS = Set.of("config", "upgrade");
   private static final Map<String, String> ORDERS =
       Map.of("patience", "timeout", "opening", "initialBalance", "sticks", "undoFails");
 
@@ -32,7 +32,6 @@ public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
   private static final Map<String, Map<String, String>> TABLE =
       Map.ofEntries(
           Map.entry("scenario.Scenario", Map.of("chance", "randomness")),
-          Map.entry("scenario.Check", Map.of("level", "gauge")),
           Map.entry("protocols.paxos", Map.of("patience", "timeout")),
           Map.entry(
               "protocols.consensus",
@@ -41,6 +40,7 @@ public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
           Map.entry(
               "protocols.threephase", Map.of("patience", "timeout", "silence", "failureTimeout")),
           Map.entry("protocols.primarybackup", Map.of("silence", "failureTimeout")),
+          Map.entry("scenario.Check", Map.of("level", "gauge")),
           Map.entry("protocols.business.Step", Map.of("sticks", "undoFails")),
           Map.entry("protocols.saga", ORDERS),
           Map.entry("protocols.choreography", ORDERS),
@@ -55,7 +55,11 @@ public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
     String prefix = "dev.faultline.";
     String name =
         type.getName().startsWith(prefix) ? type.getName().substring(prefix.length()) : "";
-    for (; name.contains("."); name = name.substring(0, name.lastIndexOf('.'))) {
+    return named(name);
+  }
+
+  private static RenamedScenarioKeys named(String type) {
+    for (String name = type; name.contains("."); name = name.substring(0, name.lastIndexOf('.'))) {
       Map<String, String> renamed = TABLE.get(name);
       if (renamed != null) {
         return new RenamedScenarioKeys(new TreeMap<>(renamed));
@@ -69,8 +73,7 @@ public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
     return currentByFormer.getOrDefault(key, key);
   }
 
-  /** Returns the name that code uses for a key that is given under either name. */
-  public String former(String key) {
+  private String former(String key) {
     return currentByFormer.keySet().stream()
         .filter(former -> current(former).equals(key))
         .findFirst()
@@ -83,40 +86,59 @@ public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
         .filter(other -> !other.equals(key));
   }
 
-  /** Returns a path such as {@code steps[0].sticks} with the documented name of each key. */
-  public String currentPath(String path) {
-    return KEY.matcher(path).replaceAll(key -> Matcher.quoteReplacement(current(key.group())));
-  }
-
-  /** Like {@link Misfit#sentence}, with the documented name of the setting. */
-  public String sentence(Misfit misfit) {
-    return new Misfit(currentPath(misfit.setting()), misfit.problem(), misfit.refused()).sentence();
-  }
-
   /**
-   * Returns a mapping whose own keys have their current names; any other value is unchanged.
+   * Returns a scenario in which every key has its current name.
    *
+   * @param config the class of the protocol's configuration; empty if the protocol is unknown
    * @throws InputException when a key is given under both names
    */
-  public Value normalize(Value value) {
-    if (currentByFormer.isEmpty() || !(value.tree() instanceof Mapping mapping)) {
-      return value;
+  public static Tree translate(Tree scenario, Optional<Class<?>> config) {
+    return translate(new Value(scenario, ""), List.of(), config);
+  }
+
+  /** Returns the former names of the keys in the mapping at a path. */
+  public static RenamedScenarioKeys at(List<String> path, Optional<Class<?>> config) {
+    return switch (path.isEmpty() ? "" : path.getFirst()) {
+      case "" -> named("scenario.Scenario");
+      case "checks" -> path.size() == 2 ? named("scenario.Check") : NONE;
+      case "system", "fuzz" ->
+          path.size() > 1 && CONFIG_KEYS.contains(path.get(1))
+              ? config.map(RenamedScenarioKeys::of).orElse(NONE)
+              : NONE;
+      default -> NONE;
+    };
+  }
+
+  private static Tree translate(Value value, List<String> path, Optional<Class<?>> config) {
+    if (value.tree() instanceof Sequence list) {
+      List<Tree> items = new ArrayList<>();
+      for (Tree item : list.items()) {
+        String index = "[" + items.size() + "]";
+        items.add(translate(new Value(item, value.path() + index), child(path, index), config));
+      }
+      return new Sequence(items, list.place());
     }
+    if (!(value.tree() instanceof Mapping mapping)) {
+      return value.tree();
+    }
+    RenamedScenarioKeys renamed = at(path, config);
     List<Entry> entries = new ArrayList<>();
     for (Entry entry : mapping.entries()) {
-      String key = current(entry.key());
-      if (entries.stream().anyMatch(earlier -> earlier.key().equals(key))) {
+      String key = renamed.current(entry.key());
+      if (renamed.alias(key).isPresent()
+          && entries.stream().anyMatch(earlier -> earlier.key().equals(key))) {
         throw new InputException(
             entry.place(),
             value.child(key)
                 + ": given twice, also under its former name "
-                + former(key)
+                + renamed.former(key)
                 + "; keep only "
                 + key);
       }
-      entries.add(new Entry(key, entry.value(), entry.place()));
+      Tree inner = translate(new Value(entry.value(), value.child(key)), child(path, key), config);
+      entries.add(new Entry(key, inner, entry.place()));
     }
-    return new Value(new Mapping(entries, mapping.place()), value.path(), value.files());
+    return new Mapping(entries, mapping.place());
   }
 
   /** Makes the schema of an object accept each former name in place of the current one. */
@@ -136,5 +158,9 @@ public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
       }
     });
     return schema;
+  }
+
+  private static List<String> child(List<String> path, String step) {
+    return Stream.concat(path.stream(), Stream.of(step)).toList();
   }
 }

@@ -51,7 +51,7 @@ public final class Schemas {
         }
         ObjectNode values =
             spelling.unit().isEmpty()
-                ? section.codec(section.renamed().current(steps.getLast())).schema(this)
+                ? section.codec(steps.getLast()).schema(this)
                 : types(List.of("number", "string"));
         schema
             .withObjectProperty("properties")

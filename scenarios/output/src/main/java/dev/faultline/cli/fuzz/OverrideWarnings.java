@@ -104,12 +104,14 @@ public final class OverrideWarnings {
     if (!override.startsWith(CONFIG)) {
       return Optional.empty();
     }
-    String written = override.substring(CONFIG.length()).split("[.=\\[]", 2)[0];
     Record config = with.system().config();
+    String written =
+        RenamedScenarioKeys.of(config.getClass())
+            .current(override.substring(CONFIG.length()).split("[.=\\[]", 2)[0]);
     AcceptedConfigKeys declared = AcceptedConfigKeys.of(config.getClass());
     List<String> keys =
         Stream.concat(
-                Stream.of(RenamedScenarioKeys.of(config.getClass()).former(written)),
+                Stream.of(written),
                 declared.aliases().stream()
                     .filter(spelling -> spelling.alias().equals(written))
                     .flatMap(spelling -> declared.steps(spelling.setting()).stream().limit(1)))
@@ -120,9 +122,7 @@ public final class OverrideWarnings {
             .get()
             .flatMap(each -> shape.differing(config, each.system().config()).stream())
             .anyMatch(setting -> keys.contains(shape.key(setting)));
-    return varied
-        ? Optional.of(RenamedScenarioKeys.of(config.getClass()).current(written))
-        : Optional.empty();
+    return varied ? Optional.of(written) : Optional.empty();
   }
 
   private static Optional<String> variedSize(

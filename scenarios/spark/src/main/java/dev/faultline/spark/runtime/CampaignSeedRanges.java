@@ -95,7 +95,8 @@ final class CampaignSeedRanges
     return new FuzzPlan(
         plan.scenario(),
         plan.protocols(),
-        new CampaignSettings(range, all.time(), all.jobs(), OptionalLong.empty(), all.patience()),
+        new CampaignSettings(
+            range, all.time(), all.jobs(), OptionalLong.empty(), all.hangTimeout()),
         plan.strategy(),
         plan.beyondBudget(),
         plan.maxUndecided(),

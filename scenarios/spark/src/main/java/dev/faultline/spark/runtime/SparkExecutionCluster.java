@@ -119,7 +119,7 @@ final class SparkExecutionCluster implements RemoteExecutionCluster {
         seeds ->
             new WorkerRequest(
                 classPath,
-                plan.settings().patience().toNanos(),
+                plan.settings().hangTimeout().toNanos(),
                 Optional.of(
                     new WorkerRequest.CampaignRange(
                         scenario, seeds, plan.strategy(), plan.beyondBudget(), listsFailures)),

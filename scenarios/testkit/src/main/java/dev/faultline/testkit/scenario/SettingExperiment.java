@@ -3,7 +3,6 @@ package dev.faultline.testkit.scenario;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.form.RenamedScenarioKeys;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
@@ -12,7 +11,6 @@ import dev.faultline.testkit.scenario.SettingVariations.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -147,15 +145,12 @@ public final class SettingExperiment {
   private static boolean isInactive(Scenario scenario, Setting setting) {
     return Scenarios.inactiveSettings(scenario).stream()
         .filter(warning -> warning.contains(" has no effect: it needs "))
-        .anyMatch(warning -> covers(componentPath(warning, scenario), setting));
+        .anyMatch(warning -> covers(settingPath(warning), setting));
   }
 
-  /** The setting that a warning begins with, by the names of its record components. */
-  private static String componentPath(String warning, Scenario scenario) {
-    RenamedScenarioKeys keys = RenamedScenarioKeys.of(scenario.system().config().getClass());
-    return Pattern.compile("\\w+")
-        .matcher(warning.substring(0, warning.indexOf(' ')))
-        .replaceAll(key -> keys.former(key.group()));
+  /** Returns the path of the setting that a warning begins with. */
+  private static String settingPath(String warning) {
+    return warning.substring(0, warning.indexOf(' '));
   }
 
   private static boolean isMisfit(Scenario scenario, Setting setting) {

@@ -70,7 +70,7 @@ public record CallSettings(
   }
 
   /** Returns the timeout of an attempt, given the time until the request's deadline. */
-  public long patienceNanos(long leftNanos) {
+  public long timeoutNanos(long leftNanos) {
     return attemptTimeout.isPresent()
         ? Math.min(attemptTimeout.get().toNanos(), leftNanos)
         : leftNanos;

@@ -50,26 +50,26 @@ public record CheckSettings(
   }
 
   /** Returns the probe timeout, which defaults to half the interval. */
-  public Duration patience() {
+  public Duration effectiveTimeout() {
     return timeout.orElseGet(() -> interval.dividedBy(2));
   }
 
   /** Returns the maximum time until a silent host is marked unhealthy. */
   Duration timeToDetect() {
-    return longestPeriod().multipliedBy(unhealthyThreshold).plus(patience());
+    return longestPeriod().multipliedBy(unhealthyThreshold).plus(effectiveTimeout());
   }
 
   /** Returns the maximum time until a host that responds again is marked healthy. */
   Duration timeToReturnWithSlowProbes() {
-    return longestPeriod().multipliedBy(healthyThreshold).plus(patience());
+    return longestPeriod().multipliedBy(healthyThreshold).plus(effectiveTimeout());
   }
 
   private Duration longestPeriod() {
-    return fixedRate ? interval : interval.plus(patience());
+    return fixedRate ? interval : interval.plus(effectiveTimeout());
   }
 
   /** Returns the maximum time until a host is marked healthy if it answers probes instantly. */
   Duration timeToReturn() {
-    return interval.multipliedBy(healthyThreshold).plus(patience());
+    return interval.multipliedBy(healthyThreshold).plus(effectiveTimeout());
   }
 }

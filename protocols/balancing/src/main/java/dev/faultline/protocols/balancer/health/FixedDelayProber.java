@@ -69,7 +69,7 @@ final class FixedDelayProber implements HealthProber {
     void probe() {
       isOpen = true;
       context.send(host, new Probe(++round));
-      timeout.restart(settings.patience());
+      timeout.restart(settings.effectiveTimeout());
     }
 
     void expire() {

@@ -65,7 +65,7 @@ final class FixedRateProber implements HealthProber {
       awaited.add(host);
       context.send(host, probe);
     }
-    timeout.restart(settings.patience());
+    timeout.restart(settings.effectiveTimeout());
     interval.restart(settings.interval());
   }
 

@@ -39,7 +39,11 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
   List<Misfit> all() {
     CallSettings balancers = route.config().balancerCalls();
     return Stream.of(
-            route.health().check().map(CheckSettings::patience).flatMap(this::checkProbeTimeout),
+            route
+                .health()
+                .check()
+                .map(CheckSettings::effectiveTimeout)
+                .flatMap(this::checkProbeTimeout),
 
             // A balancer with an attempt timeout responds early enough for its client to retry.
             checkRetries("clients", route.config().clientCalls())

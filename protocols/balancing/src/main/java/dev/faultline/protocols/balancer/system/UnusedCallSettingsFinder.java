@@ -25,7 +25,7 @@ record UnusedCallSettingsFinder(
     Optional<Duration> whole = run.workload().map(WorkloadSettings::timeout);
     Optional<Duration> propagated =
         whole.map(
-            time -> Duration.ofNanos(clients.toldNanos(clients.patienceNanos(time.toNanos()))));
+            time -> Duration.ofNanos(clients.toldNanos(clients.timeoutNanos(time.toNanos()))));
     return Stream.of(
             new UnusedCallSettingsFinder("clients.", clients, route.ofClients(), whole),
             new UnusedCallSettingsFinder(

@@ -80,7 +80,7 @@ record ConsensusDeployment(ConsensusConfig config, Groups acceptorGroups, PaxosR
   @Override
   public List<Timeout> timeouts() {
     return List.of(
-        Waits.ofBallots(config.pace().longestPatience(), acceptorGroups.quorums().leastSize()),
+        Waits.ofBallots(config.pace().longestTimeout(), acceptorGroups.quorums().leastSize()),
         Waits.ofClients(config.clientRetry()));
   }
 
@@ -92,11 +92,11 @@ record ConsensusDeployment(ConsensusConfig config, Groups acceptorGroups, PaxosR
   public Recovery recovery() {
     int servers = acceptorGroups.servers().size();
     Duration leaders =
-        Pace.doubled(config.groupPatience(), Pace.MOST_DOUBLINGS)
+        Pace.doubled(config.groupTimeout(), Pace.MOST_DOUBLINGS)
             .multipliedBy(acceptorGroups.largest());
     return new PaxosRecoveryTimeBound(config.pace(), config.clientRetry(), servers, HOPS)
         .recovery(
             servers - acceptorGroups.quorums().survives(),
-            leaders.plus(config.pace().longestPatience()));
+            leaders.plus(config.pace().longestTimeout()));
   }
 }

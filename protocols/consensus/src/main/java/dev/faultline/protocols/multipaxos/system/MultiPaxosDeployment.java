@@ -104,7 +104,7 @@ record MultiPaxosDeployment(
             context,
             servers,
             new MultiPaxosClientCodec(config),
-            MultiPaxosClientCodec.patience(config),
+            MultiPaxosClientCodec.timeouts(config),
             config.followerReads());
     return switch (service) {
       case KV -> client;

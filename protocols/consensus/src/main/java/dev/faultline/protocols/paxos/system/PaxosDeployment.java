@@ -71,13 +71,13 @@ record PaxosDeployment(PaxosConfig config, int servers, Roles roles, PaxosRules 
 
   /** Returns the time a thrifty proposer may lose: one timeout per phase before it contacts all. */
   private Duration thriftyDelay() {
-    return config.thrifty() ? config.patience().multipliedBy(2) : Duration.ZERO;
+    return config.thrifty() ? config.timeout().multipliedBy(2) : Duration.ZERO;
   }
 
   @Override
   public List<Timeout> timeouts() {
     return List.of(
-        Waits.ofBallots(config.pace().longestPatience(), roles.quorums().leastSize()),
+        Waits.ofBallots(config.pace().longestTimeout(), roles.quorums().leastSize()),
         Waits.ofClients(config.clientRetry()));
   }
 

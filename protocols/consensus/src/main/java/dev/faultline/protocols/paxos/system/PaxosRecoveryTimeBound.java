@@ -53,7 +53,7 @@ public final class PaxosRecoveryTimeBound {
     return new Recovery(
         new Distribution.Constant(LATENCY),
         new Distribution.Constant(SYNC),
-        contentionBound().plus(pace.longestPatience().multipliedBy(2)).plus(clients()).plus(more),
+        contentionBound().plus(pace.longestTimeout().multipliedBy(2)).plus(clients()).plus(more),
         Duration.ZERO,
         core);
   }

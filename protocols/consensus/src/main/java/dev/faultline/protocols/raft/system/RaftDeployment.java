@@ -112,7 +112,7 @@ record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
         context,
         servers,
         new RaftClientCodec(config),
-        RaftClientCodec.patience(config),
+        RaftClientCodec.timeouts(config),
         config.followerReads());
   }
 

@@ -68,8 +68,8 @@ class ConsensusProtocolTest {
     assertThatThrownBy(() ->
             new ConsensusConfig(
                 USUAL.quorum(),
-                USUAL.groupPatience(),
-                USUAL.patience(),
+                USUAL.groupTimeout(),
+                USUAL.timeout(),
                 DurationRange.parse("5ms..6ms"),
                 USUAL.clientRetry(),
                 Optional.empty()))
@@ -77,8 +77,8 @@ class ConsensusProtocolTest {
     assertThatThrownBy(() ->
             new ConsensusConfig(
                 USUAL.quorum(),
-                USUAL.groupPatience(),
-                USUAL.patience(),
+                USUAL.groupTimeout(),
+                USUAL.timeout(),
                 USUAL.backOff(),
                 Duration.ZERO,
                 Optional.empty()))
@@ -108,8 +108,8 @@ class ConsensusProtocolTest {
     ConsensusConfig config =
         new ConsensusConfig(
             quorum,
-            USUAL.groupPatience(),
-            USUAL.patience(),
+            USUAL.groupTimeout(),
+            USUAL.timeout(),
             USUAL.backOff(),
             USUAL.clientRetry(),
             Optional.empty());
@@ -118,10 +118,10 @@ class ConsensusProtocolTest {
     return protocol.deploy(config, nodes, Optional.empty());
   }
 
-  private static ConsensusConfig waiting(Duration groupPatience, Duration timeout) {
+  private static ConsensusConfig waiting(Duration groupTimeout, Duration timeout) {
     return new ConsensusConfig(
         USUAL.quorum(),
-        groupPatience,
+        groupTimeout,
         timeout,
         USUAL.backOff(),
         USUAL.clientRetry(),

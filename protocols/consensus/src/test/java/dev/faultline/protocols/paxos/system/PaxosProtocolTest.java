@@ -114,7 +114,7 @@ class PaxosProtocolTest {
         quorum,
         Learning.FROM_PROPOSER,
         false,
-        usual.patience(),
+        usual.timeout(),
         usual.backOff(),
         usual.clientRetry(),
         Optional.empty());

@@ -120,7 +120,9 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
             ? monitorTimeout(
                 "lease", config.lease(), "leases expire before their grants reach the primary")
             : monitorTimeout(
-                "silence", config.silence(), "servers are suspected before they can answer");
+                "failureTimeout",
+                config.failureTimeout(),
+                "servers are suspected before they can answer");
     return List.of(ofServers, Waits.ofClients(config.clientRetry()));
   }
 
@@ -141,7 +143,7 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
         config
             .longestSilence()
             .plus(config.leaseAtMonitors())
-            .plus(config.silence().multipliedBy(12))
+            .plus(config.failureTimeout().multipliedBy(12))
             .plus(config.clientRetry().multipliedBy(2));
     return new Recovery(
         new Distribution.Constant(LATENCY),

@@ -79,9 +79,10 @@ public final class PrimaryBackupProtocol extends DeclaredProtocol<PrimaryBackupC
   public PrimaryBackupConfig adaptDefaults(PrimaryBackupConfig config, Set<String> stated) {
     Duration least = config.heartbeat().multipliedBy(2);
     PrimaryBackupConfig adapted =
-        Waits.lengthened(config, "silence", stated, least, config.heartbeat().multipliedBy(5));
+        Waits.lengthened(
+            config, "failureTimeout", stated, least, config.heartbeat().multipliedBy(5));
     Duration lease =
-        Collections.max(List.of(least, adapted.silence().multipliedBy(4).dividedBy(5)));
+        Collections.max(List.of(least, adapted.failureTimeout().multipliedBy(4).dividedBy(5)));
     return config.hasLeases() ? Waits.lengthened(adapted, "lease", stated, least, lease) : adapted;
   }
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * taken or returned twice, and no update is lost.
  */
 final class BalanceConservationInvariant extends NamedInvariant {
-  private final long opening;
+  private final long initialBalance;
   private final LatestStepStateIndex reports;
   private final UnreconciledStepIndex unmatched = new UnreconciledStepIndex();
 
@@ -49,13 +49,13 @@ final class BalanceConservationInvariant extends NamedInvariant {
     }
   }
 
-  BalanceConservationInvariant(String protocol, long opening, LatestStepStateIndex reports) {
+  BalanceConservationInvariant(String protocol, long initialBalance, LatestStepStateIndex reports) {
     super(
         protocol + "/conserved",
         "Money and goods are only transferred. If a balance differs from what the orders"
             + " account for, some has been created or lost.",
         List.of(CarriedOut.class, Declined.class, Undone.class, CannotUndo.class, Unmatched.class));
-    this.opening = opening;
+    this.initialBalance = initialBalance;
     this.reports = reports;
   }
 
@@ -77,7 +77,7 @@ final class BalanceConservationInvariant extends NamedInvariant {
   }
 
   private void book(Shift shift, long taken, Sighting seen) {
-    Balance before = balances.getOrDefault(shift.shelf(), new Balance(opening, List.of()));
+    Balance before = balances.getOrDefault(shift.shelf(), new Balance(initialBalance, List.of()));
     balances.put(shift.shelf(), before.after(shift, taken, seen));
   }
 

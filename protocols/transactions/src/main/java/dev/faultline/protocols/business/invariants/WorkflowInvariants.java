@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class WorkflowInvariants {
   WorkflowInvariants() {}
 
-  public static List<Invariant> of(String protocol, Plan plan, long opening) {
+  public static List<Invariant> of(String protocol, Plan plan, long initialBalance) {
     LatestStepStateIndex reports = new LatestStepStateIndex();
     return List.of(
         new ExactlyOnceStepInvariant(protocol, plan, reports),
@@ -29,7 +29,7 @@ public final class WorkflowInvariants {
         new OrderAtomicityInvariant(protocol, plan, reports),
         new NoDirtyReadRefusalInvariant(protocol, plan, reports),
         new OrderTerminationInvariant(protocol),
-        new BalanceConservationInvariant(protocol, opening, reports),
+        new BalanceConservationInvariant(protocol, initialBalance, reports),
         new NoLeakedResourcesInvariant(protocol, reports),
         new RequestIdempotencyInvariant(
             protocol, List.of(Recorded.class, Ended.class), WorkflowInvariants::progress),

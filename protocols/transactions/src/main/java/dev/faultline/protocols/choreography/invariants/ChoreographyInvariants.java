@@ -21,8 +21,8 @@ public final class ChoreographyInvariants {
    * Returns new invariants for one run. Those that check step requests are omitted, because
    * choreography sends none.
    */
-  public static List<Invariant> of(String protocol, Plan plan, long opening) {
-    List<Invariant> rules = new ArrayList<>(WorkflowInvariants.of(protocol, plan, opening));
+  public static List<Invariant> of(String protocol, Plan plan, long initialBalance) {
+    List<Invariant> rules = new ArrayList<>(WorkflowInvariants.of(protocol, plan, initialBalance));
     rules.removeIf(rule -> rule.observes().contains(Asked.class));
     rules.add(new DurableBeforePublishInvariant(protocol));
     rules.add(

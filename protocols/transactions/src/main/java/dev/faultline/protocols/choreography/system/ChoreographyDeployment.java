@@ -45,7 +45,7 @@ final class ChoreographyDeployment
 
   @Override
   public List<Invariant> invariants() {
-    return ChoreographyInvariants.of(ChoreographyProtocol.NAME, plan, config.opening());
+    return ChoreographyInvariants.of(ChoreographyProtocol.NAME, plan, config.initialBalance());
   }
 
   /**

@@ -31,8 +31,8 @@ import java.util.Set;
 public final class SagaInvariants {
   private SagaInvariants() {}
 
-  public static List<Invariant> of(String protocol, Plan plan, long opening) {
-    List<Invariant> rules = new ArrayList<>(WorkflowInvariants.of(protocol, plan, opening));
+  public static List<Invariant> of(String protocol, Plan plan, long initialBalance) {
+    List<Invariant> rules = new ArrayList<>(WorkflowInvariants.of(protocol, plan, initialBalance));
     rules.add(durableFirst(protocol));
     rules.add(
         new ReplyMatchesLedgerInvariant<>(protocol, Reply.class, SagaInvariants::claimedState));

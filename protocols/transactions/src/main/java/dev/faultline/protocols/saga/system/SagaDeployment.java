@@ -39,7 +39,7 @@ final class SagaDeployment extends WorkflowDeployment<SagaMessage, SagaConfig> {
 
   @Override
   public List<Invariant> invariants() {
-    return SagaInvariants.of(SagaProtocol.NAME, plan, config.opening());
+    return SagaInvariants.of(SagaProtocol.NAME, plan, config.initialBalance());
   }
 
   /**

@@ -36,9 +36,9 @@ public final class TccInvariants {
 
   private TccInvariants() {}
 
-  public static List<Invariant> of(String protocol, Plan plan, long opening) {
+  public static List<Invariant> of(String protocol, Plan plan, long initialBalance) {
     return Stream.concat(
-            WorkflowInvariants.of(protocol, plan, opening).stream()
+            WorkflowInvariants.of(protocol, plan, initialBalance).stream()
                 .filter(rule ->
                     !SEQUENTIAL_ONLY.contains(rule.name().substring(protocol.length() + 1))),
             Stream.of(

@@ -43,7 +43,7 @@ final class TccDeployment extends WorkflowDeployment<TccMessage, TccConfig> {
 
   @Override
   public List<Invariant> invariants() {
-    return TccInvariants.of(TccProtocol.NAME, plan, config.opening());
+    return TccInvariants.of(TccProtocol.NAME, plan, config.initialBalance());
   }
 
   @Override

@@ -77,7 +77,7 @@ record ThreePhaseDeployment(
             .maySee("took-over", TookOver.class)
             .maySee("back-in-doubt", InDoubt.class)
             .timeouts(
-                List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.patience())));
+                List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.timeout())));
     return new ThreePhaseDeployment(spec, config, servers, shards);
   }
 
@@ -88,7 +88,7 @@ record ThreePhaseDeployment(
             context,
             servers,
             new ThreePhaseClientCodec(),
-            ThreePhaseClientCodec.patience(config),
+            ThreePhaseClientCodec.timeouts(config),
             Translation.of(service, ThreePhaseProtocol.NAME))
         .withParticipants(service, shards);
   }
@@ -127,8 +127,8 @@ record ThreePhaseDeployment(
    */
   @Override
   public Recovery recovery() {
-    Duration doubt = config.silence().multipliedBy(4).plus(config.patience().multipliedBy(2));
-    Duration turn = config.backOff().max().plus(config.patience());
+    Duration doubt = config.failureTimeout().multipliedBy(4).plus(config.timeout().multipliedBy(2));
+    Duration turn = config.backOff().max().plus(config.timeout());
     Recovery recovery =
         new Recovery(
             new Distribution.Constant(LATENCY),

@@ -53,7 +53,7 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
   public ThreePhaseConfig adaptDefaults(ThreePhaseConfig config, Set<String> stated) {
     Duration heartbeat = config.heartbeat();
     return Waits.lengthened(
-        config, "silence", stated, heartbeat.plusNanos(1), heartbeat.multipliedBy(5));
+        config, "failureTimeout", stated, heartbeat.plusNanos(1), heartbeat.multipliedBy(5));
   }
 
   @Override
@@ -64,12 +64,12 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
 
   @Override
   public void check(ThreePhaseConfig config) {
-    if (config.silence().compareTo(config.heartbeat()) <= 0) {
+    if (config.failureTimeout().compareTo(config.heartbeat()) <= 0) {
       throw new IllegalArgumentException(
           "failureTimeout must be longer than heartbeat, "
               + Durations.format(config.heartbeat())
               + ", got "
-              + Durations.format(config.silence()));
+              + Durations.format(config.failureTimeout()));
     }
   }
 

@@ -100,7 +100,7 @@ record TwoPhaseDeployment(
                     TwoPhaseProtocol.NAME + "/aborted", false, Decided.class, it -> !it.commit()))
             .maySee("back-in-doubt", InDoubt.class)
             .timeouts(
-                List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.patience())))
+                List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.timeout())))
             .recovery(() -> {
               Recovery usual = recovery(config, log, servers.size() - mayStop);
               return workflow.map(own -> withSteps(usual, own)).orElse(usual);
@@ -195,7 +195,7 @@ record TwoPhaseDeployment(
             context,
             coordinators,
             new TwoPhaseClientCodec(),
-            TwoPhaseClientCodec.patience(config),
+            TwoPhaseClientCodec.timeouts(config),
             translation(service))
         .withParticipants(service, shards);
   }
@@ -232,8 +232,8 @@ record TwoPhaseDeployment(
    */
   private static Recovery recovery(
       TwoPhaseConfig config, Optional<DecisionLog<?>> log, int required) {
-    Duration wait = config.patience().plus(config.inquiry()).plus(config.clientRetry());
-    Duration turn = config.backOff().max().plus(config.patience());
+    Duration wait = config.timeout().plus(config.inquiry()).plus(config.clientRetry());
+    Duration turn = config.backOff().max().plus(config.timeout());
     Duration election =
         log.map(replicated -> replicated.system().recovery().bound()).orElse(Duration.ZERO);
     Recovery recovery =
@@ -245,7 +245,7 @@ record TwoPhaseDeployment(
             turn,
             required,
             Optional.empty());
-    return recovery.restingWithin(config.patience().plus(config.inquiry()).multipliedBy(3));
+    return recovery.restingWithin(config.timeout().plus(config.inquiry()).multipliedBy(3));
   }
 
   /**

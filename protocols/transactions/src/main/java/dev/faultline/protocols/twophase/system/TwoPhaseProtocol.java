@@ -79,7 +79,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
       TwoPhaseConfig config, RunSettings run) {
     if (!placesOrders(run)) {
       return InactiveSetting.unless(
-          false, "workload.service: orders", "services", "steps", "opening", "stepTimeout");
+          false, "workload.service: orders", "services", "steps", "initialBalance", "stepTimeout");
     }
     return config
         .business()

@@ -409,7 +409,7 @@ public final class FuzzCommand implements Callable<Integer>, ShardableCommand {
               protocols,
               scenario,
               folder,
-              new FailureReplayVerifier(protocols, plan.settings().patience()),
+              new FailureReplayVerifier(protocols, plan.settings().hangTimeout()),
               seed -> rerun.apply(new Seeds(seed, 1)));
       CampaignReport report =
           new FatalSeedReportMerger(writer).addTo(reporter.report(done.result()), done.fatal());

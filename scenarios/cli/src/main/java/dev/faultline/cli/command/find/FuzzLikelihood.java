@@ -126,7 +126,7 @@ record FuzzLikelihood(
         new CancellableTasks(
             environment::isCancelled,
             plan.settings().jobs(),
-            plan.settings().patience(),
+            plan.settings().hangTimeout(),
             CancellableTasks.SHORT_GRACE);
     try {
       return new LikelihoodAnalysis(plan.protocols(), tasks, budget)

@@ -91,7 +91,7 @@ final class FuzzReporter extends TerminalFuzzListener {
             plan.scenario(),
             folder,
             new FailureReplayVerifier(
-                plan.protocols(), plan.settings().patience(), this::skipsReruns),
+                plan.protocols(), plan.settings().hangTimeout(), this::skipsReruns),
             seed -> rerun.apply(plan.seedsLeadingTo(seed)));
   }
 
@@ -291,7 +291,7 @@ final class FuzzReporter extends TerminalFuzzListener {
             environment.version(),
             reported.size(),
             new CancellableTasks(
-                this::skipsReruns, 1, plan.settings().patience(), CancellableTasks.SHORT_GRACE),
+                this::skipsReruns, 1, plan.settings().hangTimeout(), CancellableTasks.SHORT_GRACE),
             likelihood,
             folder);
     try {
