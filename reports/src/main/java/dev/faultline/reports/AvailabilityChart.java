@@ -237,15 +237,17 @@ final class AvailabilityChart {
   }
 
   private XYPlot flow() {
-    Flow flow = Flow.of(result);
+    RequestRates flow = RequestRates.of(result);
     StepSeries steps = new StepSeries(flow.timeline(), scale);
-    for (Flow.Line line : Flow.Line.values()) {
+    for (RequestRates.Line line : RequestRates.Line.values()) {
       steps.add(line.label(), flow.values(line)::get);
     }
     return plot(
         AxisTicks.rate("requests/s", flow.height()),
         steps,
-        Stream.of(Flow.Line.values()).map(Flow.Line::style).toArray(SeriesStyle[]::new));
+        Stream.of(RequestRates.Line.values())
+            .map(RequestRates.Line::style)
+            .toArray(SeriesStyle[]::new));
   }
 
   private static XYPlot plot(NumberAxis axis, StepSeries steps, SeriesStyle... styles) {
@@ -312,7 +314,7 @@ final class AvailabilityChart {
     if (!outcomes.isEmpty()) {
       outcomes.forEach(outcome -> legend.add(ChartLayout.area(outcome.label(), color(outcome))));
     } else if (isUnderLoad()) {
-      for (Flow.Line line : Flow.Line.values()) {
+      for (RequestRates.Line line : RequestRates.Line.values()) {
         legend.add(ChartLayout.line(line.label(), line.style().color(), 2.5));
       }
     } else {

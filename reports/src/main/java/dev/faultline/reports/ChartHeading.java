@@ -27,8 +27,8 @@ record ChartHeading(String title, String conditions, String verdict) {
   }
 
   /** Names the seed, and the run whose faults the chart shows if those of the others differ. */
-  static ChartHeading of(List<Subject> runs, String title, ChartContext context) {
-    Subject first = runs.getFirst();
+  static ChartHeading of(List<ComparedRun> runs, String title, ChartContext context) {
+    ComparedRun first = runs.getFirst();
     boolean haveSameFaults = runs.stream().allMatch(run -> faults(run).equals(faults(first)));
     return new ChartHeading(
         title,
@@ -39,7 +39,7 @@ record ChartHeading(String title, String conditions, String verdict) {
         "");
   }
 
-  private static List<String> faults(Subject run) {
+  private static List<String> faults(ComparedRun run) {
     return run.result().faults().stream()
         .map(fault -> fault.title() + " " + fault.from() + " " + fault.to() + " " + fault.skipped())
         .toList();

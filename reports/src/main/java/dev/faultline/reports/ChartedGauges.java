@@ -1,6 +1,6 @@
 package dev.faultline.reports;
 
-import dev.faultline.history.LevelCurve;
+import dev.faultline.history.GaugeSeries;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.workload.SessionPool;
 import java.util.List;
@@ -10,7 +10,7 @@ public final class ChartedGauges {
   private ChartedGauges() {}
 
   /** Leaves out the clients' pools of sessions, which belong to the workload and not the system. */
-  public static List<LevelCurve> of(RunResult result) {
+  public static List<GaugeSeries> of(RunResult result) {
     return result.levels().stream()
         .filter(level -> !level.name().equals(SessionPool.LEVEL))
         .toList();

@@ -46,7 +46,7 @@ public final class Charts {
           if (!result.readings().servers().isEmpty()) {
             files.add("servers", new ServerLoadChart(result, context).chart());
           }
-          List<Subject> run = List.of(new Subject(context.name(), result));
+          List<ComparedRun> run = List.of(new ComparedRun(context.name(), result));
           for (MetricReportSection.Chart chart : result.measurements().charts(false)) {
             String title = ChartLayout.joinTitle(context.name(), chart.finding());
             files.add(chart.file(), MetricsChart.of(run, List.of(chart)).chart(title, context));
@@ -67,7 +67,7 @@ public final class Charts {
    * @return the files, in the order above
    * @throws ReportException as for {@link #write(RunResult, String, Path)}
    */
-  public static List<Path> compare(String title, List<Subject> subjects, Path directory) {
+  public static List<Path> compare(String title, List<ComparedRun> subjects, Path directory) {
     try (ParallelTasks tasks = new ParallelTasks()) {
       return startComparison(subjects, Optional.empty(), ChartContext.of(title), tasks)
           .write(directory);
@@ -80,7 +80,7 @@ public final class Charts {
    * @param conclusion the title; charts rank no runs themselves
    */
   public static ChartFiles startComparison(
-      List<Subject> subjects,
+      List<ComparedRun> subjects,
       Optional<String> conclusion,
       ChartContext context,
       ParallelTasks tasks) {
@@ -99,7 +99,7 @@ public final class Charts {
   }
 
   /** Returns the comparison charts of sections that all runs have, each as a list by run. */
-  private static List<List<MetricReportSection.Chart>> sharedCharts(List<Subject> runs) {
+  private static List<List<MetricReportSection.Chart>> sharedCharts(List<ComparedRun> runs) {
     return runs.stream()
         .flatMap(run -> run.result().measurements().charts(true).stream())
         .collect(

@@ -41,13 +41,13 @@ final class ComparisonChart {
   private static final float WIDER = 1.4f;
   private static final int MAX_NAME_LENGTH = 60;
 
-  private final List<Subject> subjects;
+  private final List<ComparedRun> subjects;
   private final TimeAxisScale scale;
   private final ChartTimeWindows timeline;
-  private final IdentityHashMap<Subject, List<Availability.Counts>> counts =
+  private final IdentityHashMap<ComparedRun, List<Availability.Counts>> counts =
       new IdentityHashMap<>();
 
-  private ComparisonChart(List<Subject> subjects) {
+  private ComparisonChart(List<ComparedRun> subjects) {
     this.subjects = subjects;
     this.scale =
         TimeAxisScale.until(
@@ -55,16 +55,16 @@ final class ComparisonChart {
                 .mapToLong(subject -> TimeAxisScale.lastActivity(subject.result()))
                 .max()
                 .orElse(0));
-    this.timeline = ChartTimeWindows.of(subjects.stream().map(Subject::result).toList(), scale);
+    this.timeline = ChartTimeWindows.of(subjects.stream().map(ComparedRun::result).toList(), scale);
   }
 
-  private List<Availability.Counts> counts(Subject subject) {
+  private List<Availability.Counts> counts(ComparedRun subject) {
     return counts.computeIfAbsent(subject, each -> timeline.counts(each.result()));
   }
 
   /** Builds the chart for 1 to {@link #MAX_RUNS} runs. */
   static ChartWithHeight of(
-      List<Subject> subjects, Optional<String> conclusion, ChartContext context) {
+      List<ComparedRun> subjects, Optional<String> conclusion, ChartContext context) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
       throw new IllegalArgumentException(
           "a comparison chart needs 1 to " + MAX_RUNS + " runs, got " + subjects.size());
@@ -72,7 +72,7 @@ final class ComparisonChart {
     ComparisonChart chart = new ComparisonChart(subjects);
     RunAnnotations annotations =
         RunAnnotations.ofComparison(
-            subjects.stream().map(Subject::result).toList(), chart.scale, context.names());
+            subjects.stream().map(ComparedRun::result).toList(), chart.scale, context.names());
     ChartThresholds limits = context.limits();
     List<XYPlot> plots = new ArrayList<>();
     if (subjects.stream().anyMatch(subject -> subject.result().traffic().anySucceeded())) {
@@ -119,7 +119,7 @@ final class ComparisonChart {
     return plot;
   }
 
-  private IntToDoubleFunction latency(Subject subject, ToLongFunction<Latency> nanos) {
+  private IntToDoubleFunction latency(ComparedRun subject, ToLongFunction<Latency> nanos) {
     List<Optional<Latency>> latencies = timeline.latencies(subject.result());
     return window -> latencies.get(window).map(each -> shown(each, nanos)).orElse(Double.NaN);
   }
@@ -159,7 +159,7 @@ final class ComparisonChart {
     return subjects.stream().anyMatch(each -> !served(each).equals(counts(each)));
   }
 
-  private List<Availability.Counts> served(Subject subject) {
+  private List<Availability.Counts> served(ComparedRun subject) {
     return timeline.withoutWaitsInOutages(subject.result(), counts(subject));
   }
 
@@ -173,12 +173,12 @@ final class ComparisonChart {
     return plot(AxisTicks.rate("successes/s", highest), this::throughput);
   }
 
-  private IntToDoubleFunction throughput(Subject subject) {
+  private IntToDoubleFunction throughput(ComparedRun subject) {
     return window -> timeline.throughput(counts(subject), window);
   }
 
   /** Plots one line per run. The first run is drawn at the back, with the widest line. */
-  private XYPlot plot(ValueAxis axis, Function<Subject, IntToDoubleFunction> values) {
+  private XYPlot plot(ValueAxis axis, Function<ComparedRun, IntToDoubleFunction> values) {
     StepSeries steps = new StepSeries(timeline, scale);
     List<StepRenderer.SeriesStyle> styles = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
@@ -201,10 +201,10 @@ final class ComparisonChart {
         COLORS.get(run), NARROWEST + WIDER * (runs - 1 - run), false);
   }
 
-  static List<LegendItem> legend(List<Subject> subjects) {
+  static List<LegendItem> legend(List<ComparedRun> subjects) {
     List<LegendItem> legend = new ArrayList<>();
     for (int i = 0; i < subjects.size(); i++) {
-      Subject subject = subjects.get(i);
+      ComparedRun subject = subjects.get(i);
       String verdict = subject.result().verdict().name().toLowerCase(Locale.ROOT);
       String name =
           LabelTextFitter.shortenInMiddle(

@@ -1,6 +1,6 @@
 package dev.faultline.reports;
 
-import dev.faultline.history.LevelCurve;
+import dev.faultline.history.GaugeSeries;
 import dev.faultline.metrics.Windows;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ record ComparisonGaugeSeries(String heading, Windows windows) {
   private static final int MAX_TICKS = 4;
 
   /** Returns the gauges that any run reported and that have a heading for comparisons. */
-  static List<ComparisonGaugeSeries> of(List<Subject> subjects, Windows windows) {
+  static List<ComparisonGaugeSeries> of(List<ComparedRun> subjects, Windows windows) {
     return subjects.stream()
         .flatMap(subject -> subject.result().levels().stream())
         .flatMap(level -> level.comparedAs().stream())
@@ -23,8 +23,8 @@ record ComparisonGaugeSeries(String heading, Windows windows) {
   }
 
   /** Returns the gauge's mean in each time window of a run; NaN if the run lacks the gauge. */
-  IntToDoubleFunction averages(Subject subject) {
-    Optional<LevelCurve> curve =
+  IntToDoubleFunction averages(ComparedRun subject) {
+    Optional<GaugeSeries> curve =
         subject.result().levels().stream()
             .filter(level -> level.comparedAs().equals(Optional.of(heading)))
             .findFirst();
@@ -37,9 +37,9 @@ record ComparisonGaugeSeries(String heading, Windows windows) {
   }
 
   /** Returns an axis from zero to slightly above the highest average. */
-  NumberAxis axis(List<Subject> subjects) {
+  NumberAxis axis(List<ComparedRun> subjects) {
     double greatest = 1;
-    for (Subject subject : subjects) {
+    for (ComparedRun subject : subjects) {
       IntToDoubleFunction averages = averages(subject);
       for (int i = 0; i < windows.count(); i++) {
         double average = averages.applyAsDouble(i);

@@ -13,14 +13,14 @@ import java.util.stream.DoubleStream;
 final class ComparisonHeadline {
   private ComparisonHeadline() {}
 
-  static String of(List<Subject> subjects) {
+  static String of(List<ComparedRun> subjects) {
     List<String> differentWork =
         subjects.stream().flatMap(subject -> subject.differentWork().stream()).distinct().toList();
     if (!differentWork.isEmpty()) {
       return "No winner, because the runs do different work: " + String.join(", ", differentWork);
     }
     List<RunResult> runs =
-        subjects.stream().map(Subject::result).filter(ChartTimeWindows::hasOperations).toList();
+        subjects.stream().map(ComparedRun::result).filter(ChartTimeWindows::hasOperations).toList();
     if (runs.isEmpty()) {
       return "No operations";
     }

@@ -1,7 +1,7 @@
 package dev.faultline.reports;
 
 import dev.faultline.figures.MetricReportSection;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.OutageGroup;
@@ -46,7 +46,7 @@ public final class DominantDip {
         });
   }
 
-  private static Optional<Tally.Span> find(RunResult result) {
+  private static Optional<OperationSummary.Span> find(RunResult result) {
     ServiceLevels levels = result.traffic().serviceLevels();
     long measuredFrom = levels.measuredFrom();
     long all = levels.lost(measuredFrom, Long.MAX_VALUE);
@@ -59,7 +59,7 @@ public final class DominantDip {
         .filter(dip ->
             2 * lostOutsideOutages(levels, Math.max(measuredFrom, dip.from()), dip.to()) > all)
         .findFirst()
-        .map(dip -> new Tally.Span(Math.max(measuredFrom, dip.from()), dip.to()));
+        .map(dip -> new OperationSummary.Span(Math.max(measuredFrom, dip.from()), dip.to()));
   }
 
   private static long lostOutsideOutages(ServiceLevels levels, long from, long to) {
@@ -71,7 +71,7 @@ public final class DominantDip {
             .sum();
   }
 
-  private static String inWords(RunResult result, Tally.Span span) {
+  private static String inWords(RunResult result, OperationSummary.Span span) {
     long from = span.from();
     long to = span.to();
     ServiceLevels levels = result.traffic().serviceLevels();

@@ -1,8 +1,8 @@
 package dev.faultline.reports;
 
 import dev.faultline.figures.MetricValue;
-import dev.faultline.history.LevelCurve;
-import dev.faultline.history.LevelCurve.Change;
+import dev.faultline.history.GaugeSeries;
+import dev.faultline.history.GaugeSeries.Change;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ record GaugeSparkline(
    */
   record Step(int from, int to, double height) {}
 
-  static GaugeSparkline of(LevelCurve level, RunResult result, TimeAxisScale scale) {
+  static GaugeSparkline of(GaugeSeries level, RunResult result, TimeAxisScale scale) {
     long greatest = result.summary(level).greatest();
     long[] columns = new long[ChartStyle.PLOT_WIDTH];
     List<Change> changes = level.changes();
@@ -52,7 +52,7 @@ record GaugeSparkline(
   }
 
   /** A figure of the same name counts what is left, which the maximum would seem to contradict. */
-  private static String leftAtEnd(LevelCurve level, RunResult result) {
+  private static String leftAtEnd(GaugeSeries level, RunResult result) {
     return result
         .measurements()
         .value(level.name())

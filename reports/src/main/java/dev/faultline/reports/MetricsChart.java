@@ -38,7 +38,7 @@ final class MetricsChart {
   /** A time series with more lines gets a plot for each run, instead of one for each line. */
   private static final int MAX_OVERLAID = 3;
 
-  private final List<Subject> runs;
+  private final List<ComparedRun> runs;
 
   /** The panels of each run. */
   private final List<ChartPanelPreparer> panels;
@@ -49,7 +49,7 @@ final class MetricsChart {
   private final TimeAxisScale scale;
 
   private MetricsChart(
-      List<Subject> runs, List<ChartPanelPreparer> panels, List<Metric> figures, long until) {
+      List<ComparedRun> runs, List<ChartPanelPreparer> panels, List<Metric> figures, long until) {
     this.runs = runs;
     this.panels = panels;
     this.figures = figures;
@@ -57,7 +57,7 @@ final class MetricsChart {
   }
 
   /** Returns the chart of the values and panels that are in no section. */
-  static MetricsChart of(List<Subject> runs) {
+  static MetricsChart of(List<ComparedRun> runs) {
     return new MetricsChart(
         runs,
         runs.stream().map(run -> ChartPanelPreparer.of(run.result())).toList(),
@@ -66,7 +66,7 @@ final class MetricsChart {
   }
 
   /** Returns the chart of a section, given for each run. */
-  static MetricsChart of(List<Subject> runs, List<MetricReportSection.Chart> charts) {
+  static MetricsChart of(List<ComparedRun> runs, List<MetricReportSection.Chart> charts) {
     return new MetricsChart(
         runs,
         charts.stream().map(chart -> new ChartPanelPreparer(chart.panels())).toList(),
@@ -157,7 +157,7 @@ final class MetricsChart {
     return ComparisonChart.style(run, runs.size()).color();
   }
 
-  private static List<Measurements> measurements(List<Subject> runs) {
+  private static List<Measurements> measurements(List<ComparedRun> runs) {
     return runs.stream().map(run -> run.result().measurements()).toList();
   }
 

@@ -1,13 +1,13 @@
 package dev.faultline.reports;
 
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
 import dev.faultline.metrics.ThroughputFall;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.servicelevel.FailureReason;
 import dev.faultline.servicelevel.OperationDictionary;
 import dev.faultline.servicelevel.OperationLog;
@@ -51,7 +51,7 @@ public final class ServiceLevelFormatter {
   /** Returns the words that replace {@code never} if no operation followed the fault. */
   public static Optional<String> unknownRecovery(FaultImpact impact, ServiceLevels levels) {
     boolean isUnobserved =
-        impact.recover().kind() == TimeTo.Kind.NEVER
+        impact.recover().kind() == TimeSinceFault.Kind.NEVER
             && impact.fault().to() < impact.until()
             && levels.isIdle(impact.fault().to(), impact.until());
     return isUnobserved ? Optional.of("not measured") : Optional.empty();
@@ -162,7 +162,7 @@ public final class ServiceLevelFormatter {
     }
     long nanos = 0;
     long operations = 0;
-    for (Tally.Span span : levels.outageSpans()) {
+    for (OperationSummary.Span span : levels.outageSpans()) {
       long from = Math.max(measuredFrom, span.from());
       long to = Math.min(result.measured(), span.to());
       if (from < to) {

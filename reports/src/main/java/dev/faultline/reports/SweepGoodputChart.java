@@ -1,6 +1,6 @@
 package dev.faultline.reports;
 
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.reports.SweepView.Entry;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
@@ -25,7 +25,8 @@ final class SweepGoodputChart {
   private final int columns;
 
   /**
-   * Creates the chart. At least one point of the sweep must have request rates (a {@link Flow}).
+   * Creates the chart. At least one point of the sweep must have request rates (a {@link
+   * RequestRates}).
    */
   SweepGoodputChart(SweepView view) {
     this.view = view;
@@ -34,11 +35,12 @@ final class SweepGoodputChart {
             .filter(entry -> entry.flow().isPresent())
             .sorted(Comparator.comparingInt(Entry::number))
             .toList();
-    this.scale = MetricAxisScale.rate(flows().mapToDouble(Flow::height).max().orElseThrow());
+    this.scale =
+        MetricAxisScale.rate(flows().mapToDouble(RequestRates::height).max().orElseThrow());
     this.columns = entries.size() == 4 ? 2 : Math.min(3, entries.size());
   }
 
-  private Stream<Flow> flows() {
+  private Stream<RequestRates> flows() {
     return entries.stream().flatMap(entry -> entry.flow().stream());
   }
 
@@ -75,7 +77,7 @@ final class SweepGoodputChart {
 
   private void drawKey(ChartPainter pen) {
     double left = SweepChartLayout.LEFT;
-    for (Flow.Line line : Flow.Line.values()) {
+    for (RequestRates.Line line : RequestRates.Line.values()) {
       if (flows().anyMatch(flow -> !flow.values(line).isEmpty())) {
         pen.in(line.style().color()).box(left, SweepChartLayout.TOP + 3, 20, 2);
         pen.text(line.label(), left + 26, SweepChartLayout.TOP + 4);
@@ -84,9 +86,9 @@ final class SweepGoodputChart {
     }
   }
 
-  private void drawPanel(ChartPainter pen, Flow flow, Rectangle2D area) {
+  private void drawPanel(ChartPainter pen, RequestRates flow, Rectangle2D area) {
     TimeAxisScale time = TimeAxisScale.until(flow.until());
-    for (Tally.Span fault : flow.faults()) {
+    for (OperationSummary.Span fault : flow.faults()) {
       double left = x(fault.from(), time, area);
       pen.in(ChartStyle.translucent(ChartStyle.FAULT_BAR, 110))
           .box(left, area.getY(), Math.max(1, x(fault.to(), time, area) - left), HEIGHT);
@@ -97,14 +99,15 @@ final class SweepGoodputChart {
       pen.before(tick.label(), area.getX() - 4, y);
     }
     SweepServerLoadChart.drawTimes(pen, time, area);
-    for (Flow.Line line : Flow.Line.values()) {
+    for (RequestRates.Line line : RequestRates.Line.values()) {
       if (!flow.values(line).isEmpty()) {
         drawLine(pen, path(flow, line, time, area), line.style(), area);
       }
     }
   }
 
-  private Path2D path(Flow flow, Flow.Line line, TimeAxisScale time, Rectangle2D area) {
+  private Path2D path(
+      RequestRates flow, RequestRates.Line line, TimeAxisScale time, Rectangle2D area) {
     List<Double> values = flow.values(line);
     Path2D path = new Path2D.Double();
     path.moveTo(area.getX(), y(values.getFirst(), area));

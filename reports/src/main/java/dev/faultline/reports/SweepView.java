@@ -101,7 +101,7 @@ public record SweepView(
       Measured point,
       String checks,
       Optional<HeatGrid> load,
-      Optional<Flow> flow) {}
+      Optional<RequestRates> flow) {}
 
   /**
    * The measurements at one point of a sweep, over all its seeds.

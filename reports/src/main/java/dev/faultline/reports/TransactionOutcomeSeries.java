@@ -4,7 +4,7 @@ import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.Availability;
-import dev.faultline.metrics.Traffic;
+import dev.faultline.metrics.ClientStatistics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,12 +30,15 @@ public final class TransactionOutcomeSeries {
   }
 
   /** Returns the outcomes that occurred; empty for a service without business outcomes. */
-  public static List<Curve> of(Traffic traffic) {
+  public static List<Curve> of(ClientStatistics traffic) {
     return of(traffic, traffic.availability().perWindow());
   }
 
-  /** Like {@link #of(Traffic)}, for a caller that has the counts of each availability window. */
-  public static List<Curve> of(Traffic traffic, List<Availability.Counts> counts) {
+  /**
+   * Like {@link #of(ClientStatistics)}, for a caller that has the counts of each availability
+   * window.
+   */
+  public static List<Curve> of(ClientStatistics traffic, List<Availability.Counts> counts) {
     List<Map<BusinessOutcome, Long>> windows = traffic.businessPerWindow();
     if (windows.stream().allMatch(Map::isEmpty)) {
       return List.of();

@@ -107,7 +107,7 @@ class ChartsTest {
       RunResult result = new SampleRun(length, length).result();
 
       assertThat(Charts.write(result, "x", directory)).isEmpty();
-      assertThat(Charts.compare("x", List.of(new Subject("a", result)), directory)).isEmpty();
+      assertThat(Charts.compare("x", List.of(new ComparedRun("a", result)), directory)).isEmpty();
     }
     assertThat(directory).isEmptyDirectory();
   }
@@ -121,7 +121,8 @@ class ChartsTest {
             .operation(60 * SECONDS, SECONDS, new Outcome.Unknown<>())
             .result();
     Charts.write(result, "x", directory);
-    Charts.compare("x", List.of(new Subject("a", result), new Subject("b", result)), directory);
+    Charts.compare(
+        "x", List.of(new ComparedRun("a", result), new ComparedRun("b", result)), directory);
 
     for (String name : List.of("latency", "availability", "comparison")) {
       assertThat(directory.resolve(name + ".svg"))

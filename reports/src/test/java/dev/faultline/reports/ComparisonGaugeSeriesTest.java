@@ -13,16 +13,16 @@ class ComparisonGaugeSeriesTest {
   private static final long SECOND = SampleRun.SECONDS;
   private static final Windows WINDOWS = new Windows(SECOND, 4);
 
-  private static Subject subject(Optional<String> comparedAs) {
+  private static ComparedRun subject(Optional<String> comparedAs) {
     SampleRun run = new SampleRun(4 * SECOND, 4 * SECOND);
     run.level("halfDone", comparedAs, 0, 0, SECOND, 4, 2 * SECOND + SECOND / 2, 0);
-    return new Subject("a run", run.result());
+    return new ComparedRun("a run", run.result());
   }
 
   @Test
   @DisplayName("each window shows the average of its time")
   void averages() {
-    Subject subject = subject(Optional.of("half done"));
+    ComparedRun subject = subject(Optional.of("half done"));
     List<ComparisonGaugeSeries> levels = ComparisonGaugeSeries.of(List.of(subject), WINDOWS);
     assertThat(levels).extracting(ComparisonGaugeSeries::heading).containsExactly("half done");
     IntToDoubleFunction averages = levels.getFirst().averages(subject);
@@ -35,7 +35,7 @@ class ComparisonGaugeSeriesTest {
   @Test
   @DisplayName("levels that nobody compares by are not drawn, and who has none has no line")
   void others() {
-    Subject other = subject(Optional.empty());
+    ComparedRun other = subject(Optional.empty());
     assertThat(ComparisonGaugeSeries.of(List.of(other), WINDOWS)).isEmpty();
     assertThat(new ComparisonGaugeSeries("half done", WINDOWS).averages(other).applyAsDouble(1))
         .isNaN();

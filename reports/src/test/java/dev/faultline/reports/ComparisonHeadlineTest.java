@@ -11,27 +11,28 @@ import org.junit.jupiter.api.Test;
 
 class ComparisonHeadlineTest {
   /** Every tenth operation takes the slow time. */
-  private static Subject run(String name, int due, int failed, long usualMillis, long slowMillis) {
+  private static ComparedRun run(
+      String name, int due, int failed, long usualMillis, long slowMillis) {
     SampleRun run = new SampleRun(60 * SECONDS, 60 * SECONDS);
     for (int i = 0; i < due; i++) {
       Outcome<?> outcome =
           i >= due - failed ? new Outcome.Failed<>("no") : new Outcome.Ok<>(new KvResult.Written());
       run.operation(i * MILLIS, (i % 10 == 0 ? slowMillis : usualMillis) * MILLIS, outcome);
     }
-    return new Subject(name, run.result());
+    return new ComparedRun(name, run.result());
   }
 
-  private static Subject run(String name, int due, int failed) {
+  private static ComparedRun run(String name, int due, int failed) {
     return run(name, due, failed, 10, 10);
   }
 
-  private static String headline(Subject... subjects) {
+  private static String headline(ComparedRun... subjects) {
     return ComparisonHeadline.of(List.of(subjects));
   }
 
   @Test
   void runsThatDoDifferentWorkHaveNoWinner() {
-    Subject better = new Subject("b", run("b", 1_000, 0).result(), List.of("steps"), false);
+    ComparedRun better = new ComparedRun("b", run("b", 1_000, 0).result(), List.of("steps"), false);
 
     assertThat(headline(run("a", 1_000, 500), better))
         .isEqualTo("No winner, because the runs do different work: steps");

@@ -4,14 +4,14 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.history.GaugeSeries;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LedgerEntry;
-import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.history.Outcome;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Tally;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.history.TypeCounts;
 import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.service.KvOperation;
@@ -40,7 +40,7 @@ public final class SampleRun {
   private final List<FaultSpan> faults = new ArrayList<>();
   private final List<Violation> violations = new ArrayList<>();
   private final List<LeaderSpan> leaders = new ArrayList<>();
-  private final List<LevelCurve> levels = new ArrayList<>();
+  private final List<GaugeSeries> levels = new ArrayList<>();
   private final long duration;
   private final long end;
 
@@ -95,11 +95,11 @@ public final class SampleRun {
 
   /** The same for one by which runs are compared. */
   SampleRun level(String name, Optional<String> comparedAs, long... changes) {
-    List<LevelCurve.Change> curve = new ArrayList<>();
+    List<GaugeSeries.Change> curve = new ArrayList<>();
     for (int i = 0; i < changes.length; i += 2) {
-      curve.add(new LevelCurve.Change(changes[i], changes[i + 1]));
+      curve.add(new GaugeSeries.Change(changes[i], changes[i + 1]));
     }
-    levels.add(new LevelCurve(name, curve, comparedAs));
+    levels.add(new GaugeSeries(name, curve, comparedAs));
     return this;
   }
 
@@ -145,14 +145,14 @@ public final class SampleRun {
   }
 
   RunResult result() {
-    Readings none = Readings.NONE;
+    RunMeasurements none = RunMeasurements.NONE;
     OperationStatsAccumulator totals = new OperationStatsAccumulator(new Period(0, duration, 1));
     history.stream()
         .sorted(Comparator.comparingLong(Operation::completed))
         .forEachOrdered(operation -> totals.add(LedgerEntry.of(operation)));
-    Tally.Breakdown breakdown = totals.breakdown(end, faults, List.of());
+    OperationSummary.Breakdown breakdown = totals.breakdown(end, faults, List.of());
     return result(
-        new Readings(
+        new RunMeasurements(
             none.period(),
             none.tally(),
             none.servers(),
@@ -167,7 +167,7 @@ public final class SampleRun {
             Optional.empty()));
   }
 
-  RunResult result(Readings readings) {
+  RunResult result(RunMeasurements readings) {
     Verdict verdict = violations.isEmpty() ? Verdict.PASS : Verdict.VIOLATION;
     return new RunResult(
         1,

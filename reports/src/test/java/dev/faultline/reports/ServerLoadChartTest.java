@@ -2,7 +2,7 @@ package dev.faultline.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
@@ -51,7 +51,7 @@ class ServerLoadChartTest {
             ServerLoad.together("every", servers),
             ServerLoad.together("east", servers.subList(0, 2)));
     return new SampleRun(duration, duration)
-        .result(new Readings(period, Optional.empty(), servers, groups, true));
+        .result(new RunMeasurements(period, Optional.empty(), servers, groups, true));
   }
 
   @Test
@@ -103,7 +103,7 @@ class ServerLoadChartTest {
     RunResult result =
         new SampleRun(SECOND, SECOND)
             .result(
-                new Readings(
+                new RunMeasurements(
                     new Period(0, SECOND, SECOND), Optional.empty(), servers, List.of(), true));
 
     assertThat(LoadCurve.ofAll(result))
@@ -135,7 +135,7 @@ class ServerLoadChartTest {
     RunResult result =
         new SampleRun(SECOND, SECOND)
             .result(
-                new Readings(
+                new RunMeasurements(
                     new Period(0, SECOND, SECOND),
                     Optional.empty(),
                     List.of(idle),

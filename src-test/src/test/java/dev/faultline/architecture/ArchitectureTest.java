@@ -11,7 +11,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.faultline.campaign.Shape;
+import dev.faultline.campaign.FailureSignature;
 import dev.faultline.documentation.Modules;
 import dev.faultline.node.Node;
 import dev.faultline.outside.NondeterminismDetector;
@@ -191,11 +191,13 @@ class ArchitectureTest {
   }
 
   /**
-   * {@link Shape} is the exception: it derives a violation's default signature from the message.
+   * {@link FailureSignature} is the exception: it derives a violation's default signature from the
+   * message.
    */
   @Test
   void messagesAndLabelsAreNotParsed() {
-    Rules.textIsNotParsed().check(CLASSES.that(DescribedPredicate.not(equivalentTo(Shape.class))));
+    Rules.textIsNotParsed()
+        .check(CLASSES.that(DescribedPredicate.not(equivalentTo(FailureSignature.class))));
   }
 
   @Test

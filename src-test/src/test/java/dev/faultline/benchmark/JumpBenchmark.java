@@ -1,10 +1,10 @@
 package dev.faultline.benchmark;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.faultline.cli.debug.DebuggerSession;
-import dev.faultline.cli.debug.Prompt;
-import dev.faultline.cli.debug.Screen;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.debugger.DebuggerSession;
+import dev.faultline.debugger.Prompt;
+import dev.faultline.debugger.Screen;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -50,7 +50,7 @@ public final class JumpBenchmark implements Prompt {
     Scenario scenario = new ScenarioLoader(protocols).load(Path.of(arguments[0]), overrides);
     JumpBenchmark somebody = new JumpBenchmark(Duration.ofSeconds(Long.parseLong(arguments[1])));
     Screen screen =
-        new Screen(new PrintWriter(Writer.nullWriter()), new Ink(false, false), () -> 96);
+        new Screen(new PrintWriter(Writer.nullWriter()), new TerminalStyle(false, false), () -> 96);
     try (DebuggerSession session =
         new DebuggerSession(
             scenario, protocols, Duration.ofSeconds(10), screen, (file, text) -> file)) {

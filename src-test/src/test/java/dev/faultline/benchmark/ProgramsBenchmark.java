@@ -1,6 +1,6 @@
 package dev.faultline.benchmark;
 
-import dev.faultline.campaign.run.Census;
+import dev.faultline.campaign.run.FactCounts;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
@@ -73,7 +73,7 @@ public final class ProgramsBenchmark {
       Files.writeString(
           file(seed), new ScenarioWriter(protocols).print(scenario, Optional.empty()));
       SimulationFactory factory = factory(scenario);
-      Census census = new Census(factory.prepared().deployment().sometimes());
+      FactCounts census = new FactCounts(factory.prepared().deployment().sometimes());
       RunResult result =
           factory.start(WITH_CONTENTS, List.of(census, new CodeProfiler(census.code()))).run();
       strategy.learn(trial, new SeedRun(scenario, result, census));

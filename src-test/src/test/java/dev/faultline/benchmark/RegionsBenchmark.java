@@ -3,7 +3,7 @@ package dev.faultline.benchmark;
 import dev.faultline.network.Domain;
 import dev.faultline.network.Domains;
 import dev.faultline.network.Geography;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class RegionsBenchmark {
   private static LongSupplier gossip(Geography geography, int classes) {
     return () -> {
       Simulation simulation =
-          new Gossip(NODES).simulation(1, Roster.numbered("n", classes), geography);
+          new Gossip(NODES).simulation(1, ScenarioNodes.numbered("n", classes), geography);
       simulation.runFor(Duration.ofSeconds(40));
       return simulation.events();
     };

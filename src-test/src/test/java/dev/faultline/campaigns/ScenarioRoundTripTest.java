@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.library.BuiltInModels;
@@ -33,7 +33,7 @@ class ScenarioRoundTripTest {
   private static final ScenarioWriter WRITER = new ScenarioWriter(PROTOCOLS);
   private static final Swarm SWARM = new Swarm(PROTOCOLS);
   private static final int SEEDS = Integer.getInteger("faultline.roundTrip.seeds", 8);
-  private static final Effort EFFORT = new Effort(60, Duration.ofMinutes(1));
+  private static final ShrinkLimits EFFORT = new ShrinkLimits(60, Duration.ofMinutes(1));
 
   static List<String> protocols() {
     return BuiltInModels.names();
@@ -72,7 +72,7 @@ class ScenarioRoundTripTest {
     Scenario base =
         shortRuns(protocol, "checks=[{ latency: { max: '< 1ns' } }]", "fuzz.keep=[checks]");
     Shrinker shrinker = new Shrinker(PROTOCOLS, "1", EFFORT);
-    Minimal minimal =
+    ShrinkResult minimal =
         LongStream.rangeClosed(1, 20)
             .mapToObj(seed -> shrinker.shrink(SWARM.draw(base, seed)))
             .flatMap(Optional::stream)

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.Protocols;
@@ -36,8 +36,8 @@ class ShrunkFlawsTest {
       Path.of(System.getProperty("faultline.root", ".")).resolve("scenarios/library");
 
   /** Wherever a limit ends the search, its result must load and fail. */
-  private static final Effort EFFORT =
-      new Effort(1_500, Duration.ofMillis(Long.getLong("faultline.flaws.millis", 2_000)));
+  private static final ShrinkLimits EFFORT =
+      new ShrinkLimits(1_500, Duration.ofMillis(Long.getLong("faultline.flaws.millis", 2_000)));
 
   /** The generated scenarios that are tried before the flaw's library scenarios. */
   private static final int EARLY_SEEDS = 12;
@@ -73,7 +73,8 @@ class ShrunkFlawsTest {
   @MethodSource("flaws")
   void theFileOfAShrunkFailureLoadsAndFailsAgain(String protocol, String flaw) throws IOException {
     SeedRun failed = failure(protocol, flaw);
-    Minimal minimal = new Shrinker(PROTOCOLS, "1", EFFORT).shrink(failed.scenario()).orElseThrow();
+    ShrinkResult minimal =
+        new Shrinker(PROTOCOLS, "1", EFFORT).shrink(failed.scenario()).orElseThrow();
     String text = MinimalScenarioFormatter.of(minimal, PROTOCOLS, "faultline run minimal.yaml");
 
     Scenario loaded = load(Files.writeString(folder.resolve("minimal.yaml"), text));

@@ -1,10 +1,10 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.CommandListener;
-import dev.faultline.cli.support.InterruptHandler;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.CommandListener;
+import dev.faultline.output.support.InterruptHandler;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.TerminalStyle;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -67,7 +67,7 @@ public final class InProcess {
             new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
             new PrintWriter(output),
             new PrintWriter(output),
-            new Ink(false, true),
+            new TerminalStyle(false, true),
             false,
             Optional.of(library),
             Path.of("").toAbsolutePath(),

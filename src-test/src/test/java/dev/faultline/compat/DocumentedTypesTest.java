@@ -104,7 +104,7 @@ class DocumentedTypesTest {
         .containsExactly(
             "dev.faultline.reports.Charts",
             "dev.faultline.node.Missing",
-            "dev.faultline.reports.Subject");
+            "dev.faultline.reports.ComparedRun");
   }
 
   @Test

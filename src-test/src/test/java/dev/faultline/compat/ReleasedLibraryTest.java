@@ -2,8 +2,8 @@ package dev.faultline.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.support.ExitCode;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.output.support.ExitCode;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;

@@ -1,9 +1,9 @@
 package dev.faultline.determinism;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
@@ -53,7 +53,7 @@ final class RaftScene {
     FaultAction pause =
         new FaultAction(
             "pause",
-            new Anchor.At(Duration.ofMillis(4_300)),
+            new StartCondition.At(Duration.ofMillis(4_300)),
             Optional.of(Duration.ofMillis(500)),
             new Effect.Pause(new Target.Follower()));
     return RunSettings.calm(seed, Duration.ofSeconds(10), NODES)

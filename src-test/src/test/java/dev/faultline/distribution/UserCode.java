@@ -11,9 +11,9 @@ import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.Diagnostics;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.order.Release;
 import dev.faultline.protocols.services.system.ServicesProtocol;
 import dev.faultline.recording.Recording;
@@ -22,16 +22,16 @@ import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.TerminalSummary;
 import dev.faultline.reports.problems.UncheckedProblems;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.RunExplainerPlugin;
 import dev.faultline.reports.story.Story;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
@@ -111,13 +111,13 @@ final class UserCode {
       FaultAction rollout =
           new FaultAction(
               "f1",
-              new Anchor.At(Duration.ofSeconds(1)),
+              new StartCondition.At(Duration.ofSeconds(1)),
               Optional.empty(),
               new Effect.Rollout(NodeId.of("api"), neverReady));
       RunSettings settings =
           RunSettings.calm(1, Duration.ofSeconds(2), hosts)
               .withFaults(List.of(rollout), List.of())
-              .with(Healing.NONE);
+              .with(HealingPolicy.NONE);
       ServicesProtocol protocol = new ServicesProtocol();
       Recording recording = new Recording();
       RunResult result =
@@ -126,8 +126,8 @@ final class UserCode {
                   settings,
                   Options.DEFAULT.taping(recording))
               .run();
-      Account account =
-          new Account(
+      ExplanationInput account =
+          new ExplanationInput(
               result,
               recording,
               hosts,

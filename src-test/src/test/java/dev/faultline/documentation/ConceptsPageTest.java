@@ -3,7 +3,7 @@ package dev.faultline.documentation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.InProcess;
-import dev.faultline.cli.support.ScenarioFinder;
+import dev.faultline.output.support.ScenarioFinder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.search.SearchConcept;
 import dev.faultline.scenario.search.SearchConceptGroup;

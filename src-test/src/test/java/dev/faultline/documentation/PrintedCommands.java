@@ -2,7 +2,7 @@ package dev.faultline.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.ExitCode;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.faultline.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Ending;
@@ -209,7 +209,7 @@ class ExtensionsTest {
   @Tag("system")
   void aViolationOfAGateShrinksToOneFault() {
     Scenario minimal =
-        new Shrinker(PROTOCOLS, "1.0", new Effort(1_500, Duration.ofMinutes(10)))
+        new Shrinker(PROTOCOLS, "1.0", new ShrinkLimits(1_500, Duration.ofMinutes(10)))
             .shrink(load("workload.rate=1/s", "checks=[{ pauses: { atMost: 0 } }]"))
             .orElseThrow()
             .scenario();

@@ -3,7 +3,7 @@ package dev.faultline.fault;
 import static dev.faultline.testkit.scenario.Scenarios.PROTOCOLS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
@@ -33,7 +33,8 @@ final class StoredFaults {
   }
 
   static Scenario shrunk(Scenario scenario) {
-    Shrinker shrinker = new Shrinker(PROTOCOLS, "1.0", new Effort(300, Duration.ofMinutes(10)));
+    Shrinker shrinker =
+        new Shrinker(PROTOCOLS, "1.0", new ShrinkLimits(300, Duration.ofMinutes(10)));
     return Scenarios.parse(text(shrinker.shrink(scenario).orElseThrow().scenario()));
   }
 }

@@ -2,9 +2,9 @@ package dev.faultline.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
@@ -41,8 +41,10 @@ class ShrinkingTest {
     Protocols protocols = Protocols.installed();
     Scenario failing = new ScenarioLoader(protocols).parse(FAILING, "test", List.of());
 
-    Minimal minimal =
-        new Shrinker(protocols, "test", Effort.USUAL.withRuns(800)).shrink(failing).orElseThrow();
+    ShrinkResult minimal =
+        new Shrinker(protocols, "test", ShrinkLimits.USUAL.withRuns(800))
+            .shrink(failing)
+            .orElseThrow();
 
     assertThat(MinimalScenarioFormatter.of(minimal, protocols, "run"))
         .contains("replication.factor", "asks: send", "truncated")

@@ -8,7 +8,7 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.ImpactReport;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.metrics.UnexplainedLoss;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
@@ -139,7 +139,7 @@ class AttributionLawTest {
     CoreScenario harmless = scenario.withFaults(List.of(fault)).withSeconds(10);
 
     for (FaultImpact impact : Scenarios.run(harmless.load("network.loss=0%")).impacts()) {
-      assertThat(impact.recover()).as(harmless.yaml()).isEqualTo(TimeTo.NO_DIP);
+      assertThat(impact.recover()).as(harmless.yaml()).isEqualTo(TimeSinceFault.NO_DIP);
       assertThat(impact.lost()).as(harmless.yaml()).isZero();
     }
   }

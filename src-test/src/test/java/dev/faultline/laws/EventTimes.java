@@ -5,8 +5,8 @@ import dev.faultline.node.ContextDecorator;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.kit.ForwardingContext;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records when each handler of a run ran, and since when it had been waited for. */
-final class EventTimes implements Tape, ContextDecorator {
+final class EventTimes implements TraceListener, ContextDecorator {
   /**
    * @param since when its message was sent, or else the time of the event that caused it
    * @param message the number of its message; 0 for none

@@ -8,7 +8,7 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.metrics.Threshold;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
@@ -66,7 +66,7 @@ class FutureLawTest {
     FaultImpact alone = longerResult.impacts().getFirst();
     boolean suffersAgain =
         (losesLate(longerResult) && !losesLate(result)) || isSlowAgain(longerResult, result);
-    if (early.recover().kind() == TimeTo.Kind.MEASURED
+    if (early.recover().kind() == TimeSinceFault.Kind.MEASURED
         && alone.recover().stayedOut()
         && !suffersAgain) {
       Threshold limit = Threshold.parse("< " + (early.recover().nanos() + SECOND) + "ns");
@@ -116,11 +116,11 @@ class FutureLawTest {
                 survivors * percent,
                 seed % 2 == 0 ? "" : "slo: { latency: 30s }");
 
-    TimeTo recover = Scenarios.run(Scenarios.parse(yaml)).impacts().getFirst().recover();
+    TimeSinceFault recover = Scenarios.run(Scenarios.parse(yaml)).impacts().getFirst().recover();
 
     assertThat(recover.kind())
         .as(yaml)
-        .isEqualTo(percent > 100 ? TimeTo.Kind.NEVER : TimeTo.Kind.MEASURED);
+        .isEqualTo(percent > 100 ? TimeSinceFault.Kind.NEVER : TimeSinceFault.Kind.MEASURED);
   }
 
   @Test
@@ -136,8 +136,9 @@ class FutureLawTest {
         faults: [{ at: 5s, kill: { target: s1 } }]
         """;
 
-    assertThat(recovery(yaml.formatted("2.8"))).isEqualTo(TimeTo.Kind.NEVER);
-    assertThat(recovery(yaml.formatted("1.9"))).isIn(TimeTo.Kind.MEASURED, TimeTo.Kind.NO_DIP);
+    assertThat(recovery(yaml.formatted("2.8"))).isEqualTo(TimeSinceFault.Kind.NEVER);
+    assertThat(recovery(yaml.formatted("1.9")))
+        .isIn(TimeSinceFault.Kind.MEASURED, TimeSinceFault.Kind.NO_DIP);
   }
 
   @Test
@@ -151,10 +152,10 @@ class FutureLawTest {
         faults: [{ at: 30s, slow: { target: s1, factor: 10x } }]
         """;
 
-    assertThat(recovery(yaml)).isEqualTo(TimeTo.Kind.NO_DIP);
+    assertThat(recovery(yaml)).isEqualTo(TimeSinceFault.Kind.NO_DIP);
   }
 
-  private static TimeTo.Kind recovery(String yaml) {
+  private static TimeSinceFault.Kind recovery(String yaml) {
     return Scenarios.run(Scenarios.parse(yaml)).impacts().getFirst().recover().kind();
   }
 
@@ -187,7 +188,7 @@ class FutureLawTest {
 
     RunResult result = Scenarios.run(Scenarios.parse(yaml + objective));
 
-    assertThat(result.impacts().getFirst().recover()).isEqualTo(TimeTo.NO_DIP);
+    assertThat(result.impacts().getFirst().recover()).isEqualTo(TimeSinceFault.NO_DIP);
   }
 
   @ParameterizedTest
@@ -195,7 +196,7 @@ class FutureLawTest {
   void aLaterFaultDoesNotEndADipBeforeItBegins(CoreScenario scenario) {
     RunResult alone = Scenarios.run(scenario.load());
     List<Dip> dips = alone.traffic().serviceLevels().dips();
-    if (dips.isEmpty() || alone.impacts().getFirst().recover().equals(TimeTo.NO_DIP)) {
+    if (dips.isEmpty() || alone.impacts().getFirst().recover().equals(TimeSinceFault.NO_DIP)) {
       return;
     }
     Dip dip = dips.stream().max(comparingLong(each -> each.to() - each.from())).orElseThrow();
@@ -209,12 +210,13 @@ class FutureLawTest {
     String later = CoreScenario.fault(random, scenario.setup(), (int) (start / 1_000_000));
     CoreScenario both = scenario.withFaults(List.of(scenario.faults().getFirst(), later));
 
-    TimeTo recover = Scenarios.run(both.load()).impacts().getFirst().recover();
+    TimeSinceFault recover = Scenarios.run(both.load()).impacts().getFirst().recover();
 
     // A dip ends with its last loss, which can be a moment before a later fault that fixes it.
     // If operations were only slow since that loss, a lower bound may end there.
     boolean isOnlySlow = alone.traffic().serviceLevels().lost(start - SECOND, start) == 0;
-    long moment = isOnlySlow && recover.kind() == TimeTo.Kind.CUT_SHORT ? 2 * SECOND : SECOND;
+    long moment =
+        isOnlySlow && recover.kind() == TimeSinceFault.Kind.CUT_SHORT ? 2 * SECOND : SECOND;
     assertThat(recover.nanos()).as(both.yaml()).isGreaterThan(start - dip.from() - moment);
   }
 

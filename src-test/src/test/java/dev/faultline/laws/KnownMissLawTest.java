@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
+import dev.faultline.metrics.ClientStatistics;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.Gate;
-import dev.faultline.metrics.Traffic;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
@@ -156,7 +156,7 @@ class KnownMissLawTest {
                     "history=full",
                     "faults=[{ at: 3s, for: 6s, pause: { target: servers } }]"))
             .ending();
-    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
     boolean isOut =
         levels.outageSpans().stream().anyMatch(span -> span.to() - span.from() > 5_000_000_000L);
 

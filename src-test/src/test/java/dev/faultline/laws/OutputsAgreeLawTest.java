@@ -5,13 +5,13 @@ import static dev.faultline.values.NumberFormats.count;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.InProcess;
-import dev.faultline.cli.record.ReportPageDataAssembler;
-import dev.faultline.cli.record.ResultJson;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.RunRecording;
 import dev.faultline.laws.DecodedPage.Event;
+import dev.faultline.output.record.ReportPageDataAssembler;
+import dev.faultline.output.record.ResultJson;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;

@@ -2,7 +2,7 @@ package dev.faultline.leaderless;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.scenario.NetworkSection;
@@ -53,7 +53,7 @@ class CampaignNetworkTest {
             "checks=[quorum-store]",
             "expect=pass");
     assertThat(
-            new Shrinker(PROTOCOLS, "test", Effort.USUAL.withRuns(1500))
+            new Shrinker(PROTOCOLS, "test", ShrinkLimits.USUAL.withRuns(1500))
                 .shrink(failing)
                 .orElseThrow()
                 .scenario()

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.figures.MetricUnit;
+import dev.faultline.output.terminal.RunSummaryFormatter;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
@@ -178,7 +178,7 @@ class FaultGatesByProtocolTest {
     assertThat(lost).isPositive();
     assertThat(gate(result, "writesLost").verdict()).isEqualTo(Verdict.VIOLATION);
     assertThat(gate(result, "writesLost").why().orElseThrow()).contains(count);
-    assertThat(RunSummaryFormatter.of(run, Ink.PLAIN))
+    assertThat(RunSummaryFormatter.of(run, TerminalStyle.PLAIN))
         .containsPattern("data loss +" + count + " " + noun + " lost");
     assertThat(
             result.impacts().stream().mapToLong(impact -> impact.writesLost().orElseThrow()).max())

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
+import dev.faultline.output.terminal.RunSummaryFormatter;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -166,7 +166,7 @@ class GateEvidenceTest {
   }
 
   private static String summary(Run run) {
-    return RunSummaryFormatter.of(run.completed(), Ink.PLAIN).replaceAll("\\s+", " ");
+    return RunSummaryFormatter.of(run.completed(), TerminalStyle.PLAIN).replaceAll("\\s+", " ");
   }
 
   private static Stream<String> warnings(Run run) {
@@ -281,7 +281,7 @@ class GateEvidenceTest {
 
     assertThat(Run.of(slower).completed().result().impacts())
         .singleElement()
-        .returns(TimeTo.NO_DIP, FaultImpact::recover);
+        .returns(TimeSinceFault.NO_DIP, FaultImpact::recover);
   }
 
   @Test
@@ -323,7 +323,9 @@ class GateEvidenceTest {
 
     assertThat(levels.lost(fault.from(), result.end())).isOne();
     assertThat(levels.baseline().lost(fault.from(), result.end())).isZero();
-    assertThat(result.impacts()).singleElement().returns(TimeTo.NO_DIP, FaultImpact::recover);
+    assertThat(result.impacts())
+        .singleElement()
+        .returns(TimeSinceFault.NO_DIP, FaultImpact::recover);
   }
 
   /** Expects a text in the gate's warning, or in its result if it has no warning. */

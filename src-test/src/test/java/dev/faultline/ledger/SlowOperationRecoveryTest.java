@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class SlowOperationRecoveryTest {
 
   @Test
   void aLateSlowdownIsNoGrowingBacklog() {
-    assertThat(recoveries(SLOWED.formatted("20s", ""))).containsExactly(TimeTo.NO_DIP);
+    assertThat(recoveries(SLOWED.formatted("20s", ""))).containsExactly(TimeSinceFault.NO_DIP);
   }
 
   /** The last requests that a pause holds up end 4 s after it. */
@@ -36,11 +36,11 @@ class SlowOperationRecoveryTest {
     "'at: 27500ms', NEVER, 2.5"
   })
   void theBacklogOfAPauseIsNotChargedToAnEarlierSlowdown(
-      String when, TimeTo.Kind kind, double seconds) {
-    List<TimeTo> times =
+      String when, TimeSinceFault.Kind kind, double seconds) {
+    List<TimeSinceFault> times =
         recoveries(SLOWED.formatted("5s", ", { " + when + ", pause: { target: servers } }"));
 
-    assertThat(times.getFirst()).isEqualTo(TimeTo.NO_DIP);
+    assertThat(times.getFirst()).isEqualTo(TimeSinceFault.NO_DIP);
     assertThat(times.getLast().kind()).isEqualTo(kind);
     assertThat(times.getLast().nanos() / 1e9).isCloseTo(seconds, within(0.1));
   }
@@ -51,7 +51,8 @@ class SlowOperationRecoveryTest {
         ", { at: 15s, for: 1500ms, pause: { target: servers } }, { at: 30s, for: 2s, pause: { target: servers } }";
     Run run = Run.of(SLOWED.formatted("5s", pauses), "duration=40s", "workload.rate=100/s");
 
-    assertThat(run.completed().result().impacts().getFirst().recover()).isEqualTo(TimeTo.NO_DIP);
+    assertThat(run.completed().result().impacts().getFirst().recover())
+        .isEqualTo(TimeSinceFault.NO_DIP);
   }
 
   /** The orders in flight end just after the restart, and the first new one 670 ms after it. */
@@ -78,7 +79,7 @@ class SlowOperationRecoveryTest {
     assertThat(recoveries(saga).getFirst().nanos() / 1e9).isCloseTo(4.67, within(0.05));
   }
 
-  private static List<TimeTo> recoveries(String yaml) {
+  private static List<TimeSinceFault> recoveries(String yaml) {
     return Run.of(yaml).completed().result().impacts().stream().map(FaultImpact::recover).toList();
   }
 }

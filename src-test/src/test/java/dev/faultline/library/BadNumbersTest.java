@@ -10,7 +10,7 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlReader;
@@ -75,7 +75,7 @@ class BadNumbersTest {
           String effective = new ScenarioWriter(PROTOCOLS).print(scenario, Optional.empty());
           inSystem(parse(effective), "config")
               .ifPresent(config -> collectKeys(file, protocol, "system.config", config.tree()));
-          Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
+          Codecs codecs = new Codecs(Path.of(""), new ScenarioNodes(List.of(), List.of()));
           collect(file, protocol, "system.config", codecs.record(scenario.system().config()));
         }
       }

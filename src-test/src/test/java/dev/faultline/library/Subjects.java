@@ -2,7 +2,7 @@ package dev.faultline.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Violation;
 import java.util.List;
@@ -20,13 +20,14 @@ final class Subjects {
   static void assertShared(List<Invariant> rules, Violation violation) {
     for (Invariant rule : rules) {
       if (rule.name().equals(violation.check())) {
-        List<Optional<Claim>> claims =
+        List<Optional<FactAssertion>> claims =
             violation.evidence().stream()
                 .map(seen -> rule.claim(seen.fact(), seen.node()))
                 .toList();
         assertThat(claims).as(violation.message()).isNotEmpty().allMatch(Optional::isPresent);
         if (!APART.contains(rule.name())) {
-          assertThat(claims.stream().flatMap(Optional::stream).map(Claim::subject).distinct())
+          assertThat(
+                  claims.stream().flatMap(Optional::stream).map(FactAssertion::subject).distinct())
               .as(violation.message())
               .hasSize(1);
         }

@@ -12,9 +12,9 @@ import dev.faultline.protocols.kit.FailureDomains;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.ForwardingDeployment;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -103,9 +103,9 @@ class VocabularyConformanceTest {
     }
 
     @Override
-    public List<Misfit> misfits(RunSettings run) {
+    public List<ConfigProblem> misfits(RunSettings run) {
       return warnsOf.test(run.placement())
-          ? List.of(new Misfit("replicationFactor", "a warning", false))
+          ? List.of(new ConfigProblem("replicationFactor", "a warning", false))
           : List.of();
     }
   }

@@ -11,8 +11,8 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.Roster;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.scenario.form.ScenarioNodes;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.TierNames;
 import dev.faultline.testkit.scenario.Scenarios;
@@ -173,7 +173,7 @@ class VocabularyTest {
     record Timeouts(@PlainUnit("millis") Duration tick) {}
 
     assertThatThrownBy(() ->
-            new Codecs(Path.of("."), new Roster(List.of(), List.of()))
+            new Codecs(Path.of("."), new ScenarioNodes(List.of(), List.of()))
                 .record(new Timeouts(Duration.ZERO))
                 .codec("tick"))
         .hasMessageContaining("@PlainUnit must be ms, seconds");
@@ -184,7 +184,7 @@ class VocabularyTest {
     record Timeouts(@PlainUnit("millis") Duration tick) implements PropertySection {}
 
     assertThatThrownBy(() ->
-            new Codecs(Path.of("."), new Roster(List.of(), List.of()))
+            new Codecs(Path.of("."), new ScenarioNodes(List.of(), List.of()))
                 .record(new Timeouts(Duration.ZERO))
                 .codec("tick"))
         .hasMessageContaining("@PlainUnit must be ms, seconds");
@@ -494,7 +494,7 @@ class VocabularyTest {
         .deploy(scenario.system())
         .misfits(scenario.prepare(PROTOCOLS).settings())
         .stream()
-        .map(Misfit::sentence)
+        .map(ConfigProblem::sentence)
         .toList();
   }
 }

@@ -2,7 +2,7 @@ package dev.faultline.mapreduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.Shape;
+import dev.faultline.campaign.FailureSignature;
 import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricValue;
@@ -133,7 +133,7 @@ public class OwnJobTest {
 
   @Test
   void oneBugIsOneFailureWhateverTheRecords() throws IOException {
-    assertThat(Shape.of(run("Concatenation", 8).violations().getFirst()))
-        .isEqualTo(Shape.of(run("Concatenation", 6).violations().getFirst()));
+    assertThat(FailureSignature.of(run("Concatenation", 8).violations().getFirst()))
+        .isEqualTo(FailureSignature.of(run("Concatenation", 6).violations().getFirst()));
   }
 }

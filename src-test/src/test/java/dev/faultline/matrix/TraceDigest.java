@@ -6,8 +6,8 @@ import dev.faultline.protocols.blocks.BlockFact.ReplicaDamaged;
 import dev.faultline.trace.BecameTraitor;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Hashes all that the nodes of a run do, with times and contents, but not the start and end of
  * faults. It also notes who acts during one interval. Hashes are comparable only within one JVM.
  */
-final class TraceDigest implements Tape, Invariant {
+final class TraceDigest implements TraceListener, Invariant {
   private final long from;
   private final long to;
   private final Set<NodeId> acting = new HashSet<>();

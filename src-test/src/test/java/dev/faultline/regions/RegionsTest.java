@@ -7,7 +7,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.Target;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -136,7 +136,7 @@ class RegionsTest {
   void anOrderIsNothingToDetect() throws IOException {
     assertThat(
             run(load("", "{ at: 1s, remove: { target: follower } }")).impacts().getFirst().detect())
-        .isEqualTo(TimeTo.UNTOLD);
+        .isEqualTo(TimeSinceFault.UNTOLD);
   }
 
   @ParameterizedTest

@@ -3,8 +3,8 @@ package dev.faultline.stories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.recording.StateChange;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.stateview.ShapeChange;
 import dev.faultline.stateview.StateView;
 import dev.faultline.stateview.TableShape;
@@ -78,7 +78,7 @@ class DrawnStateTest {
   private static void compare(String protocol, String field, Consumer<NodeState> check) {
     int compared = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
-      Account run = Recorded.generated(protocol, seed);
+      ExplanationInput run = Recorded.generated(protocol, seed);
       DrawnState drawn = DrawnState.of(run);
       assertThat(drawn.note()).isEmpty();
       Deque<ShapeChange> changes = new ArrayDeque<>(drawn.drawing().changes());
@@ -167,7 +167,7 @@ class DrawnStateTest {
 
   @Test
   void aCoordinatorsCrashMarksOnlyTheTransactionsThatItHadNotDecided() {
-    Account run = Recorded.library("two-phase-commit/coordinator-dies", "duration=3s");
+    ExplanationInput run = Recorded.library("two-phase-commit/coordinator-dies", "duration=3s");
     Map<Object, List<String>> decisions = new HashMap<>();
     for (ShapeChange change : DrawnState.of(run).drawing().changes()) {
       if (NodeId.of("n1").equals(change.node()) && change.position() == 2) {
@@ -184,7 +184,7 @@ class DrawnStateTest {
 
   @Test
   void anEjectedServerStaysOutAlthoughItPassesItsHealthChecksAgain() {
-    Account run =
+    ExplanationInput run =
         Recorded.library(
             "balancer/outlier-ejection",
             "duration=5s",
@@ -203,7 +203,7 @@ class DrawnStateTest {
 
   @Test
   void aViewThatThrowsCostsOnlyItsDrawing() {
-    Account run = Recorded.library("paxos/duelling");
+    ExplanationInput run = Recorded.library("paxos/duelling");
     StateView.Provider broken =
         shapes -> {
           TableShape table = shapes.table("Keys", "value");
@@ -212,7 +212,7 @@ class DrawnStateTest {
 
     DrawnState drawn =
         DrawnState.of(
-            new Account(
+            new ExplanationInput(
                 run.result(),
                 run.recording(),
                 run.system(),
@@ -229,8 +229,8 @@ class DrawnStateTest {
 
   @Test
   void aLongRunWithoutHistoryDrawsOnlyFromFactsThatItKeptAll() {
-    Account balancer = Recorded.library("balancer/health-checks", "duration=60s");
-    Account raft =
+    ExplanationInput balancer = Recorded.library("balancer/health-checks", "duration=60s");
+    ExplanationInput raft =
         Recorded.library(
             "raft/calm",
             "history=summary",

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.MomentFinder;
 import dev.faultline.reports.story.Story;
@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The stories of passing runs say what happened, and why. */
 @Tag("system")
 class MomentsTest {
-  private static MomentFinder finder(Account run) {
+  private static MomentFinder finder(ExplanationInput run) {
     return new MomentFinder(run, DrawnState.of(run));
   }
 
   private static List<Moment> keyMoments(String scenario) {
-    Account run = Recorded.library(scenario);
+    ExplanationInput run = Recorded.library(scenario);
     return finder(run).keyMoments();
   }
 
@@ -56,7 +56,7 @@ class MomentsTest {
 
   @Test
   void repeatedInquiriesAreSaidToLastUntilTheCoordinatorIsBack() {
-    Account run = Recorded.library("two-phase-commit/coordinator-dies", "duration=8s");
+    ExplanationInput run = Recorded.library("two-phase-commit/coordinator-dies", "duration=8s");
     FaultSpan crash = run.faults().getFirst();
     // An inquiry of the last millisecond arrives after the restart.
     long lastLost =
@@ -104,7 +104,7 @@ class MomentsTest {
 
   @Test
   void aPartitionShowsTheFailedElectionsOfTheMinorityAndAHarmlessPauseNoSlowOperation() {
-    Account run = Recorded.library("raft/minority-partition");
+    ExplanationInput run = Recorded.library("raft/minority-partition");
     MomentFinder finder = finder(run);
 
     assertThat(text(finder.ofFault(run.faults().getFirst())))
@@ -170,7 +170,7 @@ class MomentsTest {
       })
   void everyStoryOfAGeneratedRunIsShortInOrderAndDrawable(String protocol) {
     for (long seed = 1; seed <= Integer.getInteger("faultline.moments.seeds", 2); seed++) {
-      Account run = Recorded.generated(protocol, seed);
+      ExplanationInput run = Recorded.generated(protocol, seed);
       MomentFinder finder = finder(run);
       Random random = new Random(seed);
       List<Moment> moments = new ArrayList<>(finder.keyMoments());
@@ -297,7 +297,7 @@ class MomentsTest {
 
   @Test
   void theSlowestSuccessIsTheMaximumOfTheFigures() {
-    Account run = Recorded.library("raft/pre-vote");
+    ExplanationInput run = Recorded.library("raft/pre-vote");
 
     assertThat(finder(run).keyMoments())
         .filteredOn(each -> each.kind().equals("slowest success"))

@@ -3,7 +3,7 @@ package dev.faultline.stories;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
-import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -19,12 +19,12 @@ final class Recorded {
 
   private Recorded() {}
 
-  static Account library(String name, String... overrides) {
+  static ExplanationInput library(String name, String... overrides) {
     return of(load(name, overrides));
   }
 
   /** Records the scenario that a campaign generates for a seed, with a full history. */
-  static Account generated(String protocol, long seed) {
+  static ExplanationInput generated(String protocol, long seed) {
     return of(
         new Swarm(PROTOCOLS).scenario(load(protocol + "/calm"), seed).keeping(Retention.FULL));
   }
@@ -33,7 +33,7 @@ final class Recorded {
     return new ScenarioLoader(PROTOCOLS).load(LIBRARY.resolve(name + ".yaml"), List.of(overrides));
   }
 
-  private static Account of(Scenario scenario) {
+  private static ExplanationInput of(Scenario scenario) {
     return new Execution(scenario, PROTOCOLS, /* keepGoing= */ false)
         .record(Progress.NONE)
         .account();

@@ -13,9 +13,9 @@ import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.kit.ProtocolSpec;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.Story;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -124,18 +124,18 @@ class UsersViolationsTest {
     }
   }
 
-  private static Account run(Protocols protocols, String yaml) {
+  private static ExplanationInput run(Protocols protocols, String yaml) {
     Scenario scenario = new ScenarioLoader(protocols).parse(yaml, "test", List.of());
     return new Execution(scenario, protocols, false).record(Progress.NONE).account();
   }
 
-  private static String steps(Account account) {
+  private static String steps(ExplanationInput account) {
     return ExplanationBuilder.of(account).steps().stream()
         .map(Story.Step::text)
         .collect(Collectors.joining("\n"));
   }
 
-  private final Account store =
+  private final ExplanationInput store =
       run(
           Protocols.of(List.of(new Store())),
           "duration: 2s\nsystem: { protocol: store, nodes: 1 }");
@@ -152,7 +152,7 @@ class UsersViolationsTest {
 
   @Test
   void anEarlierAdminCommandAndTheSettingsOfANetworkFaultAreShown() {
-    Account raft =
+    ExplanationInput raft =
         run(
             Protocols.installed(),
             """

@@ -2,7 +2,7 @@ package dev.faultline.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.run.Census;
+import dev.faultline.campaign.run.FactCounts;
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.scenario.Scenario;
@@ -27,6 +27,6 @@ class StreamCampaignTest {
 
   private static SeedOutcome outcome(String override) {
     Scenario scenario = Scenarios.load("stream/task-manager-crash", "checks=[stream]", override);
-    return new SeedRun(scenario, Scenarios.run(scenario), new Census(List.of())).outcome();
+    return new SeedRun(scenario, Scenarios.run(scenario), new FactCounts(List.of())).outcome();
   }
 }

@@ -8,7 +8,7 @@ import com.antithesis.sdk.Lifecycle;
 import com.antithesis.sdk.Random;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.faultline.campaign.run.Census;
+import dev.faultline.campaign.run.FactCounts;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.Violation;
 import dev.faultline.program.kernel.AssertionLibraries;
@@ -116,14 +116,14 @@ class AntithesisSdkTest {
     assertThat(run.result().violations()).isEmpty();
     assertThat(Runs.goals(run, "sdk: "))
         .containsExactlyInAnyOrder(
-            new Census.Sign("evaluated: sdk: always", true, true),
-            new Census.Sign("sdk: reachable", true, true),
-            new Census.Sign("sdk: at least", true, true),
-            new Census.Sign("sdk: all", true, true),
-            new Census.Sign("sdk: raw hit", true, true),
-            new Census.Sign("sdk: never", true, false),
-            new Census.Sign("evaluated: sdk: raw entry", true, false),
-            new Census.Sign("evaluated: sdk: optional", false, false));
+            new FactCounts.Sign("evaluated: sdk: always", true, true),
+            new FactCounts.Sign("sdk: reachable", true, true),
+            new FactCounts.Sign("sdk: at least", true, true),
+            new FactCounts.Sign("sdk: all", true, true),
+            new FactCounts.Sign("sdk: raw hit", true, true),
+            new FactCounts.Sign("sdk: never", true, false),
+            new FactCounts.Sign("evaluated: sdk: raw entry", true, false),
+            new FactCounts.Sign("evaluated: sdk: optional", false, false));
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.faultline.assertions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.CoverageAccumulator;
-import dev.faultline.campaign.run.Census;
+import dev.faultline.campaign.run.FactCounts;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.Violation;
 import dev.faultline.program.FinalCheck;
@@ -109,15 +109,15 @@ class AssertionsTest {
     assertThat(run.result().violations()).isEmpty();
     assertThat(Runs.goals(run, "own: "))
         .containsExactlyInAnyOrder(
-            new Census.Sign("own: a late tick", true, true),
-            new Census.Sign("own: by reference", true, true),
-            new Census.Sign("evaluated: own: holds", true, true),
-            new Census.Sign("own: never true", true, false),
-            new Census.Sign("own: computed 0", true, false),
-            new Census.Sign("own: dead code", true, false),
-            new Census.Sign("evaluated: own: plain details", true, false),
-            new Census.Sign("evaluated: own: conditional details", true, false),
-            new Census.Sign("evaluated: own: conditional array", true, false));
+            new FactCounts.Sign("own: a late tick", true, true),
+            new FactCounts.Sign("own: by reference", true, true),
+            new FactCounts.Sign("evaluated: own: holds", true, true),
+            new FactCounts.Sign("own: never true", true, false),
+            new FactCounts.Sign("own: computed 0", true, false),
+            new FactCounts.Sign("own: dead code", true, false),
+            new FactCounts.Sign("evaluated: own: plain details", true, false),
+            new FactCounts.Sign("evaluated: own: conditional details", true, false),
+            new FactCounts.Sign("evaluated: own: conditional array", true, false));
     assertThat(run.census().facts())
         .as("once for each instant")
         .containsEntry("own: a late tick", 2L);

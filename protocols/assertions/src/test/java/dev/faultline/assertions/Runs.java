@@ -2,7 +2,7 @@ package dev.faultline.assertions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.run.Census;
+import dev.faultline.campaign.run.FactCounts;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Violation;
@@ -35,7 +35,7 @@ final class Runs {
     return violations.getFirst();
   }
 
-  static List<Census.Sign> goals(SeedRun run, String part) {
+  static List<FactCounts.Sign> goals(SeedRun run, String part) {
     return run.census().signs().stream().filter(sign -> sign.name().contains(part)).toList();
   }
 

@@ -2,7 +2,7 @@ package dev.faultline.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -72,7 +72,7 @@ public final class InvariantHarness implements Verdicts {
     evidence = sightings.stream().map(Sighting::fact).toList();
     subjects =
         sightings.stream()
-            .map(seen -> invariant.claim(seen.fact(), seen.node()).map(Claim::subject))
+            .map(seen -> invariant.claim(seen.fact(), seen.node()).map(FactAssertion::subject))
             .distinct()
             .toList();
   }

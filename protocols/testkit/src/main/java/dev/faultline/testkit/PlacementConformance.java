@@ -9,8 +9,8 @@ import dev.faultline.network.Locality;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.Placement;
 import dev.faultline.network.Topology;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.ServerTraits;
@@ -104,7 +104,7 @@ final class PlacementConformance {
 
   /** Both runs have the same domains, so a warning that both give is not about the placement. */
   private static boolean warns(Deployment<?> system, RunSettings worst, RunSettings best) {
-    List<String> unrelated = system.misfits(best).stream().map(Misfit::setting).toList();
+    List<String> unrelated = system.misfits(best).stream().map(ConfigProblem::setting).toList();
     return system.misfits(worst).stream().anyMatch(misfit -> !unrelated.contains(misfit.setting()));
   }
 

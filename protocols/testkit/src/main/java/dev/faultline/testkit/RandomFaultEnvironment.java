@@ -6,7 +6,7 @@ import dev.faultline.check.LinearizabilityValidation;
 import dev.faultline.check.Violation;
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
@@ -140,7 +140,7 @@ public record RandomFaultEnvironment(
 
   /** Returns {@link #everything} plus frequent leadership transfers. */
   public static Faults changingLeaders() {
-    Effect handOver = new Effect.Order(new Ask.Transfer(), new Target.RandomNodes(1));
+    Effect handOver = new Effect.Order(new AdminRequest.Transfer(), new Target.RandomNodes(1));
     List<FaultRule> rules = new ArrayList<>(everything().rules());
     rules.add(rule("hand-over", "10/s", "50ms..100ms", handOver));
     return new Faults(rules, List.of());
@@ -151,9 +151,13 @@ public record RandomFaultEnvironment(
     Target anyone = new Target.RandomNodes(1);
     List<FaultRule> rules = new ArrayList<>(everything().rules());
     rules.add(
-        often("replace", "1s..2s", new Effect.Order(new Ask.Replace(Optional.empty()), anyone)));
-    rules.add(often("add", "1s..2s", new Effect.Order(new Ask.Add(false), new Target.Spare())));
-    rules.add(often("remove", "1s..2s", new Effect.Order(new Ask.Remove(), anyone)));
+        often(
+            "replace",
+            "1s..2s",
+            new Effect.Order(new AdminRequest.Replace(Optional.empty()), anyone)));
+    rules.add(
+        often("add", "1s..2s", new Effect.Order(new AdminRequest.Add(false), new Target.Spare())));
+    rules.add(often("remove", "1s..2s", new Effect.Order(new AdminRequest.Remove(), anyone)));
     return new Faults(rules, List.of());
   }
 

@@ -2,7 +2,7 @@ package dev.faultline.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
@@ -91,7 +91,7 @@ public abstract class SoleViolationContract {
 
   /** Asserts what a fact of {@code n2} says in the explanation of an invariant's violation. */
   protected final void assertClaim(String invariant, Fact fact, String subject, String value) {
-    Claim claim =
+    FactAssertion claim =
         invariants().stream()
             .filter(each -> each.name().endsWith("/" + invariant))
             .findFirst()

@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Violation;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.LinkEnd;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.history.Operation;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Flight;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
+import dev.faultline.simulation.InFlightMessage;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
@@ -128,8 +128,8 @@ public abstract class SteppedSimulationFixture<S extends SteppedSimulationFixtur
 
   /** Injects a fault when a server reports its n-th fact of a class. */
   public S when(Class<? extends Fact> fact, String server, int nth, Effect effect) {
-    Anchor anchor =
-        new Anchor.OnEvent(
+    StartCondition anchor =
+        new StartCondition.OnEvent(
             new FactTrigger(fact.getSimpleName()),
             Optional.of(NodeId.of(server)),
             nth,
@@ -160,7 +160,7 @@ public abstract class SteppedSimulationFixture<S extends SteppedSimulationFixtur
         .with(disk)
         .with(workload)
         .replaying(planned, operations)
-        .with(Healing.NONE);
+        .with(HealingPolicy.NONE);
   }
 
   private static Duration duration(double millis) {
@@ -221,7 +221,7 @@ public abstract class SteppedSimulationFixture<S extends SteppedSimulationFixtur
 
   /** Drops all in-flight messages from a server. */
   public S dropFrom(String server) {
-    for (Flight flight : simulation.inFlight()) {
+    for (InFlightMessage flight : simulation.inFlight()) {
       if (flight.from().name().equals(server)) {
         simulation.drop(flight);
       }
@@ -255,13 +255,13 @@ public abstract class SteppedSimulationFixture<S extends SteppedSimulationFixtur
   }
 
   /** Issues an admin command, which is retried for this long. */
-  public S order(double millis, Ask ask, String... targets) {
+  public S order(double millis, AdminRequest ask, String... targets) {
     List<NodeId> named = Stream.of(targets).map(NodeId::of).toList();
     return apply(millis, new Effect.Order(ask, new Target.Named(named)));
   }
 
   public S apply(double millis, Effect effect) {
-    Anchor now = new Anchor.At(simulation.now());
+    StartCondition now = new StartCondition.At(simulation.now());
     Optional<Duration> duration = Optional.of(duration(millis));
     simulation.apply(new FaultAction("fault" + faults++, now, duration, effect));
     return self();

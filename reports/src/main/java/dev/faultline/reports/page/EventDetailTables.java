@@ -11,14 +11,14 @@ import dev.faultline.reports.page.ReportPageData.Details;
 import dev.faultline.reports.page.ReportPageData.Facts;
 import dev.faultline.reports.page.ReportPageData.Held;
 import dev.faultline.reports.page.ReportPageData.Operations;
-import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.trace.TraceEntry.Reported;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Builds the page's text tables: facts, message contents, delays and operations. */
 record EventDetailTables(
-    Account account, PageEventSelector selection, NodeIndex nodes, StringTable names) {
+    ExplanationInput account, PageEventSelector selection, NodeIndex nodes, StringTable names) {
   /** Longer texts are truncated to this many characters. */
   private static final int MAX_TEXT_LENGTH = 600;
 

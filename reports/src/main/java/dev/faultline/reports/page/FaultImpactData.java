@@ -11,7 +11,7 @@ import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.Phase;
 import dev.faultline.metrics.OutageExtent;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -158,7 +158,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
         .orElseGet(() -> time("recovered", impact.recover()));
   }
 
-  private static String time(String done, TimeTo time) {
+  private static String time(String done, TimeSinceFault time) {
     return switch (time.kind()) {
       case UNTOLD -> "";
       case MEASURED -> done + " after " + NumberFormats.duration(time.nanos());

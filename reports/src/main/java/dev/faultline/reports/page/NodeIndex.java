@@ -1,6 +1,6 @@
 package dev.faultline.reports.page;
 
-import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
@@ -16,7 +16,7 @@ final class NodeIndex {
   private final Map<NodeId, Integer> indexes = new HashMap<>();
 
   NodeIndex(PageRun run) {
-    Account account = run.account();
+    ExplanationInput account = run.account();
     Set<NodeId> clients = account.clients();
     Set<NodeId> all = new HashSet<>(clients);
     // A node with a tier serves others, even if the system does not count it as a server.

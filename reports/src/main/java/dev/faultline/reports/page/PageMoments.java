@@ -1,7 +1,7 @@
 package dev.faultline.reports.page;
 
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.MomentFinder;
 import dev.faultline.reports.story.Story;
@@ -20,7 +20,7 @@ record PageMoments(List<Moment> key, List<Moment> operations) {
   private static final int MAX_EVENTS = 20_000;
 
   static PageMoments of(PageRun run, DrawnState state) {
-    Account account = run.account();
+    ExplanationInput account = run.account();
     if (run.story().opening() != Story.Opening.FAULTS || account.hasSchedule()) {
       return new PageMoments(List.of(), List.of());
     }

@@ -4,8 +4,8 @@ import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.problems.UncheckedProblems;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.Story;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeNames;
@@ -39,7 +39,7 @@ public record PageRun(
     String expected,
     String replay,
     String scenarioText,
-    Account account,
+    ExplanationInput account,
     Story story,
     ChartThresholds limits,
     NodeNames names,

@@ -10,8 +10,8 @@ import dev.faultline.diagnostic.Severity;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.ClassCounts;
+import dev.faultline.history.GaugeSeries;
 import dev.faultline.history.LeaderSpan;
-import dev.faultline.history.LevelCurve;
 import dev.faultline.history.OperationClass;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.ChartedGauges;
@@ -20,11 +20,11 @@ import dev.faultline.reports.ParallelTasks.Task;
 import dev.faultline.reports.anomaly.HistoryReportView;
 import dev.faultline.reports.problems.UncheckedProblem;
 import dev.faultline.reports.problems.UncheckedProblems;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.CrashDataLossDescriber;
 import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.ExplainCommandLine;
 import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.FaultStartEventFinder;
 import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.NodeLogExcerpt;
@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 
 final class RunPageDataBuilder {
   private final PageRun run;
-  private final Account account;
+  private final ExplanationInput account;
   private final Recording recording;
   private final RunResult result;
   private final Story story;
@@ -314,7 +314,7 @@ final class RunPageDataBuilder {
             .collect(Collectors.joining(" and "));
   }
 
-  private static ReportPageData.Level level(LevelCurve curve) {
+  private static ReportPageData.Level level(GaugeSeries curve) {
     return new ReportPageData.Level(
         curve.name(),
         curve.changes().stream()

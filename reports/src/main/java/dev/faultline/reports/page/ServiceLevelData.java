@@ -4,8 +4,8 @@ import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.consistency.Staleness;
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.history.OperationClass;
-import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.Latency;
@@ -105,7 +105,7 @@ record ServiceLevelData(
     }
 
     private List<Row> summary() {
-      Symptoms symptoms = result.readings().symptoms();
+      FaultObservations symptoms = result.readings().symptoms();
       long refused = result.traffic().measured().counts().of(OperationClass.REFUSED);
       return withItems(
           figures("Availability", List.of(texts.availability())),
@@ -162,8 +162,8 @@ record ServiceLevelData(
       return new Row(name, items, true);
     }
 
-    private static long total(Optional<Symptoms.Counts> counts) {
-      return counts.map(Symptoms.Counts::total).orElse(0L);
+    private static long total(Optional<FaultObservations.Counts> counts) {
+      return counts.map(FaultObservations.Counts::total).orElse(0L);
     }
 
     private static List<String> unlessZero(long count, String suffix) {

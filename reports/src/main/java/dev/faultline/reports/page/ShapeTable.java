@@ -4,9 +4,9 @@ import static dev.faultline.reports.page.ColumnWriter.Kind.DELTA;
 import static dev.faultline.reports.page.ColumnWriter.Kind.PLAIN;
 
 import dev.faultline.reports.story.ContentFormatter;
-import dev.faultline.stateview.Shape;
 import dev.faultline.stateview.ShapeChange;
 import dev.faultline.stateview.StateDrawing;
+import dev.faultline.stateview.ViewShape;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Objects;
 
 /** Builds the page's table of the changes that a system's state view has drawn. */
 final class ShapeTable {
-  private final List<Shape> shapes;
+  private final List<ViewShape> shapes;
   private final ColumnWriter columns =
       new ColumnWriter(DELTA, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN, PLAIN);
   private final StringTable texts = new StringTable();

@@ -3,13 +3,13 @@ package dev.faultline.reports.page;
 import static dev.faultline.reports.page.ReportPageData.micros;
 
 import dev.faultline.metrics.Availability;
+import dev.faultline.metrics.ClientStatistics;
 import dev.faultline.metrics.Latency;
-import dev.faultline.metrics.Traffic;
 import dev.faultline.reports.ChartThresholds;
-import dev.faultline.reports.Flow;
 import dev.faultline.reports.HeatGrid;
 import dev.faultline.reports.HeatScale;
 import dev.faultline.reports.LoadCurve;
+import dev.faultline.reports.RequestRates;
 import dev.faultline.reports.SuccessRateSeries;
 import dev.faultline.reports.TransactionOutcomeSeries;
 import dev.faultline.simulation.RunResult;
@@ -99,11 +99,11 @@ record WindowedMetricsData(
     if (result.readings().servers().isEmpty()) {
       return new Attempts(List.of(), 0);
     }
-    Flow flow = Flow.of(result);
+    RequestRates flow = RequestRates.of(result);
     return new Attempts(rounded(flow.attempts()), Math.round(flow.height()));
   }
 
-  private static List<Window> traffic(Traffic traffic) {
+  private static List<Window> traffic(ClientStatistics traffic) {
     List<Availability.Counts> counts = traffic.availability().perWindow();
     List<Optional<Latency>> latencies = traffic.latencyPerWindow();
     return IntStream.range(0, counts.size())

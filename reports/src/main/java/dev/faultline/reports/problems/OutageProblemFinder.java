@@ -7,7 +7,7 @@ import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.figures.SuggestedThreshold;
 import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -74,7 +74,7 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
 
   private Optional<UncheckedProblem> neverRecovered(List<FaultImpact> impacts) {
     return impacts.stream()
-        .filter(impact -> impact.recover().kind() == TimeTo.Kind.NEVER)
+        .filter(impact -> impact.recover().kind() == TimeSinceFault.Kind.NEVER)
         .filter(impact -> impact.recover().nanos() > BRIEF_NANOS)
         .filter(impact -> isClosedLoop() || impact.lost() >= ObjectiveProblemFinder.MIN_BAD)
         .max(Comparator.comparingLong(impact -> impact.recover().nanos()))

@@ -8,7 +8,7 @@ import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.Problem;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.metrics.Gate;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.RunAnalyses;
@@ -51,7 +51,7 @@ public final class UncheckedProblemFinder {
 
   private List<UncheckedProblem> all() {
     List<Problem> own = result.measurements().problems();
-    Symptoms symptoms = result.readings().symptoms();
+    FaultObservations symptoms = result.readings().symptoms();
     ObjectiveProblemFinder objectives = new ObjectiveProblemFinder(result, gates);
     OutageProblemFinder outages = new OutageProblemFinder(result, gates);
     return Stream.of(
@@ -114,8 +114,8 @@ public final class UncheckedProblemFinder {
   }
 
   private Stream<UncheckedProblem> symptom(
-      String check, Optional<Symptoms.Counts> counts, String noun, String fate) {
-    long total = counts.map(Symptoms.Counts::total).orElse(0L);
+      String check, Optional<FaultObservations.Counts> counts, String noun, String fate) {
+    long total = counts.map(FaultObservations.Counts::total).orElse(0L);
     if (total == 0 || gates.has(check)) {
       return Stream.empty();
     }

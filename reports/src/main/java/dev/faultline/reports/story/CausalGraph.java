@@ -92,7 +92,7 @@ final class CausalGraph {
    * Indexes the events up to {@code until}; of a long run, those around {@code focus}. Both are
    * virtual nanoseconds.
    */
-  CausalGraph(Account account, long focus, long until) {
+  CausalGraph(ExplanationInput account, long focus, long until) {
     this.recording = account.recording();
     List<Step> available = stepsBefore(until + 1, recording.steps());
     int wanted =

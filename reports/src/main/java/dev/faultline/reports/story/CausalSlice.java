@@ -55,7 +55,7 @@ final class CausalSlice {
   private final List<ActionGroup> selected;
 
   /** Selects the events for at most {@code most} sentences. */
-  CausalSlice(Account account, Criterion criterion, int most) {
+  CausalSlice(ExplanationInput account, Criterion criterion, int most) {
     this.context = SliceContext.of(account, criterion);
     this.graph = context.graph();
     // The threads of a program share one timer, and its messages are only bytes.
@@ -117,7 +117,7 @@ final class CausalSlice {
    * in the causal past; otherwise, those that affected the shown events' nodes in the given period.
    */
   RelevantFaultSelector faults(Collection<Long> shown, long from, long since) {
-    Account account = context.account();
+    ExplanationInput account = context.account();
     Set<NodeId> nodes = new TreeSet<>(new DiagramNodeOrder(account, shown).nodes());
     shown.stream()
         .flatMap(event -> graph.handler(event).stream())

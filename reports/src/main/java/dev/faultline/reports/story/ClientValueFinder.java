@@ -29,7 +29,7 @@ public final class ClientValueFinder {
   /** Returns the strings in an operation and its result, excluding keys. */
   static SortedSet<String> of(Operation operation) {
     SortedSet<String> values = in(operation.operation());
-    values.addAll(in(Account.result(operation)));
+    values.addAll(in(ExplanationInput.result(operation)));
     return values;
   }
 

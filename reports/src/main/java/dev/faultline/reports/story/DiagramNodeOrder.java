@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 
 /** Orders the nodes of a diagram by first appearance, which keeps its arrows short. */
 public final class DiagramNodeOrder {
-  private final Account account;
+  private final ExplanationInput account;
   private final Set<NodeId> nodes = new LinkedHashSet<>();
 
-  public DiagramNodeOrder(Account account, Collection<Long> events) {
+  public DiagramNodeOrder(ExplanationInput account, Collection<Long> events) {
     this.account = account;
     for (long event : events) {
       account

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param isBroken whether that is because the view threw
  */
 public record DrawnState(StateDrawing drawing, Optional<String> note, boolean isBroken) {
-  public static DrawnState of(Account account) {
+  public static DrawnState of(ExplanationInput account) {
     try {
       return account
           .stateView()

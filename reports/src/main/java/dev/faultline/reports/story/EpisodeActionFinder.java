@@ -37,7 +37,7 @@ final class EpisodeActionFinder {
   private final Set<NodeId> otherClients;
   private final boolean isElection;
 
-  EpisodeActionFinder(Account account, RecordedOperations operations, Episode episode) {
+  EpisodeActionFinder(ExplanationInput account, RecordedOperations operations, Episode episode) {
     this.operations = operations;
     this.recording = account.recording();
     this.clients = account.clients();

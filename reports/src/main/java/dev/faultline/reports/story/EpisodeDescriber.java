@@ -35,7 +35,7 @@ final class EpisodeDescriber {
     }
   }
 
-  private final Account account;
+  private final ExplanationInput account;
   private final Recording recording;
   private final RecordedOperations operations;
   private final Episode episode;

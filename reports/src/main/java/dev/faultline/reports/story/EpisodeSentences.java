@@ -27,7 +27,7 @@ final class EpisodeSentences {
   private static final int MAX_FULL_FACTS = 6;
   private static final int MAX_MESSAGE_TYPES = 3;
 
-  private final Account account;
+  private final ExplanationInput account;
   private final Recording recording;
   private final SentMessageIndex sent;
   private final RecordedOperations operations;

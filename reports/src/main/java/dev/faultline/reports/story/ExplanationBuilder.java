@@ -34,7 +34,7 @@ public final class ExplanationBuilder {
   ExplanationBuilder() {}
 
   /** Explains the first violation, or summarizes a run without one. */
-  public static Story of(Account account) {
+  public static Story of(ExplanationInput account) {
     Story story =
         PluginLoader.providers(RunExplainerPlugin.class).stream()
             .flatMap(family -> family.explain(account).stream())
@@ -51,7 +51,7 @@ public final class ExplanationBuilder {
         story.opening(), story.headline(), story.reason(), stack, story.steps(), story.picture());
   }
 
-  private static Story extended(Account account, Story general) {
+  private static Story extended(ExplanationInput account, Story general) {
     Story story = general;
     for (RunExplainerPlugin family : PluginLoader.providers(RunExplainerPlugin.class)) {
       story = family.extend(account, story);
@@ -59,7 +59,7 @@ public final class ExplanationBuilder {
     return story;
   }
 
-  private static Story general(Account account) {
+  private static Story general(ExplanationInput account) {
     if (ScheduleEndExplainer.appliesTo(account)) {
       return new ScheduleEndExplainer(account).story();
     }
@@ -103,7 +103,7 @@ public final class ExplanationBuilder {
         account.reason(broken.check()));
   }
 
-  private static Story listingFaults(Account account, String headline, String reason) {
+  private static Story listingFaults(ExplanationInput account, String headline, String reason) {
     Story.Picture faults = Story.Picture.of(new TreeSet<>(), List.of(), account.faults());
     return new Story(Story.Opening.FAULTS, headline, reason, "", List.of(), faults);
   }
@@ -117,7 +117,7 @@ public final class ExplanationBuilder {
         .map(LazyMeasurements.WriteMetrics::noun);
   }
 
-  private static String headlineWithoutViolation(Account account) {
+  private static String headlineWithoutViolation(ExplanationInput account) {
     if (account.result().verdict() == Verdict.UNDECIDED) {
       return "Undecided: " + whyUndecided(account.result());
     }
@@ -143,7 +143,7 @@ public final class ExplanationBuilder {
   }
 
   /** Lists what the availability of the whole run may hide. */
-  private static List<String> impairments(Account account) {
+  private static List<String> impairments(ExplanationInput account) {
     MeasuredOutages outages = account.outages();
     List<String> parts = new ArrayList<>();
     int total = outages.total().size();
@@ -167,7 +167,7 @@ public final class ExplanationBuilder {
   }
 
   /** Counts the slow successes if they outnumber the losses, and explain an outage or are many. */
-  private static Optional<String> slowOperations(Account account, boolean hasOutage) {
+  private static Optional<String> slowOperations(ExplanationInput account, boolean hasOutage) {
     RunResult result = account.result();
     Availability availability = result.availability();
     long slow = new ServiceLevelFormatter(result).slow();

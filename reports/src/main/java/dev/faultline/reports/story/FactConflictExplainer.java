@@ -33,7 +33,7 @@ final class FactConflictExplainer {
   /** An invariant's claims select the facts that matter, which leaves less for the slice to say. */
   private static final int MAX_SLICE_BESIDE_CLAIMS = 7;
 
-  private final Account account;
+  private final ExplanationInput account;
   private final Recording recording;
   private final Violation violation;
   private final ViolationSubject subject;
@@ -41,7 +41,7 @@ final class FactConflictExplainer {
   private final SortedSet<Long> chain = new TreeSet<>();
   private final SortedSet<Long> events = new TreeSet<>();
 
-  FactConflictExplainer(Account account, Violation violation) {
+  FactConflictExplainer(ExplanationInput account, Violation violation) {
     this.account = account;
     this.recording = account.recording();
     this.violation = violation;

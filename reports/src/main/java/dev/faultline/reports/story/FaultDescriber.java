@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes a fault in a plain sentence, omitting what follows {@code until} (nanoseconds). */
-record FaultDescriber(Account account, FaultSpan fault, long until) {
+record FaultDescriber(ExplanationInput account, FaultSpan fault, long until) {
 
   /** Shrinking reduces a downtime that does not matter to a few nanoseconds. */
   private static final long MIN_STATED_DOWNTIME_NANOS = 1_000;

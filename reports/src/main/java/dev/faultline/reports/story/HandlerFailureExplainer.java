@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /** Explains a handler that threw, hung or broke determinism, by the events that led to it. */
-record HandlerFailureExplainer(Account account, Violation violation) {
+record HandlerFailureExplainer(ExplanationInput account, Violation violation) {
   private static final String REASON =
       "A program that throws, or never returns, is of no use to whoever relies on it.";
 

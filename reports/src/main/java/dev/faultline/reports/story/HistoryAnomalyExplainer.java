@@ -43,7 +43,7 @@ public final class HistoryAnomalyExplainer {
   /** The most sentences for operations, leaders and faults, which leaves room for the slice. */
   private static final int MAX_OWN_STEPS = 10;
 
-  private final Account account;
+  private final ExplanationInput account;
   private final Recording recording;
   private final Violation violation;
   private final Optional<HistoryReport> report;
@@ -57,7 +57,7 @@ public final class HistoryAnomalyExplainer {
 
   private final long to;
 
-  public HistoryAnomalyExplainer(Account account, Violation violation) {
+  public HistoryAnomalyExplainer(ExplanationInput account, Violation violation) {
     this.account = account;
     this.recording = account.recording();
     this.violation = violation;
@@ -210,12 +210,12 @@ public final class HistoryAnomalyExplainer {
 
   private boolean mayHaveWritten(Operation writer, Operation reader) {
     Model<Object, Object, Object> model = account.model().orElseThrow();
-    Optional<Object> result = Account.result(reader);
+    Optional<Object> result = ExplanationInput.result(reader);
     Optional<Object> found = result.flatMap(seen -> model.needs(reader.operation(), seen));
     if (found.isEmpty()) {
       return sawValueOf(writer, result);
     }
-    return switch (model.effect(writer.operation(), Account.result(writer))) {
+    return switch (model.effect(writer.operation(), ExplanationInput.result(writer))) {
       case Model.Effect.Nothing<Object> nothing -> false;
       case Model.Effect.Leaves<Object> leaves -> leaves.state().equals(found.get());
       case Model.Effect.MayLeave<Object> may -> may.state().equals(found.get());

@@ -6,8 +6,8 @@ import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
 import dev.faultline.recording.Recording.Wait;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -31,7 +31,7 @@ record MessageFaultDescriber(Recording recording, Set<NodeId> nodes, long from, 
       case CORRUPT ->
           orRetransmitted(lost("corrupt", " arrives damaged and is thrown away"), fault);
       case DUPLICATE -> duplicateDeliveries();
-      case DELAY -> late(wait -> wait.why().equals(Tape.DELAYED), " late, after ");
+      case DELAY -> late(wait -> wait.why().equals(TraceListener.DELAYED), " late, after ");
       case RESET -> resetResponse(fault);
       default -> List.of();
     };
@@ -89,7 +89,7 @@ record MessageFaultDescriber(Recording recording, Set<NodeId> nodes, long from, 
     return lost.isEmpty()
         ? late(
             wait ->
-                wait.why().equals(Tape.RETRANSMITTED)
+                wait.why().equals(TraceListener.RETRANSMITTED)
                     && wait.from() >= fault.from()
                     && wait.from() <= fault.to(),
             " only after a retransmission, late by ")

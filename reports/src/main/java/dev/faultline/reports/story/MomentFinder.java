@@ -39,7 +39,7 @@ public final class MomentFinder {
   /** The slowest operation is a key moment if it took this many times as long as a typical one. */
   private static final int SLOW_FACTOR = 2;
 
-  private final Account account;
+  private final ExplanationInput account;
   private final Recording recording;
   private final RunIndex run;
   private final RecordedOperations operations;
@@ -47,7 +47,7 @@ public final class MomentFinder {
   private final FactEventSelector ofFacts;
   private final KeyFacts facts;
 
-  public MomentFinder(Account account, DrawnState state) {
+  public MomentFinder(ExplanationInput account, DrawnState state) {
     this.account = account;
     this.recording = account.recording();
     this.run = new RunIndex(account, state);

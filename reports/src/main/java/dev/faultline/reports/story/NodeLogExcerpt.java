@@ -37,7 +37,7 @@ public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
   public record Entry(int skipped, Line line) {}
 
   /** Returns the excerpts of the nodes in an explanation, servers first. */
-  public static List<NodeLogExcerpt> of(Account account, Story story) {
+  public static List<NodeLogExcerpt> of(ExplanationInput account, Story story) {
     return PluginLoader.providers(RunExplainerPlugin.class).stream()
         .flatMap(family -> family.logs(account, story).stream())
         .findFirst()
@@ -45,7 +45,7 @@ public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
   }
 
   /** Returns the last error that each node logged before the violation, the latest first. */
-  public static List<NodeLogExcerpt> lastErrors(Account account) {
+  public static List<NodeLogExcerpt> lastErrors(ExplanationInput account) {
     long until = account.violation().map(Violation::time).orElse(Long.MAX_VALUE);
     Predicate<Line> isError = line -> line.time() <= until && ERROR.matcher(line.text()).find();
     return account.recording().logs().stream()
@@ -56,7 +56,7 @@ public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
   }
 
   /** Returns the lines that each node logged close to its events in the diagram. */
-  public static List<NodeLogExcerpt> aroundEvents(Account account, Story story) {
+  public static List<NodeLogExcerpt> aroundEvents(ExplanationInput account, Story story) {
     List<Step> drawn =
         story.picture().events().stream()
             .flatMap(event -> account.recording().step(event).stream())
@@ -92,7 +92,7 @@ public record NodeLogExcerpt(NodeId node, List<Entry> entries) {
             .collect(Collectors.toCollection(TreeSet::new)));
   }
 
-  private static List<NodeLogExcerpt> lastLines(Account account, Story story) {
+  private static List<NodeLogExcerpt> lastLines(ExplanationInput account, Story story) {
     List<NodeId> drawn = story.picture().nodes();
     // In an outage, the server that does nothing may be the one to look at.
     boolean allServers = drawn.isEmpty() || story.opening() == Story.Opening.OUTAGE;

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** Describes the outcomes of client operations, and the replies that led to them. */
 final class OperationDescriber {
-  private final Account account;
+  private final ExplanationInput account;
   private final List<OperationTrace> traces;
   private final Set<String> values;
 
@@ -26,7 +26,7 @@ final class OperationDescriber {
   private final Set<String> carriers = new HashSet<>();
 
   /** Creates the describer; {@code values} are those written or read by the traced operations. */
-  OperationDescriber(Account account, List<OperationTrace> traces, Set<String> values) {
+  OperationDescriber(ExplanationInput account, List<OperationTrace> traces, Set<String> values) {
     this.account = account;
     this.traces = traces;
     this.values = values;

@@ -3,7 +3,7 @@ package dev.faultline.reports.story;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessageTimeEditor;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.recording.Recording;
@@ -39,14 +39,14 @@ final class OverloadExplainer {
   private static final int MIN_LATE_SUSPICIONS = 3;
   private static final int MAX_FAULTS = 2;
 
-  private final Account account;
+  private final ExplanationInput account;
   private final Violation violation;
   private final RunResult result;
   private final Availability availability;
   private final List<Optional<Latency>> latencies;
   private final ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
 
-  OverloadExplainer(Account account, Violation violation) {
+  OverloadExplainer(ExplanationInput account, Violation violation) {
     this.account = account;
     this.violation = violation;
     this.result = account.result();
@@ -54,7 +54,7 @@ final class OverloadExplainer {
     this.latencies = result.traffic().latencyPerWindow();
   }
 
-  static boolean appliesTo(Account account, Violation violation) {
+  static boolean appliesTo(ExplanationInput account, Violation violation) {
     String check = violation.check();
     if (check.equals(StallExplainer.LIVENESS)) {
       return violation.standstill().isEmpty();
@@ -242,14 +242,14 @@ final class OverloadExplainer {
   /** Describes the suspicions after all faults, and returns whether there are several. */
   private boolean describeLateSuspicions() {
     long over = faultsEnd();
-    List<Symptoms.Suspicion> later =
+    List<FaultObservations.Suspicion> later =
         result.readings().symptoms().suspicions().orElse(List.of()).stream()
             .filter(each -> each.time() > over && each.time() <= violation.time())
             .toList();
     if (later.size() < MIN_LATE_SUSPICIONS) {
       return false;
     }
-    Symptoms.Suspicion first = later.getFirst();
+    FaultObservations.Suspicion first = later.getFirst();
     builder.add(
         first.time(),
         0,

@@ -11,7 +11,7 @@ public final class PartitionSideFinder {
   PartitionSideFinder() {}
 
   /** Returns the groups of nodes that a partition separated; empty if it formed no groups. */
-  public static List<List<NodeId>> of(Account account, FaultSpan fault) {
+  public static List<List<NodeId>> of(ExplanationInput account, FaultSpan fault) {
     return switch (account.effect(fault).orElse(null)) {
       case Effect.Partition(Cut.Groups(List<List<NodeId>> groups)) -> groups;
       case Effect.Partition(Cut.Isolate isolate) -> splitFromOthers(account, fault);
@@ -20,7 +20,7 @@ public final class PartitionSideFinder {
     };
   }
 
-  private static List<List<NodeId>> splitFromOthers(Account account, FaultSpan fault) {
+  private static List<List<NodeId>> splitFromOthers(ExplanationInput account, FaultSpan fault) {
     List<NodeId> others =
         account.servers().stream().filter(server -> !fault.nodes().contains(server)).toList();
     return List.of(fault.nodes(), others);

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations that began in a recording, also where the run kept no history. */
 final class RecordedOperations {
-  private final Account account;
+  private final ExplanationInput account;
   private final List<Operation> all;
   private final Map<Long, Operation> byBeginning = new HashMap<>();
   private final Set<Long> endings = new HashSet<>();
   private final Set<String> writtenValues = new HashSet<>();
 
-  RecordedOperations(Account account) {
+  RecordedOperations(ExplanationInput account) {
     this.account = account;
     Recording recording = account.recording();
     all =

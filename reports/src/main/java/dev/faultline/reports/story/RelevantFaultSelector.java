@@ -8,8 +8,8 @@ import dev.faultline.recording.Recording.Wait;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.MessageFaultDescriber.AffectedMessage;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry.Lost;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NodeId;
 import java.util.Collection;
@@ -35,7 +35,7 @@ public final class RelevantFaultSelector {
   /** In a run with more faults, those before the explained period are left out. */
   private static final int FEW_FAULTS = 5;
 
-  private final Account account;
+  private final ExplanationInput account;
   private final Recording recording;
   private final List<FaultSpan> faults;
   private final Set<NodeId> nodes;
@@ -53,7 +53,7 @@ public final class RelevantFaultSelector {
    * @param to the end of the explained period
    */
   public RelevantFaultSelector(
-      Account account, Collection<NodeId> nodes, long from, long since, long to) {
+      ExplanationInput account, Collection<NodeId> nodes, long from, long since, long to) {
     this.account = account;
     this.recording = account.recording();
     this.nodes = new TreeSet<>(nodes);
@@ -187,7 +187,7 @@ public final class RelevantFaultSelector {
   private boolean hasStalled(FaultSpan fault) {
     Predicate<Wait> meanwhile =
         wait ->
-            wait.why().equals(Tape.RETRANSMITTED)
+            wait.why().equals(TraceListener.RETRANSMITTED)
                 && wait.from() >= fault.from()
                 && wait.from() <= end(fault);
     return BinarySearch.since(begin(fault), recording.waits(), Wait::to).stream()
@@ -208,7 +208,7 @@ public final class RelevantFaultSelector {
             BinarySearch.since(begin(fault), recording.waits(), Wait::to).stream(),
             recording.unhandled().stream())
         .anyMatch(wait ->
-            wait.why().equals(Tape.CLOGGED)
+            wait.why().equals(TraceListener.CLOGGED)
                 && wait.from() >= begin(fault)
                 && wait.from() <= end(fault));
   }

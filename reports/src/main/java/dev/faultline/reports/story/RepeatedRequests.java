@@ -32,7 +32,8 @@ final class RepeatedRequests {
    * Searches the facts about the violation's requests. After a restart a node may replay its log,
    * or redo what it lost, so only a fact that the violation cites repeats one from before.
    */
-  RepeatedRequests(Account account, CausalGraph graph, ViolationValues values, List<?> cited) {
+  RepeatedRequests(
+      ExplanationInput account, CausalGraph graph, ViolationValues values, List<?> cited) {
     Set<Object> reads = new HashSet<>();
     account.result().history().stream()
         .filter(account::isRead)

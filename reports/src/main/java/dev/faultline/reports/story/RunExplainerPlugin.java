@@ -10,17 +10,17 @@ public interface RunExplainerPlugin {
   record Cause(long time, String text) {}
 
   /** Returns the explanation of a run, or empty to leave it to {@link ExplanationBuilder}. */
-  default Optional<Story> explain(Account account) {
+  default Optional<Story> explain(ExplanationInput account) {
     return Optional.empty();
   }
 
   /** Returns an explanation that no provider has replaced, with further steps if there are any. */
-  default Story extend(Account account, Story story) {
+  default Story extend(ExplanationInput account, Story story) {
     return story;
   }
 
   /** Returns the lines of logs to show with an explanation, or empty for the last of each log. */
-  default Optional<List<NodeLogExcerpt>> logs(Account account, Story story) {
+  default Optional<List<NodeLogExcerpt>> logs(ExplanationInput account, Story story) {
     return Optional.empty();
   }
 

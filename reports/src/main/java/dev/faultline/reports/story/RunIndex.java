@@ -5,13 +5,13 @@ import java.util.List;
 
 /** A run with the indexes that all of its stories share. */
 record RunIndex(
-    Account account,
+    ExplanationInput account,
     SentMessageIndex sent,
     SubjectIndex subjects,
     RecordedOperations operations,
     MessageLabeler labeler) {
 
-  RunIndex(Account account, DrawnState state) {
+  RunIndex(ExplanationInput account, DrawnState state) {
     this(
         account,
         new SentMessageIndex(account.recording(), 0, Long.MAX_VALUE),

@@ -17,13 +17,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /** Explains why a run with a schedule could not go on: a deadlock, or an impossible step. */
-record ScheduleEndExplainer(Account account) {
+record ScheduleEndExplainer(ExplanationInput account) {
   private static final String DEADLOCK_REASON =
       "No timeout is running that could end the wait, so the operation can never complete.";
   private static final String IMPOSSIBLE_REASON =
       "The nodes do not do what the schedule expects, as happens after a fix. The remaining steps were not taken, so the run shows neither a violation nor its absence.";
 
-  static boolean appliesTo(Account account) {
+  static boolean appliesTo(ExplanationInput account) {
     return account
         .result()
         .notes()

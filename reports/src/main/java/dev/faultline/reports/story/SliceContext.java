@@ -17,7 +17,7 @@ import java.util.Set;
  * @param past the causal past of the deciding events
  */
 record SliceContext(
-    Account account,
+    ExplanationInput account,
     Criterion criterion,
     Set<NodeId> clients,
     List<FaultSpan> faults,
@@ -30,7 +30,7 @@ record SliceContext(
   /** Up to this many faults, as in a hand-written scenario, all fit into an explanation. */
   private static final int FEW_FAULTS = 4;
 
-  static SliceContext of(Account account, Criterion criterion) {
+  static SliceContext of(ExplanationInput account, Criterion criterion) {
     long focus =
         criterion.deciding().stream()
             .mapToLong(account.recording()::timeOf)

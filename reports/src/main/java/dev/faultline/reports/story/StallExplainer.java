@@ -54,13 +54,13 @@ final class StallExplainer {
   /** How many causes are shown for the first occurrence of a repeated event. */
   private static final int CAUSE_DEPTH = 4;
 
-  private final Account account;
+  private final ExplanationInput account;
   private final Recording recording;
   private final Violation violation;
   private final Optional<Operation> slowest;
   private final Gap gap;
 
-  StallExplainer(Account account, Violation violation) {
+  StallExplainer(ExplanationInput account, Violation violation) {
     this.account = account;
     this.recording = account.recording();
     this.violation = violation;
@@ -73,14 +73,14 @@ final class StallExplainer {
    * availability check with a total outage. It is meant for violations that cite no facts or
    * operations.
    */
-  static boolean appliesTo(Account account, Violation violation) {
+  static boolean appliesTo(ExplanationInput account, Violation violation) {
     return violation.check().equals(LIVENESS)
         || violation.check().startsWith(LATENCY)
         || (violation.check().equals(AVAILABILITY) && longestOutage(account).isPresent());
   }
 
   /** Returns the longest total outage, unless a partial one is worse. */
-  private static Optional<Outage> longestOutage(Account account) {
+  private static Optional<Outage> longestOutage(ExplanationInput account) {
     RunResult result = account.result();
     Availability availability = result.availability();
     // Without a fault no outage is recorded, even if nothing ever succeeds.

@@ -163,7 +163,8 @@ public record Story(
     }
 
     /** Returns a diagram with a row for each node of the events. */
-    public static Picture of(Account account, SortedSet<Long> events, List<FaultSpan> faults) {
+    public static Picture of(
+        ExplanationInput account, SortedSet<Long> events, List<FaultSpan> faults) {
       return of(events, new DiagramNodeOrder(account, events).lanes(faults), faults);
     }
 

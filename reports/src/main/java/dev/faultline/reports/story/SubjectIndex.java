@@ -35,7 +35,7 @@ final class SubjectIndex {
   private final Map<Object, NavigableSet<Long>> changes = new HashMap<>();
   private final Map<Long, Set<Object>> byEvent = new HashMap<>();
 
-  SubjectIndex(Account account, List<ShapeChange> all) {
+  SubjectIndex(ExplanationInput account, List<ShapeChange> all) {
     this.recording = account.recording();
     this.clients = account.clients();
     for (ShapeChange change : all) {

@@ -1,6 +1,6 @@
 package dev.faultline.reports.story;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Violation;
@@ -30,14 +30,14 @@ final class ViolationSubject {
   /** The conflicting values in the violation's evidence, such as two terms for one log entry. */
   private final List<String> disputed;
 
-  ViolationSubject(Account account, Violation violation) {
+  ViolationSubject(ExplanationInput account, Violation violation) {
     this.rule = account.rule(violation.check());
-    List<Claim> claims =
+    List<FactAssertion> claims =
         violation.evidence().stream()
             .flatMap(seen -> claim(seen.fact(), seen.node()).stream())
             .toList();
-    this.names = claims.stream().map(Claim::subject).distinct().toList();
-    this.disputed = claims.stream().map(Claim::value).distinct().toList();
+    this.names = claims.stream().map(FactAssertion::subject).distinct().toList();
+    this.disputed = claims.stream().map(FactAssertion::value).distinct().toList();
     this.evidence =
         claims.isEmpty()
             ? ConflictingFactFinder.evidence(violation, account.recording().facts())
@@ -91,16 +91,19 @@ final class ViolationSubject {
   private Set<String> subjects(Stream<Reported> facts) {
     return facts
         .flatMap(fact -> claim(fact.fact(), fact.node()).stream())
-        .map(Claim::subject)
+        .map(FactAssertion::subject)
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  private Optional<Claim> claim(Fact fact, NodeId node) {
+  private Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return rule.flatMap(known -> claim(known, fact, node));
   }
 
-  /** Returns an invariant's {@link Claim} for a fact; empty if the invariant (user code) throws. */
-  static Optional<Claim> claim(Invariant rule, Fact fact, NodeId node) {
+  /**
+   * Returns an invariant's {@link FactAssertion} for a fact; empty if the invariant (user code)
+   * throws.
+   */
+  static Optional<FactAssertion> claim(Invariant rule, Fact fact, NodeId node) {
     try {
       return Objects.requireNonNull(rule.claim(fact, node));
     } catch (RuntimeException thrown) {

@@ -29,12 +29,12 @@ final class ViolationValues {
 
   private ViolationValues() {}
 
-  static ViolationValues of(Account account, CausalGraph graph, Criterion criterion) {
+  static ViolationValues of(ExplanationInput account, CausalGraph graph, Criterion criterion) {
     ViolationValues set = new ViolationValues();
     criterion.contents().forEach(set::add);
     for (Operation operation : criterion.operations()) {
       set.add(operation.operation());
-      set.add(Account.result(operation));
+      set.add(ExplanationInput.result(operation));
       graph.requests(operation).forEach(set::add);
     }
     return set;

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class FaultDescriberTest {
-  private final Account account =
-      new Account(
+  private final ExplanationInput account =
+      new ExplanationInput(
           SampleRun.typical(),
           new Recording(),
           List.of(),
@@ -64,8 +64,8 @@ class FaultDescriberTest {
     recording.handled(1, 0, EventKind.START, node, null, TypeName.of("start"), null, 0, 0);
     recording.stopped(1, 1_000, node, 0, 0);
     recording.handled(2, 5_000, EventKind.START, node, null, TypeName.of("start"), null, 0, 0);
-    Account restarted =
-        new Account(
+    ExplanationInput restarted =
+        new ExplanationInput(
             SampleRun.typical(),
             recording,
             List.of(node),
@@ -131,8 +131,8 @@ class FaultDescriberTest {
     NodeId node = NodeId.of("n1");
     Recording recording = new Recording();
     recording.handled(1, nanos, EventKind.START, node, null, TypeName.of("start"), null, 0, 0);
-    Account restarted =
-        new Account(
+    ExplanationInput restarted =
+        new ExplanationInput(
             SampleRun.typical(),
             recording,
             List.of(node),

@@ -57,8 +57,8 @@ class RepeatedRequestsTest {
   /** Returns the context of a violation in the last event that cites this fact. */
   private SliceContext citing(Fact cited) {
     long last = recording.events();
-    Account account =
-        new Account(
+    ExplanationInput account =
+        new ExplanationInput(
             SampleRun.typical(),
             recording,
             List.of(N1, N2),

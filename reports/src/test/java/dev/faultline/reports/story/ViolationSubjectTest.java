@@ -2,7 +2,7 @@ package dev.faultline.reports.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.trace.Fact;
@@ -33,11 +33,11 @@ class ViolationSubjectTest {
     public void on(Fact fact, NodeId node, Verdicts verdicts) {}
 
     @Override
-    public Optional<Claim> claim(Fact fact, NodeId node) {
+    public Optional<FactAssertion> claim(Fact fact, NodeId node) {
       if (fact instanceof Held(String lock) && lock.isEmpty()) {
         throw new IllegalStateException("a lock without a name");
       }
-      return Optional.of(new Claim(fact.toString(), node.name()));
+      return Optional.of(new FactAssertion(fact.toString(), node.name()));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.campaign;
 
-import dev.faultline.campaign.run.Census;
+import dev.faultline.campaign.run.FactCounts;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.CheckResult;
 import java.util.Collection;
@@ -31,7 +31,7 @@ public final class CoverageAccumulator {
     other.checks().forEach((check, seeds) -> checks.merge(check, seeds, Long::sum));
   }
 
-  private void add(Census.Sign sign) {
+  private void add(FactCounts.Sign sign) {
     add(sign.name(), new Coverage.Sign(sign.required(), sign.happened() ? 1 : 0));
   }
 

@@ -15,7 +15,11 @@ import java.util.stream.Stream;
  * @param events the number of events in that run
  */
 public record FailedSeeds(
-    Shape signature, long count, List<Long> seeds, SeedFingerprint shortest, long events) {
+    FailureSignature signature,
+    long count,
+    List<Long> seeds,
+    SeedFingerprint shortest,
+    long events) {
   /** Ends the signature of a run beyond the fault budget. */
   public static final String BEYOND_BUDGET = " (beyond the fault budget)";
 
@@ -28,18 +32,18 @@ public record FailedSeeds(
    * cannot hide a bug that violates the same check.
    */
   static FailedSeeds of(long seed, SeedRun run, Violation violation, Protocols protocols) {
-    Shape shape = Shape.of(violation);
+    FailureSignature shape = FailureSignature.of(violation);
     return new FailedSeeds(
         FaultBudgetCheck.excess(run.scenario(), run.result(), protocols).isEmpty()
             ? shape
-            : new Shape(shape.check(), shape.text() + BEYOND_BUDGET, shape.standstill()),
+            : new FailureSignature(shape.check(), shape.text() + BEYOND_BUDGET, shape.standstill()),
         1,
         List.of(seed),
         new SeedFingerprint(seed, run.result().fingerprint()),
         run.result().events());
   }
 
-  FailedSeeds under(Shape other) {
+  FailedSeeds under(FailureSignature other) {
     return new FailedSeeds(other, count, seeds, shortest, events);
   }
 

@@ -13,7 +13,7 @@ import java.util.List;
  * @param fileName a name for its files, which no other group of the campaign has
  */
 public record FailureGroup(
-    Shape shape, long count, List<Long> seeds, SeedRun smallest, String fileName) {
+    FailureSignature shape, long count, List<Long> seeds, SeedRun smallest, String fileName) {
   /** The maximum number of failing seeds that a failure group lists. */
   public static final int SHOWN = 10;
 

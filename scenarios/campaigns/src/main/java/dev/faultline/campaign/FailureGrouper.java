@@ -17,15 +17,15 @@ final class FailureGrouper {
   /** Messages vary endlessly, so new signatures beyond this many share one group per check. */
   static final int MAX_GROUPS = 100;
 
-  private final Map<Shape, GroupBuilder> groups = new LinkedHashMap<>();
+  private final Map<FailureSignature, GroupBuilder> groups = new LinkedHashMap<>();
 
   private static final class GroupBuilder {
-    private final Shape shape;
+    private final FailureSignature shape;
     private final String fileName;
     private FailedSeeds seeds;
     private @Nullable SeedRun shortest;
 
-    GroupBuilder(Shape shape, String fileName, FailedSeeds first) {
+    GroupBuilder(FailureSignature shape, String fileName, FailedSeeds first) {
       this.shape = shape;
       this.fileName = fileName;
       this.seeds = first;
@@ -53,8 +53,8 @@ final class FailureGrouper {
   }
 
   private GroupBuilder addToGroup(FailedSeeds failed) {
-    Shape own = failed.signature();
-    Shape shape = groups.keySet().stream().filter(own::isLike).findFirst().orElse(own);
+    FailureSignature own = failed.signature();
+    FailureSignature shape = groups.keySet().stream().filter(own::isLike).findFirst().orElse(own);
     if (groups.size() >= MAX_GROUPS && !groups.containsKey(shape)) {
       shape = others(own);
     }
@@ -69,8 +69,8 @@ final class FailureGrouper {
   }
 
   /** Returns the signature of the group that takes this one when there are too many. */
-  static Shape others(Shape signature) {
-    return new Shape(signature.check(), "others");
+  static FailureSignature others(FailureSignature signature) {
+    return new FailureSignature(signature.check(), "others");
   }
 
   /** Obtains the shortest run of each group. A group without one is left out of {@link #all}. */
@@ -79,7 +79,7 @@ final class FailureGrouper {
   }
 
   /** Returns the signature's file name, with a number appended if the name is taken. */
-  private String uniqueName(Shape shape) {
+  private String uniqueName(FailureSignature shape) {
     String name = shape.fileName();
     long alike = groups.keySet().stream().filter(other -> other.fileName().equals(name)).count();
     return alike == 0 ? name : name + "-" + (alike + 1);

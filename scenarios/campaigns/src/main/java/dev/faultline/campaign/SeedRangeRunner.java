@@ -28,7 +28,7 @@ public final class SeedRangeRunner {
   private final Consumer<SeedRangeResult> checkpoints;
 
   /** Similar signatures are not grouped here, because their groups depend on earlier ranges. */
-  private final Map<Shape, FailedSeeds> failures = new LinkedHashMap<>();
+  private final Map<FailureSignature, FailedSeeds> failures = new LinkedHashMap<>();
 
   private long counted;
 

@@ -28,7 +28,7 @@ public record Measures(
     long messages,
     long syncs,
     ClientLoad clientLoad,
-    List<LevelMeasure> levels,
+    List<GaugeTimePerWrite> levels,
     Optional<Long> meanLatency,
     long succeeded) {
   public Measures {
@@ -42,10 +42,10 @@ public record Measures(
 
   /** Computes the comparison metrics of a run, including its gauges. */
   public static Measures of(CompletedRun run, Protocols protocols) {
-    return of(run.result(), LevelMeasure.of(run, protocols));
+    return of(run.result(), GaugeTimePerWrite.of(run, protocols));
   }
 
-  private static Measures of(RunResult result, List<LevelMeasure> levels) {
+  private static Measures of(RunResult result, List<GaugeTimePerWrite> levels) {
     return new Measures(
         result.latency(),
         result.availability(),

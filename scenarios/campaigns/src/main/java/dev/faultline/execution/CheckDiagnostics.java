@@ -14,7 +14,7 @@ import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SkippedChecks;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.UnlistedChecks;
@@ -69,13 +69,13 @@ final class CheckDiagnostics {
   /** Names the default checks that need a recovery phase, if the scenario has none. */
   private static Optional<Diagnostic> ofMissingRecovery(
       Scenario scenario, PreparedRun run, Protocols protocols) {
-    if (scenario.recovery() != Healing.NONE || CheckSelection.hasOwnList(scenario)) {
+    if (scenario.recovery() != HealingPolicy.NONE || CheckSelection.hasOwnList(scenario)) {
       return Optional.empty();
     }
     List<String> checked = run.invariants().stream().map(Invariant::name).toList();
     Stream<String> invariants =
         scenario
-            .edited(draft -> draft.recovery = Healing.ALL)
+            .edited(draft -> draft.recovery = HealingPolicy.ALL)
             .prepare(protocols)
             .invariants()
             .stream()
@@ -84,7 +84,7 @@ final class CheckDiagnostics {
     AvailableChecks available = AvailableChecks.of(scenario, protocols);
     Stream<String> models =
         SkippedChecks.in(scenario.extensions()).removeFrom(available.usual()).stream()
-            .filter(check -> !available.usual(Healing.NONE).contains(check))
+            .filter(check -> !available.usual(HealingPolicy.NONE).contains(check))
             .filter(check -> !scenario.checks().contains(check))
             .map(Check::name);
     List<String> names = Stream.concat(models, invariants).toList();

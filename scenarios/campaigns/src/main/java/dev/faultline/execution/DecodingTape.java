@@ -9,8 +9,8 @@ import dev.faultline.trace.DecodedSegment;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.NodeLogListener;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
@@ -24,21 +24,21 @@ import org.jspecify.annotations.Nullable;
  * or window, because a stream can be decoded only from its start.
  */
 public final class DecodingTape implements NodeLogListener, OperationListener {
-  private final Tape tape;
+  private final TraceListener tape;
   private final TrafficDecoderPlugin.Decoder decoder;
   private final Map<Long, DecodedSegment> inFlight = new HashMap<>();
 
-  private DecodingTape(Tape tape, TrafficDecoderPlugin.Decoder decoder) {
+  private DecodingTape(TraceListener tape, TrafficDecoderPlugin.Decoder decoder) {
     this.tape = tape;
     this.decoder = decoder;
   }
 
   /** Returns the tape itself if no plugin decodes the scenario's traffic. */
-  public static Tape around(Tape tape, Scenario scenario, Protocols protocols) {
+  public static TraceListener around(TraceListener tape, Scenario scenario, Protocols protocols) {
     return PluginLoader.providers(TrafficDecoderPlugin.class).stream()
         .flatMap(family -> family.decoder(scenario, protocols.secrets()::redacted).stream())
         .findFirst()
-        .<Tape>map(decoder -> new DecodingTape(tape, decoder))
+        .<TraceListener>map(decoder -> new DecodingTape(tape, decoder))
         .orElse(tape);
   }
 

@@ -13,8 +13,8 @@ import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.values.Lazy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -218,7 +218,8 @@ public final class Execution {
   }
 
   /** Records a run through a tape that fills the recording. */
-  RunRecording record(Recording recording, Tape tape, boolean stopsAtViolation, Progress progress) {
+  RunRecording record(
+      Recording recording, TraceListener tape, boolean stopsAtViolation, Progress progress) {
     recording.filterLogs(protocols.secrets()::redacted);
     RunRequest request =
         new RunRequest(Options.DEFAULT.taping(tape), stopsAtViolation, Optional.empty());

@@ -1,6 +1,6 @@
 package dev.faultline.execution;
 
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param verb what it is the time to, such as {@code page}; it names columns and JSON members
  */
-public record FaultTime(String verb, TimeTo time) {
+public record FaultTime(String verb, TimeSinceFault time) {
 
   /** Returns the worst of each such time in a run. */
   public static List<FaultTime> of(RunResult result) {
@@ -25,8 +25,10 @@ public record FaultTime(String verb, TimeTo time) {
     return times.map(FaultTime::verb).distinct().toList();
   }
 
-  /** Returns the worst of the times with this verb; {@link TimeTo#UNTOLD} if there is none. */
-  public static TimeTo worst(String verb, Stream<FaultTime> times) {
-    return TimeTo.worst(times.filter(each -> each.verb.equals(verb)).map(FaultTime::time));
+  /**
+   * Returns the worst of the times with this verb; {@link TimeSinceFault#UNTOLD} if there is none.
+   */
+  public static TimeSinceFault worst(String verb, Stream<FaultTime> times) {
+    return TimeSinceFault.worst(times.filter(each -> each.verb.equals(verb)).map(FaultTime::time));
   }
 }

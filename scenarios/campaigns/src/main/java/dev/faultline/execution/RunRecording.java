@@ -1,7 +1,7 @@
 package dev.faultline.execution;
 
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -19,9 +19,9 @@ public record RunRecording(
   }
 
   /** Returns the data from which the run is explained step by step. */
-  public Account account() {
+  public ExplanationInput account() {
     Scenario scenario = run.scenario();
-    return new Account(
+    return new ExplanationInput(
         run.result(),
         recording,
         prepared.settings().servers(),

@@ -12,7 +12,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScheduleOverrides;
 import dev.faultline.schedule.Schedule;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
@@ -76,7 +76,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
                       .map(Record.class::cast)
                       .toList());
           // It selects the invariants of the quiescent state.
-          draft.recovery = Healing.ALL;
+          draft.recovery = HealingPolicy.ALL;
         });
     return new BoundedScenario(reduced, section);
   }
@@ -283,7 +283,7 @@ record BoundedScenario(Scenario scenario, ExploreSection section) {
                   .map(each -> new PlannedOperation(Duration.ZERO, each.client(), each.operation()))
                   .toList();
           draft.extensions = Sections.NONE.with(schedule);
-          draft.recovery = Healing.NONE;
+          draft.recovery = HealingPolicy.NONE;
           draft.expect = new Expectation.Pass();
           List<Check> applicable = scenario.workload().isPresent() ? checks : invariants(checks);
           draft.checks = applicable.isEmpty() ? invariantChecks() : applicable;

@@ -5,7 +5,7 @@ import dev.faultline.execution.FaultTime;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.metrics.ErrorBudget;
 import dev.faultline.metrics.OutageExtent;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.reports.SeedSpread;
 import dev.faultline.reports.WorstSloGateMeasurement;
 import dev.faultline.scenario.Expectation;
@@ -48,23 +48,23 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
 
   /** Orders points best first: by violated invariants, then p99 latency, then availability. */
   static int rank(PointResult one, PointResult other) {
-    return Comparator.comparing((PointResult each) -> each.standing() == Standing.BROKEN)
+    return Comparator.comparing((PointResult each) -> each.standing() == CheckStatus.BROKEN)
         .thenComparingDouble(each -> each.hasTraffic() ? each.latency(99).middle() : Double.NaN)
         .thenComparingDouble(each -> each.hasTraffic() ? -each.availability().middle() : 0)
         .compare(one, other);
   }
 
   /** Returns the most severe check status among the runs of this grid point so far. */
-  public Standing standing() {
+  public CheckStatus standing() {
     return runs.stream()
         .map(RunSummary::standing)
         .max(Comparator.naturalOrder())
-        .orElse(Standing.HOLD);
+        .orElse(CheckStatus.HOLD);
   }
 
   /** Returns whether all checks pass on all seeds. */
   public boolean holds() {
-    return runs.size() == seeds && standing() == Standing.HOLD;
+    return runs.size() == seeds && standing() == CheckStatus.HOLD;
   }
 
   /** Returns whether its checks pass although so many operations fail that it has no p99. */
@@ -74,7 +74,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
 
   /** Returns whether more runs are needed to decide if the point passes. */
   public boolean isOpen() {
-    return runs.size() < seeds && standing() == Standing.HOLD;
+    return runs.size() < seeds && standing() == CheckStatus.HOLD;
   }
 
   /** Returns the faults that had no effect in any run, so that this point did not test them. */
@@ -91,7 +91,7 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
 
   /** Returns whether no check failed, but possibly only because a fault had no effect. */
   public boolean holdsUntested() {
-    return standing() == Standing.HOLD && !idleFaults().isEmpty();
+    return standing() == CheckStatus.HOLD && !idleFaults().isEmpty();
   }
 
   /** Returns whether any of its runs had a scheduled operation. */
@@ -134,13 +134,13 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
   }
 
   /** Returns the worst {@link FaultTime} with this verb over all seeds. */
-  public TimeTo timeTo(String verb) {
+  public TimeSinceFault timeTo(String verb) {
     return FaultTime.worst(verb, runs.stream().flatMap(run -> run.faultTimes().stream()));
   }
 
   /** Returns the worst fault impact over all seeds. */
-  public Harm harm() {
-    return Harm.worst(runs.stream().map(RunSummary::harm).toList());
+  public FaultImpactSummary harm() {
+    return FaultImpactSummary.worst(runs.stream().map(RunSummary::harm).toList());
   }
 
   /**
@@ -177,12 +177,12 @@ public record PointResult(Point point, List<RunSummary> runs, long seeds) {
     if (runs.isEmpty()) {
       return "not run";
     }
-    Standing standing = standing();
+    CheckStatus standing = standing();
     List<RunSummary> worstRuns = runs.stream().filter(run -> run.standing() == standing).toList();
     Map<String, Long> misses =
         worstRuns.stream()
             .flatMap(run ->
-                run.failed().stream().limit(standing == Standing.BROKEN ? 1 : Long.MAX_VALUE))
+                run.failed().stream().limit(standing == CheckStatus.BROKEN ? 1 : Long.MAX_VALUE))
             .collect(
                 Collectors.groupingBy(name -> name, LinkedHashMap::new, Collectors.counting()));
     if (misses.values().stream().allMatch(count -> count == worstRuns.size())) {

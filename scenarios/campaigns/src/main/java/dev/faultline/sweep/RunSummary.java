@@ -59,7 +59,7 @@ import org.jspecify.annotations.Nullable;
 public record RunSummary(
     long seed,
     long fingerprint,
-    Standing standing,
+    CheckStatus standing,
     boolean isExpected,
     List<String> failed,
     String why,
@@ -73,7 +73,7 @@ public record RunSummary(
     long longestOutage,
     long messages,
     Optional<Servers> servers,
-    Harm harm,
+    FaultImpactSummary harm,
     List<WorstSloGateMeasurement> judged,
     List<IdleFault> idleFaults,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Object> log,
@@ -170,7 +170,7 @@ public record RunSummary(
         result.traffic().serviceLevels().measuresOutages() ? Math.max(0, outages.getMax()) : -1,
         result.messages(),
         Optional.of(result.readings().servers()).filter(all -> !all.isEmpty()).map(Servers::of),
-        Harm.of(result.impacts(), result.readings().symptoms()),
+        FaultImpactSummary.of(result.impacts(), result.readings().symptoms()),
         WorstSloGateMeasurement.of(result),
         result.idleFaults(),
         Map.of(),
@@ -191,12 +191,12 @@ public record RunSummary(
 
   /** Returns a copy of a run that holds as undecided, because it is {@link #untested}. */
   RunSummary asUndecided(boolean expectsThat) {
-    return standing != Standing.HOLD
+    return standing != CheckStatus.HOLD
         ? this
         : new RunSummary(
             seed,
             fingerprint,
-            Standing.UNDECIDED,
+            CheckStatus.UNDECIDED,
             expectsThat,
             failed,
             untested.orElseThrow(),

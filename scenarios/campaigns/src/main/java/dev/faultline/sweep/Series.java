@@ -39,7 +39,7 @@ public record Series(String name, List<PointResult> points) {
   }
 
   private static boolean isUndecided(PointResult point) {
-    return point.standing() == Standing.UNDECIDED;
+    return point.standing() == CheckStatus.UNDECIDED;
   }
 
   /** Describes the x-axis values at which all checks pass, such as {@code up to 700/s}. */

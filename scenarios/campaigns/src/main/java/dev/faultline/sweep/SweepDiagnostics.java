@@ -132,7 +132,7 @@ public final class SweepDiagnostics {
   }
 
   private static Optional<Diagnostic> fewSeeds(SweepResult result) {
-    return result.points().anyMatch(point -> point.standing() == Standing.BROKEN)
+    return result.points().anyMatch(point -> point.standing() == CheckStatus.BROKEN)
             && result.points().anyMatch(PointResult::holds)
         ? Optional.of(
             CommonDiagnostics.SWEEP_FEW_SEEDS

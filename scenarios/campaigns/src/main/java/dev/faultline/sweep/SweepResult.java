@@ -20,10 +20,10 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     /** Returns whether the run ended as expected, counting a missed threshold as a violation. */
     public boolean meetsExpectation() {
       return switch (point.scenario().expect()) {
-        case Expectation.Pass pass -> run.standing() == Standing.HOLD;
-        case Expectation.Undecided undecided -> run.standing() == Standing.UNDECIDED;
+        case Expectation.Pass pass -> run.standing() == CheckStatus.HOLD;
+        case Expectation.Undecided undecided -> run.standing() == CheckStatus.UNDECIDED;
         case Expectation.Broken broken ->
-            run.standing() != Standing.UNDECIDED
+            run.standing() != CheckStatus.UNDECIDED
                 && run.failed().stream().filter(RunSummary::isCheck).anyMatch(broken::covers);
       };
     }
@@ -35,7 +35,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
    */
   public long failures() {
     return rows()
-        .filter(row -> row.run().standing() != Standing.UNDECIDED && !row.meetsExpectation())
+        .filter(row -> row.run().standing() != CheckStatus.UNDECIDED && !row.meetsExpectation())
         .count();
   }
 
@@ -74,7 +74,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
         points()
             .filter(point -> point.hasTraffic() && Double.isFinite(point.latency(99).middle()))
             .max(
-                Comparator.comparing((PointResult point) -> point.standing() == Standing.HOLD)
+                Comparator.comparing((PointResult point) -> point.standing() == CheckStatus.HOLD)
                     .thenComparingInt(point -> point.point().place()))
             .map(point -> point.point().place());
     return new Sweep(sweep.grid(), sweep.points(), sweep.seeds(), highest);
@@ -145,7 +145,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
   }
 
   /** Returns whether any run unexpectedly ended with this status. */
-  public boolean hasUnexpected(Standing standing) {
+  public boolean hasUnexpected(CheckStatus standing) {
     return rows().map(Row::run).anyMatch(run -> run.standing() == standing && !run.isExpected());
   }
 
@@ -157,7 +157,7 @@ public record SweepResult(Sweep sweep, List<Series> lines) {
     Comparator<Row> telling =
         Comparator.comparing((Row row) -> row.run().isExpected())
             .thenComparingInt(row -> row.point().place());
-    return Stream.of(Standing.BROKEN, Standing.MISSED, Standing.UNDECIDED)
+    return Stream.of(CheckStatus.BROKEN, CheckStatus.MISSED, CheckStatus.UNDECIDED)
         .flatMap(standing ->
             rows().filter(row -> row.run().standing() == standing).min(telling).stream())
         .toList();

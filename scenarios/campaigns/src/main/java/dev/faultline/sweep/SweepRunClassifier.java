@@ -52,11 +52,11 @@ final class SweepRunClassifier {
             .anyMatch(check -> check instanceof Gate gate && gate.countsUnstarted());
   }
 
-  Standing standing() {
+  CheckStatus standing() {
     return switch (run.result().verdict()) {
-      case PASS -> neverStarted == 0 ? Standing.HOLD : Standing.MISSED;
-      case UNDECIDED -> Standing.UNDECIDED;
-      case VIOLATION -> broken.isEmpty() ? Standing.MISSED : Standing.BROKEN;
+      case PASS -> neverStarted == 0 ? CheckStatus.HOLD : CheckStatus.MISSED;
+      case UNDECIDED -> CheckStatus.UNDECIDED;
+      case VIOLATION -> broken.isEmpty() ? CheckStatus.MISSED : CheckStatus.BROKEN;
     };
   }
 

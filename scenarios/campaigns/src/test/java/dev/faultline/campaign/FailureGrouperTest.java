@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.check.Standstill;
+import dev.faultline.check.StalledSystemState;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.testkit.ProbeProtocol;
@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 
 /** The grouping of failures that arrive as plain data, from one range of seeds or from several. */
 class FailureGrouperTest {
-  private static final Shape VOTES = stall("Vote");
-  private static final Shape APPENDS = stall("Append");
-  private static final Shape BOTH = stall("Append", "Vote");
+  private static final FailureSignature VOTES = stall("Vote");
+  private static final FailureSignature APPENDS = stall("Append");
+  private static final FailureSignature BOTH = stall("Append", "Vote");
 
   private final Protocols protocols = Protocols.of(List.of(new ProbeProtocol()));
   private final SeedRun anyRun =
@@ -58,13 +58,14 @@ class FailureGrouperTest {
   void everySplitGivesTheSameGroupsAlthoughSimilarityIsNotTransitive() {
     assertThat(VOTES.isLike(BOTH) && BOTH.isLike(APPENDS)).isTrue();
     assertThat(VOTES.isLike(APPENDS)).isFalse();
-    List<Shape> signatures = List.of(VOTES, APPENDS, BOTH, stall("Ping"), stall("Ping", "Vote"));
+    List<FailureSignature> signatures =
+        List.of(VOTES, APPENDS, BOTH, stall("Ping"), stall("Ping", "Vote"));
 
     for (long seed = 1; seed <= 20; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       List<FailedSeeds> failures = new ArrayList<>();
       for (int i = 0; i < 9; i++) {
-        Shape signature = signatures.get(random.nextInt(signatures.size()));
+        FailureSignature signature = signatures.get(random.nextInt(signatures.size()));
         failures.add(failed(signature, i, random.nextInt(3)));
       }
       Grouping onOneMachine = group(failures);
@@ -80,7 +81,7 @@ class FailureGrouperTest {
   /** Combines equal signatures as a range does. Bit i of {@code cuts} ends a range at failure i. */
   private static List<FailedSeeds> inRanges(List<FailedSeeds> failures, int cuts) {
     List<FailedSeeds> all = new ArrayList<>();
-    Map<Shape, FailedSeeds> range = new LinkedHashMap<>();
+    Map<FailureSignature, FailedSeeds> range = new LinkedHashMap<>();
     for (int i = 0; i < failures.size(); i++) {
       range.merge(failures.get(i).signature(), failures.get(i), FailedSeeds::plus);
       if ((cuts & (1 << i)) != 0) {
@@ -103,12 +104,13 @@ class FailureGrouperTest {
     return new Grouping(grouper.all(), shortestSeeds);
   }
 
-  private static FailedSeeds failed(Shape signature, long seed, long events) {
+  private static FailedSeeds failed(FailureSignature signature, long seed, long events) {
     return new FailedSeeds(signature, 1, List.of(seed), new SeedFingerprint(seed, 0), events);
   }
 
-  private static Shape stall(String... messages) {
-    Standstill standstill = new Standstill(Standstill.Lead.LOST, List.of(), List.of(messages));
-    return new Shape("progress", "stalled", Optional.of(standstill));
+  private static FailureSignature stall(String... messages) {
+    StalledSystemState standstill =
+        new StalledSystemState(StalledSystemState.Lead.LOST, List.of(), List.of(messages));
+    return new FailureSignature("progress", "stalled", Optional.of(standstill));
   }
 }

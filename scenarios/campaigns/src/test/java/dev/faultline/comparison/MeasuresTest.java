@@ -21,7 +21,7 @@ class MeasuresTest {
 
   private String history = "full";
 
-  private List<LevelMeasure> levels(String... operations) {
+  private List<GaugeTimePerWrite> levels(String... operations) {
     String text =
         """
         duration: 1s
@@ -39,8 +39,8 @@ class MeasuresTest {
         .levels();
   }
 
-  private static List<LevelMeasure> locked(long micros) {
-    return List.of(new LevelMeasure("held", "locked", Optional.of(micros * 1000)));
+  private static List<GaugeTimePerWrite> locked(long micros) {
+    return List.of(new GaugeTimePerWrite("held", "locked", Optional.of(micros * 1000)));
   }
 
   @ParameterizedTest
@@ -68,6 +68,6 @@ class MeasuresTest {
   @Test
   void nothingIsSharedWhereNothingChanges() {
     assertThat(levels("{ at: 100ms, client: c1, read: {} }"))
-        .containsExactly(new LevelMeasure("held", "locked", Optional.empty()));
+        .containsExactly(new GaugeTimePerWrite("held", "locked", Optional.empty()));
   }
 }

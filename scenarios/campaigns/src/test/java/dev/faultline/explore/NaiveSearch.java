@@ -15,8 +15,8 @@ import dev.faultline.schedule.ScheduleStep;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Sections;
@@ -341,7 +341,7 @@ final class NaiveSearch {
     return run.settings().network().link().fifo();
   }
 
-  private static final class Observer implements Tape {
+  private static final class Observer implements TraceListener {
     final List<Message> sent = new ArrayList<>();
     final List<Integer> draws = new ArrayList<>();
 

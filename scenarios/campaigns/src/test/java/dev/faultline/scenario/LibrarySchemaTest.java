@@ -8,7 +8,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ class LibrarySchemaTest {
   @Test
   void recordsOfTheSameNameAreToldApart() {
     Schemas schemas = new Schemas();
-    Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
+    Codecs codecs = new Codecs(Path.of(""), new ScenarioNodes(List.of(), List.of()));
     String one = reference(codecs.record(dev.faultline.protocols.paxos.Ballot.class), schemas);
     String other =
         reference(codecs.record(dev.faultline.protocols.multipaxos.Ballot.class), schemas);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.Violation;
 import dev.faultline.simulation.Retention;
@@ -114,7 +114,7 @@ class LoadSettingsTest {
     Scenario scenario = load("workload.rate=200/s", "system.flaw=B07", "checks=[balancer]");
     Scenario recording = scenario.recording(run(scenario), "test");
     Scenario small =
-        new Shrinker(PROTOCOLS, "test", new Effort(600, Duration.ofHours(1)))
+        new Shrinker(PROTOCOLS, "test", new ShrinkLimits(600, Duration.ofHours(1)))
             .shrink(recording)
             .orElseThrow()
             .scenario();

@@ -7,7 +7,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Violation;
 import dev.faultline.history.OperationClass;
-import dev.faultline.metrics.Traffic;
+import dev.faultline.metrics.ClientStatistics;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;
@@ -129,8 +129,8 @@ class OrderOutcomesTest {
         faults: [{ at: 1s, for: 2s, crash: { target: n4 } }]
         """;
     SeedRunner runner = new SeedRunner(PROTOCOLS);
-    Traffic stocked = runner.run(load(shop)).result().traffic();
-    Traffic soldOut =
+    ClientStatistics stocked = runner.run(load(shop)).result().traffic();
+    ClientStatistics soldOut =
         runner.run(load(shop, "faults=[]", "workload.keys.count=1")).result().traffic();
 
     assertThat(stocked.answers()).containsOnlyKeys("completed");

@@ -12,7 +12,7 @@ import dev.faultline.protocols.paxos.PaxosConfig;
 import dev.faultline.protocols.paxos.system.PaxosProtocol;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.YamlReader;
 import dev.faultline.simulation.Deployment;
@@ -171,7 +171,7 @@ class RenamedKeysTest {
   @Test
   void aUsersRecordKeepsItsNames() {
     RecordCodec<Own> codec =
-        new Codecs(Path.of(""), new Roster(List.of(), List.of())).record(Own.class);
+        new Codecs(Path.of(""), new ScenarioNodes(List.of(), List.of())).record(Own.class);
     Value value =
         new Value(YamlReader.file("own", "{ patience: 1, timeout: 2 }").orElseThrow(), "");
     assertThat(codec.read(value)).isEqualTo(new Own(1, 2));

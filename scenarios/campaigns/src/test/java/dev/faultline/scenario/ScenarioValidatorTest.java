@@ -6,7 +6,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +79,7 @@ class ScenarioValidatorTest {
     assertThat(
             List.of(
                 VALID.edited(draft -> draft.duration = Duration.ofSeconds(1)),
-                removing.edited(draft -> draft.recovery = Healing.CORE),
+                removing.edited(draft -> draft.recovery = HealingPolicy.CORE),
                 removing.edited(draft -> draft.system = draft.system.resized(1, 0)),
                 checking.edited(draft -> draft.network = slow),
                 kafka.edited(draft -> draft.network = NetworkSection.CALM)))

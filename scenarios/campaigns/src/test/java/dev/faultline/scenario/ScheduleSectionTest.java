@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.ScenarioDiagnostics;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ class ScheduleSectionTest {
     Scenario scenario = parse(EVERY_STEP);
 
     assertThat(scenario.duration()).isEqualTo(Duration.ofMillis(2_007));
-    assertThat(scenario.recovery()).isEqualTo(Healing.NONE);
+    assertThat(scenario.recovery()).isEqualTo(HealingPolicy.NONE);
     assertThat(writer.printBriefly(scenario)).doesNotContain("duration", "recovery");
   }
 

@@ -107,7 +107,7 @@ class SeriesTest {
     return new RunSummary(
         1,
         0,
-        Standing.MISSED,
+        CheckStatus.MISSED,
         true,
         List.of(checks),
         "",
@@ -121,7 +121,7 @@ class SeriesTest {
         0,
         0,
         Optional.empty(),
-        Harm.NONE,
+        FaultImpactSummary.NONE,
         List.of(),
         List.of(),
         Map.of(),
@@ -141,7 +141,7 @@ class SeriesTest {
     Latencies latencies = Latencies.fine();
     LongStream.rangeClosed(1, 900).forEach(latencies::add);
 
-    RunSummary run = run(Standing.HOLD, RunSummary.tail(latencies, 1000));
+    RunSummary run = run(CheckStatus.HOLD, RunSummary.tail(latencies, 1000));
 
     assertThat(run.percentile(50)).isCloseTo(500, within(1.0));
     assertThat(run.percentile(90)).isEqualTo(900);
@@ -151,11 +151,11 @@ class SeriesTest {
 
   private static RunSummary run(int sign) {
     return run(
-        sign == '+' ? Standing.HOLD : sign == '-' ? Standing.MISSED : Standing.UNDECIDED,
+        sign == '+' ? CheckStatus.HOLD : sign == '-' ? CheckStatus.MISSED : CheckStatus.UNDECIDED,
         List.of());
   }
 
-  private static RunSummary run(Standing standing, List<Long> tail) {
+  private static RunSummary run(CheckStatus standing, List<Long> tail) {
     return new RunSummary(
         1,
         0,
@@ -173,7 +173,7 @@ class SeriesTest {
         0,
         0,
         Optional.empty(),
-        Harm.NONE,
+        FaultImpactSummary.NONE,
         List.of(),
         List.of(),
         Map.of(),

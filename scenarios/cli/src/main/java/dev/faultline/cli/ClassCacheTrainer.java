@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.support.ShutdownHandler;
+import dev.faultline.output.support.ShutdownHandler;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.output.terminal.Rows;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.faultline.cli;
 
 import dev.faultline.cli.command.run.VerificationRerunCommand;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ShutdownHandler;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ShutdownHandler;
 import org.apiguardian.api.API;
 
 /** The entry point of the {@code faultline} command. */

@@ -1,8 +1,8 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CommandLines;
 import dev.faultline.comparison.ComparedScenarios;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CommandLines;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioOptionsPlugin;

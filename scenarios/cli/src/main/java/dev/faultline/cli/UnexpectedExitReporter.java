@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.ExitCode;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;

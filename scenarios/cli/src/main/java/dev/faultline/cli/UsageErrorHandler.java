@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.support.FamilyOptions;
+import dev.faultline.output.support.FamilyOptions;
 import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import java.util.Arrays;

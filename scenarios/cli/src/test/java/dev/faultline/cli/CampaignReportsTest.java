@@ -6,9 +6,9 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.THROWING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.fuzz.CampaignFolder;
-import dev.faultline.cli.record.AtomicDirectoryWriter;
-import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.output.fuzz.CampaignFolder;
+import dev.faultline.output.record.AtomicDirectoryWriter;
+import dev.faultline.output.support.InterruptHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

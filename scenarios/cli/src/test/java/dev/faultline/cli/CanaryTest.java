@@ -7,7 +7,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.THREADED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.output.support.InterruptHandler;
 import dev.faultline.testkit.ProbeProtocol;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

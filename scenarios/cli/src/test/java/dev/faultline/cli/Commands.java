@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.output.support.CliEnvironment;
 import java.util.List;
 
 /** Runs commands for the tests of other packages. */

@@ -7,10 +7,10 @@ import dev.faultline.campaign.tolerance.Cell;
 import dev.faultline.campaign.tolerance.Condition;
 import dev.faultline.campaign.tolerance.Row;
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.ToleranceSummary;
-import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.output.terminal.ToleranceSummary;
+import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
@@ -140,7 +140,7 @@ class ConciseAnalysisOutputTest {
             List.of(new Row(assumption, Optional.of(cell), Optional.empty())),
             /* assumptions= */ 1,
             /* interrupted= */ false,
-            new Ink(false, true));
+            new TerminalStyle(false, true));
 
     assertThat(summary.concise("UNDECIDED").format(Verbosity.QUIET))
         .isEqualTo("UNDECIDED  raft: no answer when messages are lost (20 %)\n");

@@ -6,7 +6,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.STARTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.ExitCode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;

@@ -8,7 +8,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.THROWING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.ExitCode;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.THROWING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.output.support.InterruptHandler;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

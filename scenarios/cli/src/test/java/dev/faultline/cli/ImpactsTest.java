@@ -2,7 +2,7 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.record.WrittenPage;
+import dev.faultline.output.record.WrittenPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.output.support.InterruptHandler;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Somebody who presses Ctrl-C when a command that listens has looked for that so many times. */

@@ -7,7 +7,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.record.WrittenPage;
+import dev.faultline.output.record.WrittenPage;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Path;

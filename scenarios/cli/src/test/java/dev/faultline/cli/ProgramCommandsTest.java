@@ -3,8 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.record.WrittenPage;
-import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.output.record.WrittenPage;
+import dev.faultline.output.support.InterruptHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

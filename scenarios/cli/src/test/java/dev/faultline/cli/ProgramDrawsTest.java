@@ -3,7 +3,6 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
@@ -11,6 +10,7 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LeaderTargetFinder;
 import dev.faultline.fault.LinkEnd;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.fault.ThreadStall;
 import dev.faultline.program.config.ProgramConfig;
@@ -184,7 +184,7 @@ class ProgramDrawsTest {
   }
 
   private static Duration start(FaultAction action) {
-    return ((Anchor.At) action.anchor()).time();
+    return ((StartCondition.At) action.anchor()).time();
   }
 
   @Test
@@ -263,7 +263,7 @@ class ProgramDrawsTest {
             && scenario.faults().get(i).effect().kind() == FaultKind.STALL) {
           Duration down = crash.lasts().orElseThrow();
           downtimes.add(down);
-          assertThat(((Anchor.At) crash.anchor()).time().plus(down))
+          assertThat(((StartCondition.At) crash.anchor()).time().plus(down))
               .isLessThan(scenario.duration());
         }
       }
@@ -364,7 +364,7 @@ class ProgramDrawsTest {
           Duration free = Duration.ofSeconds(20);
           for (Fault fault : scenario.faults()) {
             FaultAction action = ((Fault.Once) fault).action();
-            Duration start = ((Anchor.At) action.anchor()).time();
+            Duration start = ((StartCondition.At) action.anchor()).time();
             assertThat(start).isGreaterThanOrEqualTo(free);
             assertThat(action.effect().aim().orElseThrow())
                 .isNotIn(new Target.All(), new Target.Majority());

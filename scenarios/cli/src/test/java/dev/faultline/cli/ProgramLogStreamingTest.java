@@ -2,13 +2,13 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.record.PartialLogWriter;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.terminal.RunProgressReporter;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
+import dev.faultline.output.record.PartialLogWriter;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.RunRecorder;
+import dev.faultline.output.terminal.RunProgressReporter;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Simulation;

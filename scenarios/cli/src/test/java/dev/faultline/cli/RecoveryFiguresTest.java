@@ -6,7 +6,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultPhases;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
@@ -62,7 +62,7 @@ class RecoveryFiguresTest {
 
     assertThat(result.availability().share()).isLessThan(1);
     assertThat(impact.lost()).isZero();
-    assertThat(impact.recover()).isEqualTo(TimeTo.NO_DIP);
+    assertThat(impact.recover()).isEqualTo(TimeSinceFault.NO_DIP);
   }
 
   @Test

@@ -6,8 +6,8 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.record.WrittenPage;
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.record.WrittenPage;
+import dev.faultline.output.support.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;

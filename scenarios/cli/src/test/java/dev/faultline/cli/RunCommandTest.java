@@ -7,7 +7,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.THROWING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.testkit.ProbeProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -465,7 +465,8 @@ class RunCommandTest {
 
   @Test
   void withoutUnicodeEverythingIsAscii() {
-    Answer answer = shell.with(Ink.PLAIN).probe("run", shell.scenario(SOUND), "--no-files");
+    Answer answer =
+        shell.with(TerminalStyle.PLAIN).probe("run", shell.scenario(SOUND), "--no-files");
 
     assertThat(answer.out().chars()).allMatch(c -> c < 128);
     assertThat(answer.out()).contains(" ok | 0 failed | 0 timed out");
@@ -476,7 +477,7 @@ class RunCommandTest {
     Path scenario = shell.scenario(SOUND);
 
     assertThat(shell.probe("run", scenario, "--no-files").out()).doesNotContain("\u001b");
-    assertThat(shell.with(new Ink(true, true)).probe("run", scenario, "--no-files").out())
+    assertThat(shell.with(new TerminalStyle(true, true)).probe("run", scenario, "--no-files").out())
         .startsWith("\u001b[1;32mPASS\u001b[0m  ");
   }
 }

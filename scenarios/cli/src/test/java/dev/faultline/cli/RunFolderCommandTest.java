@@ -8,7 +8,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.output.support.InterruptHandler;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -3,7 +3,7 @@ package dev.faultline.cli;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.output.support.InterruptHandler;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;

@@ -2,10 +2,10 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.bisect.Outcome;
-import dev.faultline.cli.terminal.MainFigures;
+import dev.faultline.bisect.Outcome;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
+import dev.faultline.output.terminal.MainFigures;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;

@@ -3,8 +3,8 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.record.ChecksumComment;
-import dev.faultline.cli.record.OutputFiles;
+import dev.faultline.output.record.ChecksumComment;
+import dev.faultline.output.record.OutputFiles;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.faultline.cli;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.CommandListener;
-import dev.faultline.cli.support.InterruptHandler;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.CommandListener;
+import dev.faultline.output.support.InterruptHandler;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.testkit.ProbeProtocol;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class Shell {
   private final Path folder;
   private final Path place;
   private final Version version;
-  private final Ink ink;
+  private final TerminalStyle ink;
   private final Map<String, String> environment;
   private final InterruptHandler interruption;
   private final String typed;
@@ -73,7 +73,7 @@ final class Shell {
       Path folder,
       Path place,
       Version version,
-      Ink ink,
+      TerminalStyle ink,
       Map<String, String> environment,
       InterruptHandler interruption,
       String typed) {
@@ -96,14 +96,15 @@ final class Shell {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new Shell(folder, folder, VERSION, new Ink(false, true), Map.of(), new Patience(), "");
+    return new Shell(
+        folder, folder, VERSION, new TerminalStyle(false, true), Map.of(), new Patience(), "");
   }
 
   Shell running(Version other) {
     return new Shell(folder, place, other, ink, environment, interruption, typed);
   }
 
-  Shell with(Ink other) {
+  Shell with(TerminalStyle other) {
     return new Shell(folder, place, version, other, environment, interruption, typed);
   }
 

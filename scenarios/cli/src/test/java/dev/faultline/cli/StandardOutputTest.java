@@ -2,12 +2,12 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.CommandListener;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ShutdownHandler;
-import dev.faultline.cli.support.StandardOutput;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.CommandListener;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.ShutdownHandler;
+import dev.faultline.output.support.StandardOutput;
+import dev.faultline.output.terminal.TerminalStyle;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -54,7 +54,7 @@ class StandardOutputTest {
             InputStream.nullInputStream(),
             new PrintWriter(new StandardOutput(full), false, StandardCharsets.UTF_8),
             new PrintWriter(err),
-            new Ink(false, true),
+            new TerminalStyle(false, true),
             false,
             Optional.empty(),
             folder,

@@ -2,7 +2,7 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.output.support.CliEnvironment;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.simulation.BuiltInProtocol;
 import java.net.URL;

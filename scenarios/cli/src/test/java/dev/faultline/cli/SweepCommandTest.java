@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.record.AtomicDirectoryWriter;
-import dev.faultline.cli.record.FolderLock;
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.record.AtomicDirectoryWriter;
+import dev.faultline.output.record.FolderLock;
+import dev.faultline.output.support.ExitCode;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.faultline.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.terminal.TerminalStyle;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -35,12 +35,12 @@ class TerminalOutputTest {
     String shown = "a\\u001b[2J\\u0007\\u000db\\u009b\\u202eé\tc\r\n";
 
     assertThat(printed(name, colours)).isEqualTo(shown);
-    assertThat(new Ink(colours, true).legible(name)).isEqualTo(shown);
+    assertThat(new TerminalStyle(colours, true).legible(name)).isEqualTo(shown);
   }
 
   @Test
   void theColoursOfTheProgramPassWhereTheyAreOn() {
-    Ink ink = new Ink(true, true);
+    TerminalStyle ink = new TerminalStyle(true, true);
     String text =
         ink.good("a") + ink.bad("b") + ink.doubtful("c") + ink.strong("d") + ink.faint("e");
 

@@ -4,7 +4,7 @@ import static dev.faultline.testkit.ProbeProtocol.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

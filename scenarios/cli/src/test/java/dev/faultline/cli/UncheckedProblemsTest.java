@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.terminal.TerminalStyle;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -472,10 +472,10 @@ class UncheckedProblemsTest {
 
   @Test
   void aPassWithAProblemIsNotGreen() {
-    Shell shell = Shell.in(folder).with(new Ink(true, true));
+    Shell shell = Shell.in(folder).with(new TerminalStyle(true, true));
 
     assertThat(shell.run("run", write(NO_MAJORITY), "--no-files").out())
-        .startsWith(new Ink(true, true).doubtful("PASS"));
+        .startsWith(new TerminalStyle(true, true).doubtful("PASS"));
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.faultline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.testkit.ProbeProtocol;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -185,7 +185,7 @@ class UsageTest {
   @Test
   void helpHasColoursWhereTheTerminalHasThem() {
     assertThat(shell.run("--help").out()).doesNotContain("\u001b");
-    assertThat(shell.with(new Ink(true, true)).run("--help").out()).contains("\u001b[");
+    assertThat(shell.with(new TerminalStyle(true, true)).run("--help").out()).contains("\u001b[");
   }
 
   @Test

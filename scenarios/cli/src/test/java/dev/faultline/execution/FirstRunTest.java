@@ -2,8 +2,8 @@ package dev.faultline.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.record.ReportPageDataAssembler;
-import dev.faultline.cli.support.ClassPathOption;
+import dev.faultline.output.record.ReportPageDataAssembler;
+import dev.faultline.output.support.ClassPathOption;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.scenario.PreparedRun;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.ClientLoadDiagnostics;
-import dev.faultline.history.LevelCurve;
+import dev.faultline.history.GaugeSeries;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.simulation.Options;
@@ -53,14 +53,14 @@ class ClientSessionsTest {
     return new SeedRunner(PROTOCOLS).run(scenario).result();
   }
 
-  private static Stream<LevelCurve.Change> level(RunResult result, String name) {
+  private static Stream<GaugeSeries.Change> level(RunResult result, String name) {
     return result.levels().stream()
         .filter(level -> level.name().equals(name))
         .flatMap(level -> level.changes().stream());
   }
 
   private static long peak(RunResult result, String name) {
-    return level(result, name).mapToLong(LevelCurve.Change::value).max().orElse(0);
+    return level(result, name).mapToLong(GaugeSeries.Change::value).max().orElse(0);
   }
 
   private static List<Operation> succeeded(RunResult result) {
@@ -221,7 +221,7 @@ class ClientSessionsTest {
                 .filter(change -> change.time() < 2_000 * MILLISECOND)
                 .toList()
                 .getLast())
-        .isEqualTo(new LevelCurve.Change(1_000 * MILLISECOND, 0));
+        .isEqualTo(new GaugeSeries.Change(1_000 * MILLISECOND, 0));
   }
 
   @Test

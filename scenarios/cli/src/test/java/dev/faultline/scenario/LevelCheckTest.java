@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.record.ResultJson;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.output.record.ResultJson;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.testkit.LockingTestProtocol;

@@ -2,9 +2,9 @@ package dev.faultline.junit;
 
 import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationStartListener;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.history.Operation;
 import dev.faultline.reports.story.RequestFormatter;
 import dev.faultline.scenario.Fault;
@@ -117,7 +117,7 @@ final class DirectedRun {
     List<FaultAction> added = new ArrayList<>();
     for (Effect effect : effects) {
       String id = effect.kind().word() + "-" + (faults.size() + added.size() + 1);
-      added.add(new FaultAction(id, new Anchor.At(nextInstant()), lasts, effect));
+      added.add(new FaultAction(id, new StartCondition.At(nextInstant()), lasts, effect));
     }
     validator.requireValid(added);
     faults.addAll(added);
@@ -136,7 +136,7 @@ final class DirectedRun {
   }
 
   private Duration ageAtNextInstant(FaultAction fault) {
-    return interventions.nextInstant().minus(((Anchor.At) fault.anchor()).time());
+    return interventions.nextInstant().minus(((StartCondition.At) fault.anchor()).time());
   }
 
   /** Ends the selected active faults at one instant. */

@@ -4,16 +4,16 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.debug.NodeState;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.debugger.NodeState;
 import dev.faultline.execution.UntestedRuns;
 import dev.faultline.fault.FailedAdminCommand;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.fault.UntestedFaults;
 import dev.faultline.history.Operation;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
@@ -28,7 +28,7 @@ import org.opentest4j.AssertionFailedError;
 
 /** Ends the run of a directed test, and fails the test with an explanation if it did not pass. */
 final class DirectedTestVerdict {
-  private static final Ink INK = new Ink(false, true);
+  private static final TerminalStyle INK = new TerminalStyle(false, true);
   private static final int MAX_SHOWN_SERVERS = 9;
 
   private final DirectedRun run;
@@ -132,7 +132,7 @@ final class DirectedTestVerdict {
   }
 
   private Scenario replayed() {
-    return run.scenario().edited(draft -> draft.recovery = Healing.NONE);
+    return run.scenario().edited(draft -> draft.recovery = HealingPolicy.NONE);
   }
 
   private TestFailureMessageBuilder messages() {

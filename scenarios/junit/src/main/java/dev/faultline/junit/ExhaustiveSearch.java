@@ -1,9 +1,5 @@
 package dev.faultline.junit;
 
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.ExplorationSummary;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Rows;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.Execution;
@@ -17,6 +13,10 @@ import dev.faultline.explore.prefix.PrefixConverter;
 import dev.faultline.explore.prefix.RunPrefix;
 import dev.faultline.explore.search.SearchLimits;
 import dev.faultline.explore.search.SearchListener;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.ExplorationSummary;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.simulation.Protocol;
@@ -43,7 +43,7 @@ import org.opentest4j.AssertionFailedError;
  */
 @API(status = API.Status.STABLE)
 public final class ExhaustiveSearch {
-  private static final Ink INK = new Ink(false, true);
+  private static final TerminalStyle INK = new TerminalStyle(false, true);
 
   private final ScenarioUnderTest subject;
   private final List<String> overrides = new ArrayList<>();

@@ -1,11 +1,11 @@
 package dev.faultline.junit;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Lie;
 import dev.faultline.fault.LinkEnd;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.budget.Budgets;
@@ -80,7 +80,7 @@ final class FaultArbitraries {
   private static Fault fault(Duration at, Duration duration, Kind kind) {
     String id = kind.word() + "-" + Durations.format(at);
     return new Fault.Once(
-        new FaultAction(id, new Anchor.At(at), Optional.of(duration), kind.effect()));
+        new FaultAction(id, new StartCondition.At(at), Optional.of(duration), kind.effect()));
   }
 
   /** Returns the tolerated kinds of fault, which include crashes if any server may be stopped. */

@@ -1,12 +1,12 @@
 package dev.faultline.junit;
 
-import dev.faultline.cli.debug.NodeState;
-import dev.faultline.cli.record.ChecksumComment;
-import dev.faultline.cli.record.OutputFiles;
+import dev.faultline.debugger.NodeState;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Target;
+import dev.faultline.output.record.ChecksumComment;
+import dev.faultline.output.record.OutputFiles;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.values.NodeId;

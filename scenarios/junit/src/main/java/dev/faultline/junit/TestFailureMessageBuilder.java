@@ -5,25 +5,25 @@ import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.fuzz.ChangedSettings;
 import dev.faultline.campaign.fuzz.FaultBudgetExcess;
 import dev.faultline.campaign.run.SeedRun;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.ConciseRunSummary;
-import dev.faultline.cli.terminal.FailureSummary;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.MomentFormatter;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.RunSummaryFormatter;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.history.Operation;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.ConciseRunSummary;
+import dev.faultline.output.terminal.FailureSummary;
+import dev.faultline.output.terminal.MomentFormatter;
+import dev.faultline.output.terminal.NextSteps;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.RunSummaryFormatter;
+import dev.faultline.output.terminal.SummaryLayout;
+import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPage;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.MomentFinder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -39,7 +39,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Builds the failure message for a seed that did not end as expected, and records the run. */
 final class TestFailureMessageBuilder {
-  private static final Ink INK = new Ink(false, true);
+  private static final TerminalStyle INK = new TerminalStyle(false, true);
 
   private final Scenario written;
   private final Protocols protocols;
@@ -110,7 +110,7 @@ final class TestFailureMessageBuilder {
 
   /** A failed run that was repeated and written to its folder. */
   private record Replay(
-      CompletedRun run, Optional<Account> account, Rows remarks, NextSteps next) {}
+      CompletedRun run, Optional<ExplanationInput> account, Rows remarks, NextSteps next) {}
 
   private Replay replay(Scenario scenario, RunResult first, Rows remarks) {
     return ThreadNamingTape.named(
@@ -125,7 +125,7 @@ final class TestFailureMessageBuilder {
           "differs",
           "the replay is another run; look for state that outlives a run, such as a static field");
     }
-    AtomicReference<Optional<Account>> account = new AtomicReference<>(Optional.empty());
+    AtomicReference<Optional<ExplanationInput>> account = new AtomicReference<>(Optional.empty());
     NextSteps next = new NextSteps(INK);
     try {
       Path folder =
@@ -172,7 +172,8 @@ final class TestFailureMessageBuilder {
       rows.row("files", "cannot be written: " + e);
     }
     rows.whole("this seed", SeedSystemProperties.option(hang.scenario().seed()));
-    return dev.faultline.cli.fuzz.FuzzFailureFormatter.of(hang, "the timeout of the test").strip()
+    return dev.faultline.output.fuzz.FuzzFailureFormatter.of(hang, "the timeout of the test")
+            .strip()
         + "\n\n"
         + changedSettings(new Rows(INK), hang.scenario())
         + rows;

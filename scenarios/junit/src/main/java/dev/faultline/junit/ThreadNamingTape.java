@@ -1,8 +1,8 @@
 package dev.faultline.junit;
 
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Names the current thread after the node and the virtual time of each handler, as in {@code n2 at
  * 0.301 s}. Debuggers and the default patterns of loggers show that name.
  */
-final class ThreadNamingTape implements Tape, AutoCloseable {
+final class ThreadNamingTape implements TraceListener, AutoCloseable {
   private final Thread thread = Thread.currentThread();
   private final String ownName = thread.getName();
 

@@ -16,7 +16,7 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.RegisterOperation;
 import dev.faultline.service.RegisterResult;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.RunResult;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -348,7 +348,7 @@ class DirectedTestTest {
           new TestCluster(run, DirectedTest.of("raft").with(setting)::parseFault),
           new Random(seed));
       RunResult live = run.finish();
-      Scenario listed = run.scenario().edited(draft -> draft.recovery = Healing.NONE);
+      Scenario listed = run.scenario().edited(draft -> draft.recovery = HealingPolicy.NONE);
 
       RunResult replayed = new SeedRunner(subject.protocols()).run(listed).result();
 

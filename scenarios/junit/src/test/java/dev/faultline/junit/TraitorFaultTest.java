@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.diagnostic.Diagnostic;
@@ -154,7 +154,7 @@ class TraitorFaultTest {
             "system.nodes=6");
 
     Scenario minimal =
-        new Shrinker(PROTOCOLS, "test", new Effort(1_500, Duration.ofMinutes(10)))
+        new Shrinker(PROTOCOLS, "test", new ShrinkLimits(1_500, Duration.ofMinutes(10)))
             .shrink(failing)
             .orElseThrow()
             .scenario();
@@ -174,7 +174,7 @@ class TraitorFaultTest {
   @Test
   void shrinkingDropsAReceiverThatIsTheTraitor() {
     Scenario minimal =
-        new Shrinker(PROTOCOLS, "test", new Effort(1_500, Duration.ofMinutes(10)))
+        new Shrinker(PROTOCOLS, "test", new ShrinkLimits(1_500, Duration.ofMinutes(10)))
             .shrink(
                 load(
                     "{ at: 0s, traitor: { target: n1, lies: [{ send: negated, to: [n2, n1] }] } }"))

@@ -11,7 +11,7 @@ import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.LayeredDeployment;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,10 +101,10 @@ public record AvailableChecks(
   }
 
   /** Returns the default checks; {@code eventual} is one only if there is a recovery phase. */
-  public List<Check> usual(Healing recovery) {
+  public List<Check> usual(HealingPolicy recovery) {
     Check eventual = Check.of(ConsistencyModel.EVENTUAL);
     return usual().stream()
-        .filter(check -> recovery != Healing.NONE || !check.equals(eventual))
+        .filter(check -> recovery != HealingPolicy.NONE || !check.equals(eventual))
         .toList();
   }
 

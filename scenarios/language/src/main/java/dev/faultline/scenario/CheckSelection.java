@@ -4,7 +4,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
 import dev.faultline.service.Service;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.UnlistedChecks;
@@ -130,7 +130,7 @@ public final class CheckSelection {
 
   /** A program cannot declare its guarantee, so a listed model is that guarantee. */
   private static List<Check> missingFrom(
-      List<Check> checks, SystemSection system, Healing recovery, AvailableChecks available) {
+      List<Check> checks, SystemSection system, HealingPolicy recovery, AvailableChecks available) {
     boolean statesGuarantee =
         system.hasExternalProcesses()
             && checks.stream().anyMatch(check -> check.consistencyModel().isPresent());

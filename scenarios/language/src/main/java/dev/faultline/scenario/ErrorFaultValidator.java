@@ -3,7 +3,7 @@ package dev.faultline.scenario;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.fault.ContainerFaultDescriptor;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.ServerTraits;
@@ -18,7 +18,11 @@ final class ErrorFaultValidator {
 
   /** Checks a fault, whose effect is {@code written}. The codec has checked a target of pods. */
   static void check(
-      Effect effect, Value written, String protocol, Deployment<?> deployment, Roster roster) {
+      Effect effect,
+      Value written,
+      String protocol,
+      Deployment<?> deployment,
+      ScenarioNodes roster) {
     if (!(effect instanceof Effect.Errors errors)
         || ContainerFaultDescriptor.runsContainers(deployment)) {
       return;
@@ -37,7 +41,7 @@ final class ErrorFaultValidator {
           .orElse(written)
           .error(
               "expected a target among "
-                  + Roster.span(able, List.of())
+                  + ScenarioNodes.span(able, List.of())
                   + ", because no other server of "
                   + protocol
                   + " returns errors");
@@ -45,7 +49,7 @@ final class ErrorFaultValidator {
   }
 
   /** Returns the sets of servers among which a target chooses. */
-  private static List<List<NodeId>> possibleHits(Target target, Roster roster) {
+  private static List<List<NodeId>> possibleHits(Target target, ScenarioNodes roster) {
     return switch (target) {
       case Target.Named(List<NodeId> nodes) -> List.of(nodes);
       case Target.Group(String name) -> List.of(members(name, roster));
@@ -56,7 +60,7 @@ final class ErrorFaultValidator {
     };
   }
 
-  private static List<NodeId> members(String group, Roster roster) {
+  private static List<NodeId> members(String group, ScenarioNodes roster) {
     return roster.groups().getOrDefault(group, roster.tierNames().getOrDefault(group, List.of()));
   }
 

@@ -1,6 +1,5 @@
 package dev.faultline.scenario;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultKind;
@@ -10,6 +9,7 @@ import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.LinkEnds;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.TriggerKeys.RecurringTrigger;
 import dev.faultline.scenario.fault.FaultDescriptor;
@@ -51,7 +51,7 @@ final class FaultCodec implements Codec<Fault> {
 
   private final Capabilities capabilities;
   private final VirtualTimeCodec time;
-  private final Codec<Anchor> on;
+  private final Codec<StartCondition> on;
   private final Codec<RecurringTrigger> each;
   private final OneOfCodec<Effect> effects;
   private final List<String> known;
@@ -104,7 +104,7 @@ final class FaultCodec implements Codec<Fault> {
     }
     checkCallTrigger(keys.get(start).orElseThrow().get("call"), effect, written);
     return switch (start) {
-      case "at" -> once(id, new Anchor.At(keys.require("at", time)), keys, effect);
+      case "at" -> once(id, new StartCondition.At(keys.require("at", time)), keys, effect);
       case "on" -> once(id, keys.require("on", on), keys, effect);
       case "each" -> repeated(id, each(keys), keys, effect);
       case "every" -> repeated(id, every(keys), keys, effect);
@@ -150,7 +150,7 @@ final class FaultCodec implements Codec<Fault> {
     }
   }
 
-  private static Fault once(String id, Anchor anchor, Keys keys, Effect effect) {
+  private static Fault once(String id, StartCondition anchor, Keys keys, Effect effect) {
     refuse(keys, RECURRING_KEYS, "'each', 'every' or 'random'");
     Optional<Duration> duration = keys.read("for", SINGLE_DURATION);
     return new Fault.Once(new FaultAction(id, anchor, duration, effect));
@@ -233,8 +233,8 @@ final class FaultCodec implements Codec<Fault> {
     return Tree.mapping(entries);
   }
 
-  private Entry start(Anchor anchor) {
-    return anchor instanceof Anchor.At(Duration at)
+  private Entry start(StartCondition anchor) {
+    return anchor instanceof StartCondition.At(Duration at)
         ? Tree.entry("at", time.write(at))
         : Tree.entry("on", on.write(anchor));
   }

@@ -1,7 +1,5 @@
 package dev.faultline.scenario;
 
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.EventTrigger;
 import dev.faultline.fault.FaultRule.AtRandom;
@@ -10,6 +8,8 @@ import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.EventOccurred;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Trigger;
+import dev.faultline.fault.StartCondition;
+import dev.faultline.fault.StartCondition.DiskPoint;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Value;
@@ -135,11 +135,11 @@ final class FaultIds {
     };
   }
 
-  private static String baseName(Anchor anchor) {
+  private static String baseName(StartCondition anchor) {
     return switch (anchor) {
-      case Anchor.At at -> "-" + Durations.format(at.time());
-      case Anchor.OnEvent on -> baseName(on.node(), word(on.event()));
-      case Anchor.OnDisk on -> baseName(on.node(), word(on.point()));
+      case StartCondition.At at -> "-" + Durations.format(at.time());
+      case StartCondition.OnEvent on -> baseName(on.node(), word(on.event()));
+      case StartCondition.OnDisk on -> baseName(on.node(), word(on.point()));
     };
   }
 

@@ -59,19 +59,19 @@ final class FuzzCodec {
         all::equals);
   }
 
-  private static Codec<Possible<Integer>> integers(int least, int most) {
+  private static Codec<ValueRange<Integer>> integers(int least, int most) {
     return ValueRangeCodec.of(Integer.class, Codecs.count(least, most));
   }
 
-  private static Codec<Possible<Duration>> durations() {
+  private static Codec<ValueRange<Duration>> durations() {
     return ValueRangeCodec.of(Duration.class, Codecs.DURATION);
   }
 
-  private static Codec<Possible<Share>> shares() {
+  private static Codec<ValueRange<Share>> shares() {
     return ValueRangeCodec.of(Share.class, Codecs.SHARE);
   }
 
-  private static Codec<Possible<Boolean>> booleans() {
+  private static Codec<ValueRange<Boolean>> booleans() {
     return ValueRangeCodec.of(Boolean.class, Codecs.BOOLEAN);
   }
 }

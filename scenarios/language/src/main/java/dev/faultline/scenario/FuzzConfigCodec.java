@@ -22,17 +22,17 @@ import tools.jackson.databind.node.ObjectNode;
  * @param settings the codec of the protocol's configuration; empty for any protocol
  */
 record FuzzConfigCodec(Optional<RecordCodec<?>> settings)
-    implements Codec<SortedMap<String, Possible<?>>> {
+    implements Codec<SortedMap<String, ValueRange<?>>> {
   @Override
   public String what() {
     return "possible values of the protocol's settings";
   }
 
   @Override
-  public SortedMap<String, Possible<?>> read(Value value) {
+  public SortedMap<String, ValueRange<?>> read(Value value) {
     RecordCodec<?> known = settings.orElseThrow();
     Keys keys = known.keys(value);
-    SortedMap<String, Possible<?>> possible = new TreeMap<>();
+    SortedMap<String, ValueRange<?>> possible = new TreeMap<>();
     for (String name : known.names()) {
       Optional<RecordCodec<?>> section = properties(name);
       Optional<Value> stated = keys.get(name).filter(each -> each.get("oneOf").isEmpty());
@@ -47,7 +47,7 @@ record FuzzConfigCodec(Optional<RecordCodec<?>> settings)
 
   /** Stores each key of a section under its path, so that the other keys are still drawn. */
   private static void readProperties(
-      String name, RecordCodec<?> section, Value value, Map<String, Possible<?>> possible) {
+      String name, RecordCodec<?> section, Value value, Map<String, ValueRange<?>> possible) {
     Keys keys = section.keys(value);
     for (String key : section.names()) {
       keys.read(key, codec(section, key))
@@ -64,7 +64,7 @@ record FuzzConfigCodec(Optional<RecordCodec<?>> settings)
   }
 
   @Override
-  public Tree write(SortedMap<String, Possible<?>> value) {
+  public Tree write(SortedMap<String, ValueRange<?>> value) {
     List<Entry> entries = new ArrayList<>();
     Map<String, List<Entry>> sections = new TreeMap<>();
     value.forEach((path, values) -> {
@@ -86,11 +86,11 @@ record FuzzConfigCodec(Optional<RecordCodec<?>> settings)
 
   // The cast is safe, because the possible values were created for the setting's type.
   @SuppressWarnings("unchecked")
-  private static <T> Tree write(Codec<Possible<T>> codec, Possible<?> values) {
-    return codec.write((Possible<T>) values);
+  private static <T> Tree write(Codec<ValueRange<T>> codec, ValueRange<?> values) {
+    return codec.write((ValueRange<T>) values);
   }
 
-  private static Codec<Possible<Object>> codec(RecordCodec<?> known, String name) {
+  private static Codec<ValueRange<Object>> codec(RecordCodec<?> known, String name) {
     return ValueRangeCodec.of(known.valueClass(name), known.codec(name));
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
-import dev.faultline.metrics.LevelThreshold;
-import dev.faultline.metrics.LevelThreshold.Measure;
+import dev.faultline.metrics.GaugeThreshold;
+import dev.faultline.metrics.GaugeThreshold.Measure;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.OneOfCodec;
 import dev.faultline.scenario.form.Schemas;
@@ -15,14 +15,14 @@ import tools.jackson.databind.node.ObjectNode;
  * Codec for a gauge threshold: {@code { queue: { most: "< 100" } }}. Gauge names are not validated,
  * because they are known only when nodes report them.
  */
-final class GaugeThresholdCodec implements Codec<LevelThreshold> {
+final class GaugeThresholdCodec implements Codec<GaugeThreshold> {
   @Override
   public String what() {
     return "one gauge with its limit such as { queue: { most: \"< 100\" } }";
   }
 
   @Override
-  public LevelThreshold read(Value value) {
+  public GaugeThreshold read(Value value) {
     if (!(value.tree() instanceof Mapping gauges)) {
       throw value.expected(what());
     }
@@ -33,27 +33,27 @@ final class GaugeThresholdCodec implements Codec<LevelThreshold> {
     return limits(gauge).read(value.get(gauge).orElseThrow());
   }
 
-  private static OneOfCodec<LevelThreshold> limits(String gauge) {
-    return OneOfCodec.<LevelThreshold>of(
+  private static OneOfCodec<GaugeThreshold> limits(String gauge) {
+    return OneOfCodec.<GaugeThreshold>of(
             "a limit such as { most: \"< 100\" } or { lasts: \"< 1s\" }")
         .or(
             Measure.LASTS.key(),
             "The limit on the longest continuous time above zero, such as \"< 1s\".",
             limit -> limit.measure() == Measure.LASTS,
             ThresholdCodecs.DURATION.as(
-                limit -> new LevelThreshold(gauge, Measure.LASTS, limit),
-                LevelThreshold::threshold))
+                limit -> new GaugeThreshold(gauge, Measure.LASTS, limit),
+                GaugeThreshold::threshold))
         .or(
             Measure.MOST.key(),
             "The limit on the maximum value, such as \"< 100\".",
             limit -> limit.measure() == Measure.MOST,
             ThresholdCodecs.NUMBER.as(
-                limit -> new LevelThreshold(gauge, Measure.MOST, limit),
-                LevelThreshold::threshold));
+                limit -> new GaugeThreshold(gauge, Measure.MOST, limit),
+                GaugeThreshold::threshold));
   }
 
   @Override
-  public Tree write(LevelThreshold value) {
+  public Tree write(GaugeThreshold value) {
     return Tree.mapping(List.of(Tree.entry(value.level(), limits(value.level()).write(value))));
   }
 

@@ -6,7 +6,7 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlPrinter;
 import dev.faultline.service.Service;
@@ -126,7 +126,7 @@ public final class Glossary {
   }
 
   private static Codecs codecs() {
-    return new Codecs(Path.of(""), new Roster(List.of(), List.of()));
+    return new Codecs(Path.of(""), new ScenarioNodes(List.of(), List.of()));
   }
 
   /**

@@ -1,9 +1,9 @@
 package dev.faultline.scenario;
 
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.TreeSet;
 public final class LastVoterRemovalPrecheck {
   LastVoterRemovalPrecheck() {}
 
-  private record FixedCommand(Fault fault, Duration time, Ask ask, Target target) {}
+  private record FixedCommand(Fault fault, Duration time, AdminRequest ask, Target target) {}
 
   /**
    * Returns the first admin command that leaves no voter, assuming that all earlier ones succeed.
@@ -48,10 +48,10 @@ public final class LastVoterRemovalPrecheck {
 
   private static Optional<FixedCommand> fixedCommand(Fault fault) {
     return fault instanceof Fault.Once(FaultAction action)
-            && action.anchor() instanceof Anchor.At(Duration time)
-            && action.effect() instanceof Effect.Order(Ask ask, Target target)
+            && action.anchor() instanceof StartCondition.At(Duration time)
+            && action.effect() instanceof Effect.Order(AdminRequest ask, Target target)
             && (target instanceof Target.Named || target instanceof Target.All)
-            && !ask.equals(new Ask.Replace(Optional.empty()))
+            && !ask.equals(new AdminRequest.Replace(Optional.empty()))
         ? Optional.of(new FixedCommand(fault, time, ask, target))
         : Optional.empty();
   }
@@ -59,11 +59,11 @@ public final class LastVoterRemovalPrecheck {
   private static boolean addsVoters(Effect effect) {
     return effect instanceof Effect.Order order
         && switch (order.ask()) {
-          case Ask.Add(boolean learner) -> !learner;
-          case Ask.Replace replace -> true;
-          case Ask.Members members -> true;
-          case Ask.Remove remove -> false;
-          case Ask.Transfer transfer -> false;
+          case AdminRequest.Add(boolean learner) -> !learner;
+          case AdminRequest.Replace replace -> true;
+          case AdminRequest.Members members -> true;
+          case AdminRequest.Remove remove -> false;
+          case AdminRequest.Transfer transfer -> false;
         };
   }
 

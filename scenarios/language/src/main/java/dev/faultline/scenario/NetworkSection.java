@@ -11,7 +11,7 @@ import dev.faultline.network.MessageDelay;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.TcpSettings;
 import dev.faultline.random.Distribution;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.values.About;
@@ -247,7 +247,7 @@ public record NetworkSection(
       return this;
     }
     Set<NodeId> nodes = new HashSet<>(system.servers());
-    workload.ifPresent(load -> nodes.addAll(Roster.numbered("c", load.clients())));
+    workload.ifPresent(load -> nodes.addAll(ScenarioNodes.numbered("c", load.clients())));
     return placing(node -> Optional.of(node).filter(nodes::contains));
   }
 

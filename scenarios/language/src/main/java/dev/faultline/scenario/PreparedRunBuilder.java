@@ -3,19 +3,19 @@ package dev.faultline.scenario;
 import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SameRule;
+import dev.faultline.check.InvariantWithIdleOverride;
 import dev.faultline.check.Validation;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
-import dev.faultline.random.Chance;
+import dev.faultline.random.RandomnessOverrides;
 import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.GuardedDeployment;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.LayeredDeployment;
 import dev.faultline.simulation.LossRetransmission;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunDependentDeployment;
 import dev.faultline.simulation.RunSettings;
@@ -126,19 +126,20 @@ final class PreparedRunBuilder {
     List<Check> checks = scenario.checks();
     boolean all = checksAllInvariants(scenario);
     SkippedChecks skipped = SkippedChecks.in(scenario.extensions());
-    boolean quiesces = scenario.recovery() != Healing.NONE && scenario.workload().isPresent();
+    boolean quiesces = scenario.recovery() != HealingPolicy.NONE && scenario.workload().isPresent();
     return applicable.stream()
         .filter(invariant -> !skipped.includes(invariant.name()))
         .filter(invariant ->
             isNamed(invariant, checks)
-                || (SameRule.unwrap(invariant) instanceof CheckerBackedInvariant shared
+                || (InvariantWithIdleOverride.unwrap(invariant)
+                        instanceof CheckerBackedInvariant shared
                     && shared.isRequired())
                 || (all
                     && !scenario.expect().isForestalledBy(invariant)
                     && (quiesces || !invariant.judgesRest())))
         .map(invariant ->
             invariant.mayBeIdle() && isNamed(invariant, checks)
-                ? new SameRule(invariant, false)
+                ? new InvariantWithIdleOverride(invariant, false)
                 : invariant)
         .toList();
   }
@@ -157,11 +158,11 @@ final class PreparedRunBuilder {
   }
 
   /** Returns the first configuration problem for which the scenario is rejected. */
-  static Optional<Misfit> refusal(Scenario scenario, Protocols protocols) {
+  static Optional<ConfigProblem> refusal(Scenario scenario, Protocols protocols) {
     Protocol<?> protocol = protocols.guarded(scenario.system().protocol());
     Deployment<?> deployment = deploy(protocol, scenario.system());
     RunSettings run = settings(scenario, deployment, upgrade(protocol, scenario.system()));
-    return deployment.misfits(run).stream().filter(Misfit::refused).findFirst();
+    return deployment.misfits(run).stream().filter(ConfigProblem::refused).findFirst();
   }
 
   private static RunSettings settings(
@@ -177,7 +178,7 @@ final class PreparedRunBuilder {
     RunSettings settings =
         new RunSettings(
             scenario.seed(),
-            scenario.randomness().orElse(Chance.PLAIN),
+            scenario.randomness().orElse(RandomnessOverrides.PLAIN),
             scenario.duration(),
             scenario.system().nodes(),
             scenario.system().spares(),

@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Tree;
@@ -87,7 +87,7 @@ public final class PropertySectionFinder {
     List<String> keys = new ArrayList<>(steps);
     Optional<RecordCodec<?>> codec =
         Optional.of(
-            new Codecs(Path.of(""), new Roster(List.of(), List.of()))
+            new Codecs(Path.of(""), new ScenarioNodes(List.of(), List.of()))
                 .record(config.asSubclass(Record.class)));
     int next = 2;
     while (next < keys.size() && codec.isPresent()) {

@@ -9,7 +9,7 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.RecordShape;
-import dev.faultline.values.Shared;
+import dev.faultline.values.ServiceSetting;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * The overrides that adapt a scenario to another protocol. They remove only the settings that the
- * new protocol rejects. A {@link Shared} setting, such as the steps of a saga, describes the
- * application: it is kept, or the new protocol is rejected.
+ * new protocol rejects. A {@link ServiceSetting} setting, such as the steps of a saga, describes
+ * the application: it is kept, or the new protocol is rejected.
  *
  * @param overrides remove those settings and keep the clients' service
  * @param dropped the paths of the user's settings that are removed
@@ -276,7 +276,7 @@ public record ProtocolSwitchOverrides(
 
   private static List<String> sharedKeys(String protocol, Protocols protocols) {
     return components(protocol, protocols)
-        .filter(component -> component.isAnnotationPresent(Shared.class))
+        .filter(component -> component.isAnnotationPresent(ServiceSetting.class))
         .map(RecordShape::key)
         .toList();
   }

@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.scenario.fault.FaultDescriptors;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ public final class QuorumOnlyRecoveryValidator {
 
   /** Returns why {@code recovery: core} is invalid here; empty if it is valid or not requested. */
   static Optional<String> refusal(Scenario scenario, Protocols protocols) {
-    if (scenario.recovery() != Healing.CORE) {
+    if (scenario.recovery() != HealingPolicy.CORE) {
       return Optional.empty();
     }
     if (!suffices(scenario.system(), protocols)) {

@@ -6,12 +6,12 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for what is healed after the fault phase: {@code true}, {@code false} or {@code core}. */
-final class RecoveryModeCodec implements Codec<Healing> {
+final class RecoveryModeCodec implements Codec<HealingPolicy> {
   private static final String CORE = "core";
 
   private static final EnumCodec<String> WORDS = EnumCodec.of(List.of("true", "false", CORE));
@@ -22,16 +22,16 @@ final class RecoveryModeCodec implements Codec<Healing> {
   }
 
   @Override
-  public Healing read(Value value) {
+  public HealingPolicy read(Value value) {
     return switch (WORDS.read(value)) {
-      case CORE -> Healing.CORE;
-      case "true" -> Healing.ALL;
-      default -> Healing.NONE;
+      case CORE -> HealingPolicy.CORE;
+      case "true" -> HealingPolicy.ALL;
+      default -> HealingPolicy.NONE;
     };
   }
 
   @Override
-  public Tree write(Healing value) {
+  public Tree write(HealingPolicy value) {
     return switch (value) {
       case NONE -> Tree.truth(false);
       case ALL -> Tree.truth(true);

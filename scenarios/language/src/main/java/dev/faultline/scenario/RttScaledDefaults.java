@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.network.RoundTrips;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.WorkloadSettings;
@@ -25,7 +25,7 @@ final class RttScaledDefaults {
     RoundTrips network = new RoundTrips(scenario.network().settings(), scenario.placement());
     List<NodeId> servers = scenario.system().nodes();
     int clients = scenario.workload().map(WorkloadSettings::clients).orElse(0);
-    return Stream.of(servers, Roster.numbered("c", clients))
+    return Stream.of(servers, ScenarioNodes.numbered("c", clients))
         .filter(nodes -> !nodes.isEmpty())
         .map(nodes -> network.until(servers.size() / 2 + 1, nodes, servers).getLast())
         .max(Duration::compareTo);

@@ -4,10 +4,10 @@ import dev.faultline.check.Validation;
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.Placement;
-import dev.faultline.random.Chance;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.random.RandomnessOverrides;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.schedule.Schedule;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Prefix;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
@@ -44,7 +44,7 @@ public record Scenario(
         Semantics semantics,
     @About("The seed of every random decision.") long seed,
     @About("Salts and priorities that change random draws without changing the seed.")
-        Optional<Chance> randomness,
+        Optional<RandomnessOverrides> randomness,
     @About("The length of the fault phase, in virtual time.") Duration duration,
     @About("The system under test.") SystemSection system,
     @About("The links between all nodes, clients included.") NetworkSection network,
@@ -65,7 +65,7 @@ public record Scenario(
     @About(
             "Whether a fault-free recovery phase follows, in which the system must make progress."
                 + " With core, only a quorum is healed.")
-        Healing recovery,
+        HealingPolicy recovery,
     @About("Event limits at which a run is aborted as undecided.") Bounds bounds,
     @About(
             "The settings that a campaign may randomize for each seed; a single run ignores this section.")
@@ -106,7 +106,7 @@ public record Scenario(
   public Placement placement() {
     int clients = workload.map(WorkloadSettings::clients).orElse(0);
     return new Placement(
-        network.geography().domains(), system.servers(), Roster.numbered("c", clients));
+        network.geography().domains(), system.servers(), ScenarioNodes.numbered("c", clients));
   }
 
   /**

@@ -2,8 +2,8 @@ package dev.faultline.scenario;
 
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.random.Chance;
-import dev.faultline.simulation.Healing;
+import dev.faultline.random.RandomnessOverrides;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.Sections;
@@ -21,7 +21,7 @@ public final class ScenarioDraft {
   public Optional<Recording> recorded;
   public Semantics semantics;
   public long seed;
-  public Optional<Chance> randomness;
+  public Optional<RandomnessOverrides> randomness;
   public Duration duration;
   public SystemSection system;
   public NetworkSection network;
@@ -34,7 +34,7 @@ public final class ScenarioDraft {
   public List<Fault> faults;
   public List<Check> checks;
   public Expectation expect;
-  public Healing recovery;
+  public HealingPolicy recovery;
   public Bounds bounds;
   public Optional<FuzzSection> fuzz;
   public Optional<Found> found;

@@ -4,8 +4,8 @@ import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.network.Domains;
 import dev.faultline.network.MessageDelay;
-import dev.faultline.random.Chance;
 import dev.faultline.random.EventFork;
+import dev.faultline.random.RandomnessOverrides;
 import dev.faultline.scenario.fault.ContainerFaultDescriptor;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
@@ -14,13 +14,13 @@ import dev.faultline.scenario.form.ExtraNodeNames;
 import dev.faultline.scenario.form.GeographyCodecs;
 import dev.faultline.scenario.form.LazyCodec;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.schedule.Schedule;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.DefaultLatencies;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.LossRetransmission;
 import dev.faultline.simulation.PartitionedTopics;
 import dev.faultline.simulation.PluginLoader;
@@ -95,14 +95,15 @@ record ScenarioGrammar(
       SystemSection system,
       Optional<WorkloadSettings> workload,
       Optional<Duration> end,
-      Function<Roster, Domains> domains) {
+      Function<ScenarioNodes, Domains> domains) {
     Protocol<?> protocol = protocols.guarded(system.protocol());
     Deployment<?> deployment = PreparedRunBuilder.deploy(protocol, system);
     int clients = workload.map(WorkloadSettings::clients).orElse(0);
     Map<String, List<NodeId>> tiers = new LinkedHashMap<>();
     TierNames.of(protocol).forEach((name, tier) -> tiers.put(name, tier.among(system.nodes())));
-    Roster roster =
-        new Roster(system.servers(), Roster.numbered("c", clients), groups(deployment, system))
+    ScenarioNodes roster =
+        new ScenarioNodes(
+                system.servers(), ScenarioNodes.numbered("c", clients), groups(deployment, system))
             .withTiers(tiers)
             .withClientFailover(ContainerFaultDescriptor.runsContainers(deployment));
     GeographyCodecs geography =
@@ -171,7 +172,9 @@ record ScenarioGrammar(
   /** Returns the grammar that covers all protocols, for the JSON Schema. */
   static ScenarioGrammar any(Protocols protocols) {
     Codecs codecs =
-        new Codecs(Path.of(""), new Roster(Roster.numbered("n", 1), Roster.numbered("c", 1)));
+        new Codecs(
+            Path.of(""),
+            new ScenarioNodes(ScenarioNodes.numbered("n", 1), ScenarioNodes.numbered("c", 1)));
     List<Service> services = List.copyOf(protocols.services());
     return new ScenarioGrammar(
         codecs,
@@ -237,22 +240,24 @@ record ScenarioGrammar(
         .with("expect", ExpectedVerdictCodec.of(violationNames))
         .orElse("expect", new Expectation.Pass())
         .with("recovery", new RecoveryModeCodec())
-        .orElse("recovery", schedule.isPresent() ? Healing.NONE : Healing.ALL)
+        .orElse("recovery", schedule.isPresent() ? HealingPolicy.NONE : HealingPolicy.ALL)
         .with("bounds", bounds())
         .orElse("bounds", Bounds.DEFAULT)
         .with("fuzz", fuzz)
         .with("found", found());
   }
 
-  private Codec<Chance> chance() {
+  private Codec<RandomnessOverrides> chance() {
     Codec<List<Duration>> changes = Codecs.listOrNone(Codecs.DURATION, "a list of times");
     return codecs
-        .record(Chance.PLAIN)
-        .with("salts", Codecs.listOrNone(codecs.record(Chance.Salt.class), "a list of salts"))
+        .record(RandomnessOverrides.PLAIN)
+        .with(
+            "salts",
+            Codecs.listOrNone(codecs.record(RandomnessOverrides.Salt.class), "a list of salts"))
         .with(
             "priorities",
             codecs
-                .record(Chance.Priorities.class)
+                .record(RandomnessOverrides.Priorities.class)
                 .with("changes", changes)
                 .orElse("changes", List.of()))
         .with("forks", Codecs.listOrNone(codecs.record(EventFork.class), "a list of forks"));

@@ -8,7 +8,7 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.GeographyCodecs;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree.Mapping;
@@ -17,7 +17,7 @@ import dev.faultline.schedule.Schedule;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.CombinedTiersConfig;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.Durations;
@@ -114,7 +114,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
 
   /** The system and workload sections refer to no nodes, so the roster can be empty. */
   private Codecs formsWithoutNodes() {
-    return new Codecs(folder, new Roster(List.of(), List.of()));
+    return new Codecs(folder, new ScenarioNodes(List.of(), List.of()));
   }
 
   private Scenario sections(
@@ -145,9 +145,9 @@ record ScenarioReader(Protocols protocols, Path folder) {
             end(keys),
             roster -> domains(keys, roster, codecs));
     boolean hasSchedule = keys.get(Schedule.KEY).isPresent();
-    Healing recovery =
+    HealingPolicy recovery =
         keys.read("recovery", new RecoveryModeCodec())
-            .orElse(hasSchedule ? Healing.NONE : Healing.ALL);
+            .orElse(hasSchedule ? HealingPolicy.NONE : HealingPolicy.ALL);
     List<Check> checks =
         keys.read("checks", grammar.checks()).orElseGet(() -> grammar.available().usual(recovery));
     Deployment<?> deployment = protocols.deploy(system);
@@ -273,7 +273,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
    * Reads the regions, zones and racks of the {@code network} section. It validates the section's
    * keys first, so that a misspelled key is reported rather than the errors that follow from it.
    */
-  private static Domains domains(Keys keys, Roster roster, Codecs codecs) {
+  private static Domains domains(Keys keys, ScenarioNodes roster, Codecs codecs) {
     return keys.get("network")
         .map(codecs.record(NetworkSection.class)::keys)
         .map(network -> GeographyCodecs.read(network.mapping(), roster))

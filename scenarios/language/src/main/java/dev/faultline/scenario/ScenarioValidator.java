@@ -1,10 +1,10 @@
 package dev.faultline.scenario;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree;
@@ -70,7 +70,7 @@ public final class ScenarioValidator {
 
   /** Like {@link #acceptsCombination}, if the name and the system are not known to be valid. */
   public boolean acceptsSystemAndCombination(Scenario scenario) {
-    Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
+    Codecs codecs = new Codecs(Path.of(""), new ScenarioNodes(List.of(), List.of()));
     try {
       ScenarioGrammar.NAME.read(new Value(ScenarioGrammar.NAME.write(scenario.name()), "name"));
       Tree written = new SystemCodec(protocols, codecs).write(scenario.system());
@@ -88,7 +88,7 @@ public final class ScenarioValidator {
   private static Duration earliestStart(Fault fault) {
     return switch (fault) {
       case Fault.Once(FaultAction action) ->
-          action.anchor() instanceof Anchor.At(Duration time) ? time : Duration.ZERO;
+          action.anchor() instanceof StartCondition.At(Duration time) ? time : Duration.ZERO;
       case Fault.Repeated(FaultRule rule) -> rule.schedule().from();
     };
   }

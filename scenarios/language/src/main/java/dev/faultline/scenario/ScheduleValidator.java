@@ -5,7 +5,7 @@ import dev.faultline.scenario.form.Value;
 import dev.faultline.schedule.Action;
 import dev.faultline.schedule.Schedule;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -25,7 +25,7 @@ record ScheduleValidator(Scenario scenario, Schedule schedule, Value root) {
         "faults",
         "expected none beside a schedule; use its steps crash, drop, duplicate and pause");
     refuseIf(
-        scenario.recovery() != Healing.NONE,
+        scenario.recovery() != HealingPolicy.NONE,
         "recovery",
         "expected false, because a run ends with its schedule; leave this key out");
     refuseIf(

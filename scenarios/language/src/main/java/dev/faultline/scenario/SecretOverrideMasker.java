@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.SecretKeyDetector;
 import dev.faultline.scenario.tree.Tree;
@@ -163,7 +163,7 @@ public final class SecretOverrideMasker {
   private List<RecordCodec<?>> configs() {
     if (configs == null) {
       Protocols all = protocols.get();
-      Codecs codecs = new Codecs(Path.of(""), new Roster(List.of(), List.of()));
+      Codecs codecs = new Codecs(Path.of(""), new ScenarioNodes(List.of(), List.of()));
       configs =
           all.names().stream()
               .flatMap(name -> ScenarioLoader.configClass(all.guarded(name)).stream())

@@ -3,7 +3,7 @@ package dev.faultline.scenario;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Keys;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -38,7 +38,8 @@ record ServerTiersCodec(List<Tier> tiers, int firstNumber) implements Codec<List
   private List<NodeId> servers(Function<Tier, Integer> count) {
     return tiers.stream()
         .flatMap(tier ->
-            Roster.numbered(String.valueOf(tier.letter()), firstNumber, count.apply(tier)).stream())
+            ScenarioNodes.numbered(String.valueOf(tier.letter()), firstNumber, count.apply(tier))
+                .stream())
         .toList();
   }
 

@@ -4,9 +4,9 @@ import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.fault.Effect;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticLookup;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
@@ -59,7 +59,7 @@ public final class SettingDiagnostics {
         .withSubject(name);
   }
 
-  private static Diagnostic diagnostic(DiagnosticType type, Misfit misfit) {
+  private static Diagnostic diagnostic(DiagnosticType type, ConfigProblem misfit) {
     return type.of(misfit.sentence()).withSubject(misfit.setting());
   }
 

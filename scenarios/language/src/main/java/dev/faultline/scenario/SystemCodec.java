@@ -6,7 +6,7 @@ import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.ImpliedSettings;
 import dev.faultline.scenario.form.Keys;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.ValidationMessage;
 import dev.faultline.scenario.form.Value;
@@ -177,7 +177,7 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
   }
 
   private <C extends Record> RecordCodec<C> config(C defaults, List<NodeId> servers) {
-    return codecs.with(new Roster(servers, List.of())).record(defaults);
+    return codecs.with(new ScenarioNodes(servers, List.of())).record(defaults);
   }
 
   private static Codec<String> flaws(Protocol<?> protocol) {
@@ -235,7 +235,7 @@ record SystemCodec(Protocols protocols, Codecs codecs, Optional<Duration> roundT
     ObjectNode given = schemas.object();
     given.set("protocol", schemas.words(List.of(protocol.name())));
     ObjectNode then = schemas.object();
-    ObjectNode config = config(protocol, Roster.numbered("n", 1)).schema(schemas);
+    ObjectNode config = config(protocol, ScenarioNodes.numbered("n", 1)).schema(schemas);
     then.set("nodes", new ServerTiersCodec(protocol).schema(schemas, TierNames.of(protocol)));
     then.set("config", config);
     then.set("upgrade", config.deepCopy());

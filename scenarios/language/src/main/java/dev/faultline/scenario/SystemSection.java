@@ -1,7 +1,7 @@
 package dev.faultline.scenario;
 
 import dev.faultline.random.Distribution;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -69,15 +69,15 @@ public record SystemSection(
 
   /** Returns the members of the first tier, which in most systems are all members. */
   public List<NodeId> firstTier() {
-    return Roster.tiers(nodes).getFirst();
+    return ScenarioNodes.tiers(nodes).getFirst();
   }
 
   /** Returns a copy with the given numbers of first-tier members and spares. */
   public SystemSection resized(int count, int standingBy) {
-    String letter = Roster.letter(nodes.getFirst());
+    String letter = ScenarioNodes.letter(nodes.getFirst());
     // The names carry Protocol.firstServerNumber, because a section has no access to its protocol.
     int first = nodes.getFirst().name().equals(letter + 0) ? 0 : 1;
-    List<NodeId> servers = Roster.numbered(letter, first, count + standingBy);
+    List<NodeId> servers = ScenarioNodes.numbered(letter, first, count + standingBy);
     List<NodeId> members =
         Stream.concat(servers.stream().limit(count), nodes.stream().skip(firstTier().size()))
             .toList();

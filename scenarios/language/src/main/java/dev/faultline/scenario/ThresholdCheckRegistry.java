@@ -4,13 +4,13 @@ import dev.faultline.check.Validation;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.CountThreshold.Counted;
 import dev.faultline.metrics.ErrorBudgetThreshold;
+import dev.faultline.metrics.GaugeThreshold;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.RequestsLost;
 import dev.faultline.metrics.ImpactThreshold.TimeToDetect;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.metrics.LatencyThreshold;
-import dev.faultline.metrics.LevelThreshold;
 import dev.faultline.metrics.MessagesPerOperation;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
@@ -48,7 +48,7 @@ final class ThresholdCheckRegistry {
                 check -> WindowedThreshold.unscoped(check) instanceof LatencyThreshold,
                 new LatencyThresholdCodec())
             .or("outcomes", OperationOutcomeThreshold.class, new OutcomeThresholdCodec())
-            .or("gauge", LevelThreshold.class, new GaugeThresholdCodec())
+            .or("gauge", GaugeThreshold.class, new GaugeThresholdCodec())
             .or(
                 Counted.FACTS.key(),
                 "A limit on the number of facts of one type that nodes report.",

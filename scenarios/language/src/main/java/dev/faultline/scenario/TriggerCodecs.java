@@ -1,12 +1,12 @@
 package dev.faultline.scenario;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.EventTrigger;
 import dev.faultline.fault.FaultRule.DiskReached;
 import dev.faultline.fault.FaultRule.EventOccurred;
 import dev.faultline.fault.MessageTrigger;
 import dev.faultline.fault.MessageTrigger.Point;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.scenario.TriggerKeys.EachCall;
 import dev.faultline.scenario.TriggerKeys.EachDisk;
 import dev.faultline.scenario.TriggerKeys.EachFact;
@@ -42,22 +42,22 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
           "a list of stack frames, such as [Store.flush:88, Store.put]");
 
   /** Returns the codec of {@code on}, which fires once. */
-  Codec<Anchor> once() {
-    Codec<Anchor> fact =
+  Codec<StartCondition> once() {
+    Codec<StartCondition> fact =
         codecs
             .record(OnFact.class)
             .with("fact", factName)
             .with("nth", NTH)
             .orElse("nth", 1)
             .orElse("after", Duration.ZERO)
-            .as(OnFact::anchor, anchor -> OnFact.of((Anchor.OnEvent) anchor));
-    Codec<Anchor> disk =
+            .as(OnFact::anchor, anchor -> OnFact.of((StartCondition.OnEvent) anchor));
+    Codec<StartCondition> disk =
         codecs
             .record(OnDisk.class)
             .with("nth", NTH)
             .orElse("nth", 1)
-            .as(OnDisk::anchor, anchor -> OnDisk.of((Anchor.OnDisk) anchor));
-    Codec<Anchor> message =
+            .as(OnDisk::anchor, anchor -> OnDisk.of((StartCondition.OnDisk) anchor));
+    Codec<StartCondition> message =
         codecs
             .record(OnMessage.class)
             .with("message", messageName)
@@ -65,14 +65,14 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
             .orElse("when", Point.RECEIVED)
             .orElse("nth", 1)
             .orElse("after", Duration.ZERO)
-            .as(OnMessage::anchor, anchor -> OnMessage.of((Anchor.OnEvent) anchor));
-    Codec<Anchor> call =
+            .as(OnMessage::anchor, anchor -> OnMessage.of((StartCondition.OnEvent) anchor));
+    Codec<StartCondition> call =
         call(OnCall.class)
             .with("nth", NTH)
             .orElse("from", Duration.ZERO)
             .orElse("nth", 1)
             .orElse("after", Duration.ZERO)
-            .as(OnCall::anchor, anchor -> OnCall.of((Anchor.OnEvent) anchor));
+            .as(OnCall::anchor, anchor -> OnCall.of((StartCondition.OnEvent) anchor));
     return union(
         "a fact such as { fact: BecameLeader }, a message such as { message: RequestVote }, or a"
             + " disk point such as { disk: before-sync }",
@@ -80,7 +80,10 @@ record TriggerCodecs(Codec<String> factName, Codec<String> messageName, Codecs c
         message,
         call,
         disk,
-        anchor -> anchor instanceof Anchor.OnEvent on ? Optional.of(on.event()) : Optional.empty());
+        anchor ->
+            anchor instanceof StartCondition.OnEvent on
+                ? Optional.of(on.event())
+                : Optional.empty());
   }
 
   /** Returns the codec of {@code each}, which fires repeatedly. */

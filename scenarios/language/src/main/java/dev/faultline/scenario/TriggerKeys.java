@@ -1,7 +1,5 @@
 package dev.faultline.scenario;
 
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.EventTrigger;
 import dev.faultline.fault.FactTrigger;
@@ -10,6 +8,8 @@ import dev.faultline.fault.FaultRule.EventOccurred;
 import dev.faultline.fault.FaultRule.Trigger;
 import dev.faultline.fault.MessageTrigger;
 import dev.faultline.fault.MessageTrigger.Point;
+import dev.faultline.fault.StartCondition;
+import dev.faultline.fault.StartCondition.DiskPoint;
 import dev.faultline.trace.CallSite;
 import dev.faultline.trace.CallSite.Call;
 import dev.faultline.values.About;
@@ -35,12 +35,12 @@ final class TriggerKeys {
       @About("Matches only facts that this server or client reports.") Optional<NodeId> node,
       @About("The occurrence that triggers the fault, counted from 1.") int nth,
       @About("The delay between the fact and the fault.") Duration after) {
-    static OnFact of(Anchor.OnEvent anchor) {
+    static OnFact of(StartCondition.OnEvent anchor) {
       return new OnFact(anchor.event().name(), anchor.node(), anchor.nth(), anchor.offset());
     }
 
-    Anchor.OnEvent anchor() {
-      return new Anchor.OnEvent(new FactTrigger(fact), node, nth, after);
+    StartCondition.OnEvent anchor() {
+      return new StartCondition.OnEvent(new FactTrigger(fact), node, nth, after);
     }
   }
 
@@ -52,14 +52,14 @@ final class TriggerKeys {
           Optional<NodeId> node,
       @About("The occurrence that triggers the fault, counted from 1.") int nth,
       @About("The delay between the message and the fault.") Duration after) {
-    static OnMessage of(Anchor.OnEvent anchor) {
+    static OnMessage of(StartCondition.OnEvent anchor) {
       MessageTrigger trigger = (MessageTrigger) anchor.event();
       return new OnMessage(
           trigger.message(), trigger.point(), anchor.node(), anchor.nth(), anchor.offset());
     }
 
-    Anchor.OnEvent anchor() {
-      return new Anchor.OnEvent(new MessageTrigger(message, when), node, nth, after);
+    StartCondition.OnEvent anchor() {
+      return new StartCondition.OnEvent(new MessageTrigger(message, when), node, nth, after);
     }
   }
 
@@ -70,12 +70,12 @@ final class TriggerKeys {
           DiskPoint disk,
       @About("Matches only syncs on this server or client.") Optional<NodeId> node,
       @About("The occurrence that triggers the fault, counted from 1.") int nth) {
-    static OnDisk of(Anchor.OnDisk anchor) {
+    static OnDisk of(StartCondition.OnDisk anchor) {
       return new OnDisk(anchor.point(), anchor.node(), anchor.nth());
     }
 
-    Anchor.OnDisk anchor() {
-      return new Anchor.OnDisk(disk, node, nth);
+    StartCondition.OnDisk anchor() {
+      return new StartCondition.OnDisk(disk, node, nth);
     }
   }
 
@@ -89,7 +89,7 @@ final class TriggerKeys {
       @About("The occurrence that triggers the fault, counted from 1.") int nth,
       @About("How long the process is halted before the fault.") Duration after) {
 
-    static OnCall of(Anchor.OnEvent anchor) {
+    static OnCall of(StartCondition.OnEvent anchor) {
       CallTrigger trigger = CallTrigger.of(anchor).orElseThrow();
       CallSite site = trigger.site();
       return new OnCall(
@@ -102,9 +102,9 @@ final class TriggerKeys {
           anchor.offset());
     }
 
-    Anchor.OnEvent anchor() {
+    StartCondition.OnEvent anchor() {
       EventTrigger trigger = new CallTrigger(new CallSite(call, when, stack), from);
-      return new Anchor.OnEvent(trigger, node, nth, after);
+      return new StartCondition.OnEvent(trigger, node, nth, after);
     }
   }
 

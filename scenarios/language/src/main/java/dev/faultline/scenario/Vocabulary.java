@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SameRule;
+import dev.faultline.check.InvariantWithIdleOverride;
 import dev.faultline.fault.TriggerDefinitions;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.network.Envelope;
@@ -177,7 +177,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
     }
     families.forEach(family -> facts.addAll((withSilent ? MEMBERS : TRACED_MEMBERS).get(family)));
     for (Invariant invariant : invariants) {
-      if (SameRule.unwrap(invariant) instanceof CheckerBackedInvariant shared) {
+      if (InvariantWithIdleOverride.unwrap(invariant) instanceof CheckerBackedInvariant shared) {
         shared.checker().untraced().forEach(family -> MEMBERS.get(family).forEach(facts::remove));
       }
     }

@@ -3,8 +3,8 @@ package dev.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.random.Distribution;
 import dev.faultline.values.Share;
 import java.io.IOException;
@@ -107,7 +107,7 @@ class OverridesTest {
   }
 
   private static Duration at(FaultAction action) {
-    return ((Anchor.At) action.anchor()).time();
+    return ((StartCondition.At) action.anchor()).time();
   }
 
   private Scenario load(String... overrides) {

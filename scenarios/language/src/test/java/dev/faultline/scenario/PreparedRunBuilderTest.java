@@ -6,7 +6,7 @@ import dev.faultline.check.Invariant;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.simulation.RunNotes;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
@@ -120,7 +120,7 @@ class PreparedRunBuilderTest {
         List.of(),
         List.of(),
         List.of(),
-        Readings.NONE,
+        RunMeasurements.NONE,
         RunNotes.NONE);
   }
 }

@@ -3,7 +3,7 @@ package dev.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SameRule;
+import dev.faultline.check.InvariantWithIdleOverride;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -34,7 +34,9 @@ class RequiredPropertyTest {
     @Override
     public List<Invariant> invariants() {
       return new Properties()
-          .invariants().stream().<Invariant>map(inner -> new SameRule(inner, true)).toList();
+          .invariants().stream()
+              .<Invariant>map(inner -> new InvariantWithIdleOverride(inner, true))
+              .toList();
     }
   }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.LatencyThreshold;
@@ -16,7 +16,7 @@ import dev.faultline.metrics.LatencyThreshold.Quantile;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.random.Distribution;
 import dev.faultline.service.KvOperation;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.RunSettings.Bounds;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -118,7 +118,7 @@ class ScenarioLoaderTest {
                     new Check.Limit(
                         new LatencyThreshold(Quantile.P99, Threshold.parse("< 800ms")))),
                 new Expectation.Pass(),
-                Healing.ALL,
+                HealingPolicy.ALL,
                 Bounds.DEFAULT,
                 Optional.empty(),
                 Optional.empty(),
@@ -255,7 +255,7 @@ class ScenarioLoaderTest {
     return new Fault.Once(
         new FaultAction(
             id,
-            new Anchor.At(Duration.ofSeconds(at)),
+            new StartCondition.At(Duration.ofSeconds(at)),
             Optional.of(Duration.ofSeconds(duration)),
             effect));
   }

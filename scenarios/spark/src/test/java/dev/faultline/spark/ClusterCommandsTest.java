@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.command.find.FuzzCommand;
 import dev.faultline.cli.command.run.SweepCommand;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.CommandListener;
-import dev.faultline.cli.support.InterruptHandler;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.CommandListener;
+import dev.faultline.output.support.InterruptHandler;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.spark.FragileProtocol.Mode;
 import dev.faultline.spark.Project.Output;
 import dev.faultline.spark.runtime.Driver;
@@ -290,7 +290,7 @@ class ClusterCommandsTest {
                 InputStream.nullInputStream(),
                 new PrintWriter(out),
                 new PrintWriter(err),
-                new Ink(false, true),
+                new TerminalStyle(false, true),
                 false,
                 Optional.empty(),
                 folder,

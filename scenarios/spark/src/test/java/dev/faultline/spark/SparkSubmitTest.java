@@ -3,8 +3,8 @@ package dev.faultline.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.cli.record.ChecksumComment;
-import dev.faultline.cli.record.OutputFiles;
+import dev.faultline.output.record.ChecksumComment;
+import dev.faultline.output.record.OutputFiles;
 import dev.faultline.spark.Project.Output;
 import dev.faultline.spark.shared.ZipArchives;
 import java.io.DataInputStream;

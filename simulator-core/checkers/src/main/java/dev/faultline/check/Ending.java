@@ -1,9 +1,9 @@
 package dev.faultline.check;
 
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.LevelCurve;
+import dev.faultline.history.GaugeSeries;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -28,8 +28,8 @@ public record Ending(
     long end,
     long messages,
     long syncs,
-    List<LevelCurve> levels,
-    Readings readings,
+    List<GaugeSeries> levels,
+    RunMeasurements readings,
     List<FaultSpan> faults) {
   public Ending {
     history = List.copyOf(history);
@@ -37,8 +37,11 @@ public record Ending(
     faults = List.copyOf(faults);
   }
 
-  /** Creates the data of a finished run that had no faults, no gauges and no {@link Readings}. */
+  /**
+   * Creates the data of a finished run that had no faults, no gauges and no {@link
+   * RunMeasurements}.
+   */
   public Ending(List<Operation> history, long duration, long end, long messages, long syncs) {
-    this(history, duration, end, messages, syncs, List.of(), Readings.NONE, List.of());
+    this(history, duration, end, messages, syncs, List.of(), RunMeasurements.NONE, List.of());
   }
 }

@@ -61,7 +61,7 @@ public interface Invariant {
    *
    * @param node who reported the fact
    */
-  default Optional<Claim> claim(Fact fact, NodeId node) {
+  default Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return Optional.empty();
   }
 

@@ -16,14 +16,14 @@ import java.util.function.BiFunction;
 public record InvariantGroupSettings(
     String prefix,
     boolean idleAllowed,
-    BiFunction<Fact, NodeId, Optional<Claim>> claims,
+    BiFunction<Fact, NodeId, Optional<FactAssertion>> claims,
     boolean observedOnly) {
   static final InvariantGroupSettings NONE =
       new InvariantGroupSettings("", false, (fact, node) -> Optional.empty(), false);
 
   /** Returns the group of a protocol, whose invariants are named {@code protocol/property}. */
   public static InvariantGroupSettings of(
-      String protocol, BiFunction<Fact, NodeId, Optional<Claim>> claims) {
+      String protocol, BiFunction<Fact, NodeId, Optional<FactAssertion>> claims) {
     return new InvariantGroupSettings(protocol + "/", false, claims, false);
   }
 

@@ -24,7 +24,7 @@ public final class InvariantRunner implements Verdicts {
     private int violations;
 
     InvariantState(Invariant invariant) {
-      this.invariant = SameRule.unwrap(invariant);
+      this.invariant = InvariantWithIdleOverride.unwrap(invariant);
       this.mayBeIdle = invariant.mayBeIdle();
       this.judgesRest = invariant.judgesRest();
     }
@@ -119,7 +119,7 @@ public final class InvariantRunner implements Verdicts {
   public void detectQuiescenceWith(Supplier<List<Invariant>> all) {
     if (shared.isEmpty()) {
       for (Invariant invariant : all.get()) {
-        if (SameRule.unwrap(invariant) instanceof CheckerBackedInvariant member) {
+        if (InvariantWithIdleOverride.unwrap(invariant) instanceof CheckerBackedInvariant member) {
           dispatcherOf(member);
         }
       }

@@ -52,7 +52,7 @@ public abstract class NamedInvariant implements Invariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return group.observedOnly() && !observed.contains(fact.getClass())
         ? Optional.empty()
         : group.claims().apply(fact, node);

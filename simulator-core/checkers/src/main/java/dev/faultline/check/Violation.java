@@ -30,7 +30,7 @@ public record Violation(
     Optional<String> stack,
     boolean needsRecovery,
     List<Operation> operations,
-    Optional<Standstill> standstill,
+    Optional<StalledSystemState> standstill,
     Optional<Anomaly> anomaly) {
   /** The event number of a violation that a {@link Validation} found after the run was over. */
   public static final long AT_THE_END = -1;
@@ -54,7 +54,7 @@ public record Violation(
     operations = List.copyOf(operations);
   }
 
-  /** Creates a violation without a {@link Standstill} or an {@link Anomaly}. */
+  /** Creates a violation without a {@link StalledSystemState} or an {@link Anomaly}. */
   public Violation(
       String check,
       String message,

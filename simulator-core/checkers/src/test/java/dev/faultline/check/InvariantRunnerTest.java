@@ -188,13 +188,15 @@ class InvariantRunnerTest {
 
   @Test
   void anInvariantThatMayBeIdleHasAResultOnlyIfItWasEvaluatedOrViolated() {
-    InvariantRunner evaluated = runner(new SameRule(new NotNegative(), true));
+    InvariantRunner evaluated = runner(new InvariantWithIdleOverride(new NotNegative(), true));
     assertThat(evaluated.results()).isEmpty();
     count(evaluated, 1);
     assertThat(evaluated.results()).map(CheckResult::verdict).containsExactly(PASS);
 
     InvariantRunner violated =
-        runner(new SameRule(new AtRest(verdicts -> verdicts.violated(List.of(), "held"), 0), true));
+        runner(
+            new InvariantWithIdleOverride(
+                new AtRest(verdicts -> verdicts.violated(List.of(), "held"), 0), true));
     violated.atRest(0, 0);
     assertThat(violated.results()).map(CheckResult::verdict).containsExactly(VIOLATION);
   }
@@ -246,8 +248,10 @@ class InvariantRunnerTest {
   @Test
   void aSharedCheckerDetectsQuiescenceEvenIfNoneOfItsInvariantsIsSelected() {
     InvariantRunner runner = runner();
-    runner.detectQuiescenceWith(
-        () -> List.of(new NotNegative(), new SameRule(new Member("off", new Shared()), true)));
+    runner.detectQuiescenceWith(() ->
+        List.of(
+            new NotNegative(),
+            new InvariantWithIdleOverride(new Member("off", new Shared()), true)));
     count(runner, -1);
     assertThat(runner.wantRest()).isTrue();
     assertThat(runner.isQuiescent()).isFalse();
@@ -297,7 +301,8 @@ class InvariantRunnerTest {
   private static CheckResult resultWith(PropertyStatus status, boolean mayBeIdle) {
     InvariantRunner runner =
         runner(
-            new SameRule(new Member("rule", new Shared(), () -> Optional.of(status)), mayBeIdle));
+            new InvariantWithIdleOverride(
+                new Member("rule", new Shared(), () -> Optional.of(status)), mayBeIdle));
     count(runner, 1);
     return runner.results().getFirst();
   }

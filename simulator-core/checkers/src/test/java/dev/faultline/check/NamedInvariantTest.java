@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class NamedInvariantTest {
   private static final NodeId N1 = NodeId.of("n1");
-  private static final Claim CLAIM = new Claim("entry 1", "term 2");
+  private static final FactAssertion CLAIM = new FactAssertion("entry 1", "term 2");
   private static final InvariantGroupSettings RAFT =
       InvariantGroupSettings.of("raft", (fact, node) -> Optional.of(CLAIM));
 

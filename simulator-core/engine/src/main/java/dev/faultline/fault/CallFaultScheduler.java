@@ -68,7 +68,8 @@ public final class CallFaultScheduler implements CallSiteListener {
   }
 
   /** Plans a fault that occurs once. */
-  TriggerRegistry.Subscription await(FaultAction action, Anchor.OnEvent on, CallTrigger trigger) {
+  TriggerRegistry.Subscription await(
+      FaultAction action, StartCondition.OnEvent on, CallTrigger trigger) {
     TriggerRegistry.Subscription subscription =
         new TriggerRegistry.Subscription(
             on.node(),
@@ -104,14 +105,14 @@ public final class CallFaultScheduler implements CallSiteListener {
       CallSite site,
       NodeId node,
       Duration delay,
-      Function<Anchor, FaultAction> fault,
+      Function<StartCondition, FaultAction> fault,
       @Nullable Runnable whenOver) {
     long time = engine.now() + Math.max(1, delay.toNanos());
     if (time >= injector.end()) {
       return;
     }
-    Anchor call =
-        new Anchor.OnEvent(
+    StartCondition call =
+        new StartCondition.OnEvent(
             new CallTrigger(site, Duration.ofNanos(instant)),
             Optional.of(node),
             occurrences.getOrDefault(new Place(node, site), 1),
@@ -135,7 +136,7 @@ public final class CallFaultScheduler implements CallSiteListener {
   static Optional<CodeProfile.Visit> callOf(FaultAction action) {
     return CallTrigger.of(action.anchor())
         .flatMap(trigger ->
-            ((Anchor.OnEvent) action.anchor())
+            ((StartCondition.OnEvent) action.anchor())
                 .node()
                 .map(
                     node -> new CodeProfile.Visit(trigger.site(), node, trigger.from().toNanos())));

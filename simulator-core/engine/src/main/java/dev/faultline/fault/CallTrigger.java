@@ -12,8 +12,8 @@ import java.util.Optional;
  */
 public record CallTrigger(CallSite site, Duration from) implements EventTrigger {
 
-  public static Optional<CallTrigger> of(Anchor anchor) {
-    return anchor instanceof Anchor.OnEvent on && on.event() instanceof CallTrigger call
+  public static Optional<CallTrigger> of(StartCondition anchor) {
+    return anchor instanceof StartCondition.OnEvent on && on.event() instanceof CallTrigger call
         ? Optional.of(call)
         : Optional.empty();
   }

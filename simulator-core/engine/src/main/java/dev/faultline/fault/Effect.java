@@ -448,7 +448,7 @@ public sealed interface Effect
    * Issues admin commands, and ends when they have completed. If the fault's duration runs out
    * first, the unfinished commands are abandoned.
    */
-  record Order(Ask ask, Target target) implements Effect {
+  record Order(AdminRequest ask, Target target) implements Effect {
     public Order {
       if (ask.isForOne() && !target.isOne()) {
         throw new IllegalArgumentException("this admin command must name exactly one server");

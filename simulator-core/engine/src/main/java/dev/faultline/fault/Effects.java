@@ -1,9 +1,9 @@
 package dev.faultline.fault;
 
 import dev.faultline.engine.Engine;
+import dev.faultline.network.LinkDegradation;
 import dev.faultline.network.LinkFilter;
 import dev.faultline.network.Network;
-import dev.faultline.network.Noise;
 import dev.faultline.node.Machine;
 import dev.faultline.node.NodeActivityKind;
 import dev.faultline.node.SimulatedContainer;
@@ -433,8 +433,8 @@ final class Effects {
   Undo noise(Effect.Noise effect) {
     TrackedLinkFilter links =
         new TrackedLinkFilter(filters.oneWay(effect.from().resolved(), effect.to().resolved()));
-    Noise noise =
-        new Noise(
+    LinkDegradation noise =
+        new LinkDegradation(
             links,
             effect.latency(),
             effect.loss(),

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param lasts its duration; empty for the rest of the fault phase
  * @param effect what it does
  */
-public record FaultAction(String id, Anchor anchor, Optional<Duration> lasts, Effect effect) {
+public record FaultAction(
+    String id, StartCondition anchor, Optional<Duration> lasts, Effect effect) {
   public FaultAction {
     lasts.ifPresent(duration -> Require.notNegative("for", duration));
   }

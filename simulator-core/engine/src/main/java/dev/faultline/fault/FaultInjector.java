@@ -148,16 +148,16 @@ public final class FaultInjector {
   private void plan(FaultAction action) {
     requireKnown(action.effect());
     switch (action.anchor()) {
-      case Anchor.At(Duration time) -> {
+      case StartCondition.At(Duration time) -> {
         unusedFaults.at(action, time.toNanos());
         if (time.toNanos() < end) {
           at(time.toNanos(), () -> begin(action, durationNanos(action), null));
         }
       }
-      case Anchor.OnEvent onCall when CallTrigger.of(onCall).isPresent() ->
+      case StartCondition.OnEvent onCall when CallTrigger.of(onCall).isPresent() ->
           unusedFaults.onFact(
               action, onCall, calls.await(action, onCall, CallTrigger.of(onCall).orElseThrow()));
-      case Anchor.OnEvent onFact ->
+      case StartCondition.OnEvent onFact ->
           unusedFaults.onFact(
               action,
               onFact,
@@ -167,7 +167,7 @@ public final class FaultInjector {
                       at(
                           now + Math.max(1, onFact.offset().toNanos()),
                           () -> begin(bindReporter(action, node), durationNanos(action), null))));
-      case Anchor.OnDisk onDisk ->
+      case StartCondition.OnDisk onDisk ->
           unusedFaults.onDisk(
               action,
               onDisk,
@@ -336,14 +336,14 @@ public final class FaultInjector {
   private void scheduleRollingRestart(
       FaultAction action, Effect.RollingRestart rolling, List<NodeId> nodes, Runnable over) {
     // Start 1 ns after a sync trigger: a replay would run a fault of that instant before the sync.
-    long start = engine.now() + (action.anchor() instanceof Anchor.OnDisk ? 1 : 0);
+    long start = engine.now() + (action.anchor() instanceof StartCondition.OnDisk ? 1 : 0);
     var turns = rolling.turns(nodes, Optional.of(Duration.ofNanos(durationNanos(action))));
     for (int i = 0; i < turns.size(); i++) {
       long time = start + turns.get(i).start().toNanos();
       FaultAction turn =
           new FaultAction(
               turnId(action.id(), i + 1),
-              new Anchor.At(Duration.ofNanos(time)),
+              new StartCondition.At(Duration.ofNanos(time)),
               Optional.of(rolling.down()),
               FaultTargetAccessor.at(rolling.each(), turns.get(i).nodes()));
       Runnable whenOver = i + 1 == turns.size() ? over : null;
@@ -448,10 +448,10 @@ public final class FaultInjector {
 
   /** Returns a copy of a fault with a concrete time and concrete targets, for replays. */
   private static FaultAction recorded(FaultAction action, Effect effect, long now) {
-    Anchor anchor =
-        action.anchor() instanceof Anchor.OnDisk || hasHaltedProcess(action)
+    StartCondition anchor =
+        action.anchor() instanceof StartCondition.OnDisk || hasHaltedProcess(action)
             ? action.anchor()
-            : new Anchor.At(Duration.ofNanos(now));
+            : new StartCondition.At(Duration.ofNanos(now));
     return new FaultAction(action.id(), anchor, action.lasts(), effect);
   }
 

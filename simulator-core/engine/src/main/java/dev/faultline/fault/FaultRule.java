@@ -100,5 +100,6 @@ public record FaultRule(
       implements Trigger {}
 
   /** Triggers when a disk sync reaches the given point. */
-  public record DiskReached(Anchor.DiskPoint point, Optional<NodeId> node) implements Trigger {}
+  public record DiskReached(StartCondition.DiskPoint point, Optional<NodeId> node)
+      implements Trigger {}
 }

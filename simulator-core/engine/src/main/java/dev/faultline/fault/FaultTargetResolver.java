@@ -103,11 +103,11 @@ record FaultTargetResolver(
 
   /** Fills in a random spare if a replace command names none; empty if no spare is up. */
   Optional<Effect> withSpare(Effect effect, String action, long now) {
-    if (effect instanceof Effect.Order(Ask ask, Target target)
-        && ask.equals(new Ask.Replace(Optional.empty()))) {
+    if (effect instanceof Effect.Order(AdminRequest ask, Target target)
+        && ask.equals(new AdminRequest.Replace(Optional.empty()))) {
       return draw(cluster.sparesUp(), 1, action, now).stream()
           .findFirst()
-          .map(spare -> new Effect.Order(new Ask.Replace(Optional.of(spare)), target));
+          .map(spare -> new Effect.Order(new AdminRequest.Replace(Optional.of(spare)), target));
     }
     return Optional.of(effect);
   }

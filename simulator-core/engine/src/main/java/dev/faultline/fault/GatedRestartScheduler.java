@@ -86,7 +86,7 @@ final class GatedRestartScheduler {
     private FaultAction nextTurn(long time) {
       return new FaultAction(
           FaultInjector.turnId(id, started + 1),
-          new Anchor.At(Duration.ofNanos(time)),
+          new StartCondition.At(Duration.ofNanos(time)),
           Optional.of(rolling.down()),
           FaultTargetAccessor.at(rolling.each(), batches.get(started)));
     }

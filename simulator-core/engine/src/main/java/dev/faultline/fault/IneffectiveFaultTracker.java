@@ -43,12 +43,15 @@ final class IneffectiveFaultTracker {
   }
 
   void onFact(
-      FaultAction action, Anchor.OnEvent anchor, TriggerRegistry.Subscription subscription) {
+      FaultAction action,
+      StartCondition.OnEvent anchor,
+      TriggerRegistry.Subscription subscription) {
     String fact = anchor.event().name() + anchor.node().map(node -> " of " + node).orElse("");
     add(action, () -> why(fact, anchor.nth(), subscription.seen()), CHANGE_TRIGGER);
   }
 
-  void onDisk(FaultAction action, Anchor.OnDisk anchor, TriggerRegistry.Subscription subscription) {
+  void onDisk(
+      FaultAction action, StartCondition.OnDisk anchor, TriggerRegistry.Subscription subscription) {
     String sync = "a sync" + anchor.node().map(node -> " of " + node).orElse("");
     add(action, () -> why(sync, anchor.nth(), subscription.seen()), CHANGE_TRIGGER);
   }

@@ -40,7 +40,7 @@ final class PartitionNemesisScheduler {
   /** Starts the first partition now; none lasts beyond {@code until}, when {@code over} runs. */
   void begin(long until, Runnable over) {
     // Start 1 ns after a sync trigger: a replay would run a fault of that instant before the sync.
-    long start = engine.now() + (action.anchor() instanceof Anchor.OnDisk ? 1 : 0);
+    long start = engine.now() + (action.anchor() instanceof StartCondition.OnDisk ? 1 : 0);
     injector.at(start, () -> partition(until));
     injector.at(until, over);
   }
@@ -55,7 +55,7 @@ final class PartitionNemesisScheduler {
       injector.begin(
           new FaultAction(
               FaultInjector.turnId(action.id(), ++cuts),
-              new Anchor.At(Duration.ofNanos(now)),
+              new StartCondition.At(Duration.ofNanos(now)),
               Optional.of(Duration.ofNanos(healed - now)),
               new Effect.Partition(cut)),
           0,

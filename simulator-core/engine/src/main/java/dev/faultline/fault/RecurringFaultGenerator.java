@@ -81,7 +81,10 @@ public final class RecurringFaultGenerator {
     Optional<Duration> duration =
         rule.lasts().map(range -> Duration.ofNanos(range.draw(draw(rule, number, 1))));
     return new FaultAction(
-        rule.idOf(number), new Anchor.At(Duration.ofNanos(engine.now())), duration, rule.effect());
+        rule.idOf(number),
+        new StartCondition.At(Duration.ofNanos(engine.now())),
+        duration,
+        rule.effect());
   }
 
   private long draw(FaultRule rule, long number, long ordinal) {

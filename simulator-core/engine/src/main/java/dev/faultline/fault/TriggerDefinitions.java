@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 
 /**
  * A scenario section that defines triggers. A fault refers to one by its name, as it does to a
- * fact, so {@link Anchor} and {@link FaultRule.Trigger} need no further subtype.
+ * fact, so {@link StartCondition} and {@link FaultRule.Trigger} need no further subtype.
  */
 public interface TriggerDefinitions {
   /**

@@ -21,8 +21,8 @@ final class TriggerRegistry {
 
   private final PerClassCache<List<Subscription>> byClass =
       new PerClassCache<>(type -> ofEvent(new FactTrigger(type.getSimpleName())));
-  private final Map<Anchor.DiskPoint, List<Subscription>> disks =
-      new EnumMap<>(Anchor.DiskPoint.class);
+  private final Map<StartCondition.DiskPoint, List<Subscription>> disks =
+      new EnumMap<>(StartCondition.DiskPoint.class);
 
   private final PerClassCache<List<Subscription>> sent = byMessage(MessageTrigger.Point.SENT);
   private final PerClassCache<List<Subscription>> received =
@@ -78,14 +78,14 @@ final class TriggerRegistry {
   }
 
   /** Notifies the listener once, at the n-th report of a fact. */
-  Subscription await(Anchor.OnEvent anchor, Listener listener) {
+  Subscription await(StartCondition.OnEvent anchor, Listener listener) {
     Subscription subscription = new Subscription(anchor.node(), anchor.nth(), listener);
     add(anchor.event(), subscription);
     return subscription;
   }
 
   /** Notifies the listener once, the n-th time that a sync reaches a point. */
-  Subscription await(Anchor.OnDisk anchor, Listener listener) {
+  Subscription await(StartCondition.OnDisk anchor, Listener listener) {
     Subscription subscription = new Subscription(anchor.node(), anchor.nth(), listener);
     ofDisk(anchor.point()).add(subscription);
     return subscription;
@@ -116,7 +116,7 @@ final class TriggerRegistry {
     return events.computeIfAbsent(event, absent -> new ArrayList<>());
   }
 
-  private List<Subscription> ofDisk(Anchor.DiskPoint point) {
+  private List<Subscription> ofDisk(StartCondition.DiskPoint point) {
     return disks.computeIfAbsent(point, name -> new ArrayList<>());
   }
 
@@ -144,7 +144,10 @@ final class TriggerRegistry {
   void atSyncPoint(NodeId node, boolean complete, long now) {
     if (!disks.isEmpty()) {
       notifyListeners(
-          disks.get(complete ? Anchor.DiskPoint.AFTER_SYNC : Anchor.DiskPoint.BEFORE_SYNC),
+          disks.get(
+              complete
+                  ? StartCondition.DiskPoint.AFTER_SYNC
+                  : StartCondition.DiskPoint.BEFORE_SYNC),
           node,
           now);
     }

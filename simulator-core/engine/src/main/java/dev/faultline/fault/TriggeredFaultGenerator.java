@@ -83,7 +83,11 @@ final class TriggeredFaultGenerator {
         case FaultRule.EventOccurred reported ->
             injectLater(node, now + reported.after().draw(draw(who, now, ordinal + 2)), duration);
         case FaultRule.DiskReached reached ->
-            inject(node, new Anchor.OnDisk(reached.point(), Optional.of(node), nth), duration, 0);
+            inject(
+                node,
+                new StartCondition.OnDisk(reached.point(), Optional.of(node), nth),
+                duration,
+                0);
       }
     }
   }
@@ -97,7 +101,8 @@ final class TriggeredFaultGenerator {
     long next = Math.max(engine.now() + 1, time);
     long leaderTimeout = duration.map(Duration::toNanos).orElse(injector.end());
     injector.at(
-        next, () -> inject(node, new Anchor.At(Duration.ofNanos(next)), duration, leaderTimeout));
+        next,
+        () -> inject(node, new StartCondition.At(Duration.ofNanos(next)), duration, leaderTimeout));
   }
 
   private void injectAtCall(NodeId node, long delay, Optional<Duration> duration) {
@@ -112,7 +117,8 @@ final class TriggeredFaultGenerator {
             this::startCooldown);
   }
 
-  private void inject(NodeId node, Anchor anchor, Optional<Duration> duration, long leaderTimeout) {
+  private void inject(
+      NodeId node, StartCondition anchor, Optional<Duration> duration, long leaderTimeout) {
     number++;
     FaultAction action = new FaultAction(rule.idOf(number), anchor, duration, rule.effect());
     injector.begin(injector.bindReporter(action, node), leaderTimeout, this::startCooldown);

@@ -48,7 +48,7 @@ public record BlockedTime(NavigableMap<Long, Step> steps) {
    * Returns the fraction of a time interval that a closed-loop sender spent blocked, averaged over
    * all {@code loops} senders.
    */
-  public double share(Tally.Span span, int loops) {
+  public double share(OperationSummary.Span span, int loops) {
     double blocked = until(steps, span.to()) - until(steps, span.from());
     return blocked <= 0 ? 0 : blocked / loops / (double) (span.to() - span.from());
   }

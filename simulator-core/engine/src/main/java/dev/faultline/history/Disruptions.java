@@ -28,11 +28,11 @@ public record Disruptions(
     long outageThreshold,
     boolean steadilySlow,
     long lastSuccess,
-    List<Tally.Span> outages,
+    List<OperationSummary.Span> outages,
     List<Bucket> buckets,
     Map<Long, Long> servedAfter,
     BlockedTime blocked,
-    Optional<Tally.Span> onlyRefusals) {
+    Optional<OperationSummary.Span> onlyRefusals) {
   /**
    * A dip without an outage counts for a fault that has ended only if it begins less than this many
    * nanoseconds after that end or after the previous dip.
@@ -55,7 +55,7 @@ public record Disruptions(
   }
 
   /** Creates an instance that has outages but no per-second operation counts. */
-  public Disruptions(long outageThreshold, long lastSuccess, List<Tally.Span> outages) {
+  public Disruptions(long outageThreshold, long lastSuccess, List<OperationSummary.Span> outages) {
     this(
         outageThreshold,
         false,

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 public record LedgerContext(
     SortedMap<Long, LedgerEntry> interrupted,
-    Optional<Tally.Breakdown> totals,
+    Optional<OperationSummary.Breakdown> totals,
     int closedLoops,
     Optional<Saturation> saturation) {
 

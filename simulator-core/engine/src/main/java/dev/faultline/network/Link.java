@@ -17,7 +17,7 @@ final class Link {
   final boolean isPlain;
 
   private final LinkSettings settings;
-  private @Nullable Noise lastNoise;
+  private @Nullable LinkDegradation lastNoise;
   private @Nullable Link lastWithNoise;
 
   Link(LinkSettings settings) {
@@ -33,7 +33,7 @@ final class Link {
   }
 
   /** Returns this link with a degradation applied; cached, as the degradation rarely changes. */
-  Link withNoise(Noise noise) {
+  Link withNoise(LinkDegradation noise) {
     if (lastWithNoise == null || lastNoise != noise) {
       lastWithNoise = new Link(noise.applyTo(settings));
       lastNoise = noise;

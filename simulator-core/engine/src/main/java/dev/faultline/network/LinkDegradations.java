@@ -8,16 +8,16 @@ import org.jspecify.annotations.Nullable;
 /** The active degradations of links, and whether each has changed the fate of a message. */
 final class LinkDegradations {
   private final Network network;
-  private final List<Noise> noises = new ArrayList<>();
+  private final List<LinkDegradation> noises = new ArrayList<>();
 
   /** The degradations that have not changed the fate of any message yet. */
   private final List<WatchedNoise> idleNoises = new ArrayList<>();
 
   private static final class WatchedNoise {
-    private final Noise noise;
+    private final LinkDegradation noise;
     private boolean hasActed;
 
-    WatchedNoise(Noise noise) {
+    WatchedNoise(LinkDegradation noise) {
       this.noise = noise;
     }
   }
@@ -26,25 +26,25 @@ final class LinkDegradations {
     this.network = network;
   }
 
-  void add(Noise noise) {
+  void add(LinkDegradation noise) {
     noises.add(noise);
   }
 
   /** Starts watching a degradation; the result tells whether it has had an effect. */
-  BooleanSupplier watch(Noise noise) {
+  BooleanSupplier watch(LinkDegradation noise) {
     WatchedNoise watched = new WatchedNoise(noise);
     idleNoises.add(watched);
     return () -> watched.hasActed;
   }
 
-  void remove(Noise noise) {
+  void remove(LinkDegradation noise) {
     idleNoises.removeIf(watched -> watched.noise.equals(noise));
     noises.remove(noise);
   }
 
   /** Returns whether a degradation replaces the route, and with it the delays of message types. */
   boolean replacesRoute(Endpoint from, Endpoint to) {
-    for (Noise noise : noises) {
+    for (LinkDegradation noise : noises) {
       if (!noise.keepsRoute() && noise.links().covers(from, to)) {
         return true;
       }
@@ -53,10 +53,10 @@ final class LinkDegradations {
   }
 
   /** Returns a route with all degradations of its link, except one that is omitted. */
-  Route apply(Route plain, Endpoint from, Endpoint to, @Nullable Noise omitted) {
+  Route apply(Route plain, Endpoint from, Endpoint to, @Nullable LinkDegradation omitted) {
     Route route = plain;
     for (int i = 0; i < noises.size(); i++) {
-      Noise noise = noises.get(i);
+      LinkDegradation noise = noises.get(i);
       if (noise != omitted && noise.links().covers(from, to)) {
         route = route.withNoise(noise);
       }

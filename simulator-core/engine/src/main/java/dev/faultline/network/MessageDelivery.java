@@ -7,7 +7,7 @@ import dev.faultline.random.Choices;
 import dev.faultline.random.Decision;
 import dev.faultline.random.Ordinals;
 import dev.faultline.random.RecordCorruptor;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeIdMap;
 import java.util.Optional;
@@ -121,7 +121,7 @@ final class MessageDelivery implements Receiver {
     }
     boolean isFifo = anyFifo && network.route(from, to).link().fifo;
     if (blocked.hold(event, from, to, isFifo)) {
-      network.held(event.number, Tape.CLOGGED);
+      network.held(event.number, TraceListener.CLOGGED);
       return true;
     }
     if (isFifo && event.life != Network.incarnationSum(from, to)) {

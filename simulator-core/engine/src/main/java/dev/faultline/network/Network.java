@@ -8,8 +8,8 @@ import dev.faultline.random.Decision;
 import dev.faultline.random.Ordinals;
 import dev.faultline.random.RandomValues;
 import dev.faultline.trace.Recorder;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeIdMap;
@@ -270,7 +270,7 @@ public final class Network implements Receiver {
       return;
     }
     countSent(message);
-    Tape tape = recorder.tape();
+    TraceListener tape = recorder.tape();
     if (tape != null) {
       tape.sent(recorder.current(), engine.now(), from.id(), to, type(message), message, sent);
     }
@@ -462,10 +462,10 @@ public final class Network implements Receiver {
     long travel = route.distanceNanos() + delay;
     long extra = forced.isPresent() ? forced.get().delayNanos() : 0;
     if (isResent) {
-      held(sent, Tape.RETRANSMITTED);
+      held(sent, TraceListener.RETRANSMITTED);
     }
     if (extra > 0) {
-      held(sent, Tape.DELAYED);
+      held(sent, TraceListener.DELAYED);
     }
     long added = departure - now + delayOfType(from, to, message);
     long copyDelay =
@@ -671,7 +671,7 @@ public final class Network implements Receiver {
   /** Counts and traces a message as sent, and as lost at once. */
   void discard(Endpoint from, Endpoint to, Object message, String why) {
     countSent(message);
-    Tape tape = recorder.tape();
+    TraceListener tape = recorder.tape();
     if (tape != null) {
       tape.sent(recorder.current(), engine.now(), from.id(), to.id(), type(message), message, sent);
     }
@@ -680,7 +680,7 @@ public final class Network implements Receiver {
 
   void lost(NodeId from, NodeId to, Object message, String why, long number) {
     duplicates.ended(number);
-    Tape tape = recorder.tape();
+    TraceListener tape = recorder.tape();
     if (tape != null) {
       long event = recorder.current();
       tape.lost(new TraceEntry.Lost(event, engine.now(), from, to, type(message), why, number));
@@ -692,7 +692,7 @@ public final class Network implements Receiver {
   }
 
   void held(long message, String why) {
-    Tape tape = recorder.tape();
+    TraceListener tape = recorder.tape();
     if (tape != null && message > 0) {
       tape.held(message, engine.now(), why);
     }
@@ -798,19 +798,19 @@ public final class Network implements Receiver {
   }
 
   /** Starts degrading some links. Where degradations overlap, the newest wins for each setting. */
-  public void addNoise(Noise noise) {
+  public void addNoise(LinkDegradation noise) {
     degradations().add(noise);
     linksChanged.run();
   }
 
   /** Like {@link #addNoise}; the result tells whether it has changed the fate of a message. */
-  public BooleanSupplier addWatchedNoise(Noise noise) {
+  public BooleanSupplier addWatchedNoise(LinkDegradation noise) {
     BooleanSupplier hasActed = degradations().watch(noise);
     addNoise(noise);
     return hasActed;
   }
 
-  public void removeNoise(Noise noise) {
+  public void removeNoise(LinkDegradation noise) {
     degradations().remove(noise);
     linksChanged.run();
   }

@@ -23,7 +23,7 @@ record Route(
     return bandwidth != null || trunk != null || nodeBandwidth != null || rackBandwidth != null;
   }
 
-  Route withNoise(Noise noise) {
+  Route withNoise(LinkDegradation noise) {
     return noise.keepsRoute()
         ? new Route(
             link.withNoise(noise), distanceNanos, bandwidth, trunk, nodeBandwidth, rackBandwidth)

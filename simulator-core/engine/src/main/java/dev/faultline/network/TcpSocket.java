@@ -3,7 +3,7 @@ package dev.faultline.network;
 import dev.faultline.engine.Engine;
 import dev.faultline.engine.Event;
 import dev.faultline.engine.Receiver;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -154,7 +154,7 @@ final class TcpSocket implements Receiver {
     } else if (next == null) {
       schedule(segment.arrival());
     } else if (rto > 0) {
-      network.held(segment.number(), Tape.RETRANSMITTED);
+      network.held(segment.number(), TraceListener.RETRANSMITTED);
     }
   }
 
@@ -203,7 +203,7 @@ final class TcpSocket implements Receiver {
       return;
     }
     if (rto == 0) {
-      unreceived.forEach(segment -> network.held(segment.number(), Tape.RETRANSMITTED));
+      unreceived.forEach(segment -> network.held(segment.number(), TraceListener.RETRANSMITTED));
       rto = MIN_RTO + 2 * network.travelNanos(local, peer.local);
     } else {
       rto = Math.min(2 * rto, MAX_RTO);

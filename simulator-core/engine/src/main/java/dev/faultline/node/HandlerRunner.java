@@ -9,7 +9,7 @@ import dev.faultline.network.Network;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.HandlerStarted;
 import dev.faultline.trace.Recorder;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
@@ -141,7 +141,7 @@ final class HandlerRunner {
     machine.world().handler().end();
     Recorder recorder = machine.world().recorder();
     recorder.end();
-    Tape tape = recorder.tape();
+    TraceListener tape = recorder.tape();
     Node<?> running = machine.program();
     if (tape != null && running != null) {
       tape.acted(recorder.events(), machine.id(), () -> safeView(running));

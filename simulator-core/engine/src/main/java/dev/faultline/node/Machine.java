@@ -17,7 +17,7 @@ import dev.faultline.trace.EventKind;
 import dev.faultline.trace.KernelHandlerNames;
 import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.Recorder;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Drift;
 import dev.faultline.values.NodeId;
@@ -248,7 +248,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     updateIsFree();
     int lostWrites = disk == null ? 0 : how == Termination.CRASH ? disk.crash() : disk.writeBack();
     Recorder recorder = world.recorder();
-    Tape tape = recorder.tape();
+    TraceListener tape = recorder.tape();
     if (tape != null && recorder.current() == 0) {
       tape.stoppedAfter(recorder.events(), world.engine().now(), id, unhandled, lostWrites);
     } else if (tape != null) {
@@ -388,7 +388,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
 
   /** Traces a message that waits, beyond its own service time, for a paused, slow or busy node. */
   private void traceIfHeld(long message) {
-    Tape tape = world.recorder().tape();
+    TraceListener tape = world.recorder().tape();
     if (tape != null && (isPaused() || speed.delaysHandlers() || !inbox().isEmpty())) {
       tape.held(message, world.engine().now(), id + (isPaused() ? " was paused" : " was busy"));
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * A fork of a run after an event. Unlike a {@link Chance.Salt}, it also redraws the decisions that
- * are keyed by an index: those for operations, repeated faults and clocks.
+ * A fork of a run after an event. Unlike a {@link RandomnessOverrides.Salt}, it also redraws the
+ * decisions that are keyed by an index: those for operations, repeated faults and clocks.
  */
 public record EventFork(
     @About("The number of the last event whose random draws stay the same; 0 for none.") long after,

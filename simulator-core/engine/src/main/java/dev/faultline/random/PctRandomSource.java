@@ -23,7 +23,7 @@ final class PctRandomSource implements Choices {
   private final long end;
 
   /** Overrides the delays that {@code others} draws before {@code end}, in virtual nanoseconds. */
-  PctRandomSource(Choices others, Chance.Priorities priorities, long end) {
+  PctRandomSource(Choices others, RandomnessOverrides.Priorities priorities, long end) {
     this.others = others;
     this.salt = Hash.mix(priorities.salt() ^ 0x2545F4914F6CDD1DL);
     this.changes = priorities.changes().stream().mapToLong(Duration::toNanos).toArray();

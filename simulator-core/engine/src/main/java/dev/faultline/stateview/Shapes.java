@@ -27,18 +27,18 @@ public final class Shapes {
    */
   public LogShape log(String title, String epoch, String... fields) {
     return new LogShape(
-        drawing, drawing.declare(Shape.Kind.LOG, title, List.of(epoch), List.of(fields)));
+        drawing, drawing.declare(ViewShape.Kind.LOG, title, List.of(epoch), List.of(fields)));
   }
 
   /** Declares a table with a row for each node. With subjects, its title precedes their names. */
   public TableShape table(String title, String... columns) {
     return new TableShape(
-        drawing, drawing.declare(Shape.Kind.TABLE, title, List.of(columns), List.of()));
+        drawing, drawing.declare(ViewShape.Kind.TABLE, title, List.of(columns), List.of()));
   }
 
   /** Declares a row of steps for each subject, whose name follows the title. */
   public StepsShape steps(String title, List<String> steps) {
-    return new StepsShape(drawing, drawing.declare(Shape.Kind.STEPS, title, steps, List.of()));
+    return new StepsShape(drawing, drawing.declare(ViewShape.Kind.STEPS, title, steps, List.of()));
   }
 
   /**

@@ -19,7 +19,7 @@ public final class StateDrawing {
   /** In the order of {@code TONES} in the page's {@code shapes/data.ts}. */
   private static final List<Tone> TONES = List.of(Tone.NEUTRAL, Tone.PENDING, Tone.GOOD, Tone.BAD);
 
-  private final List<Shape> shapes = new ArrayList<>();
+  private final List<ViewShape> shapes = new ArrayList<>();
   private final List<ShapeChange> changes = new ArrayList<>();
   private final List<KeyFact> keyFacts = new ArrayList<>();
   private final Map<Class<?>, Boolean> observed = new HashMap<>();
@@ -56,7 +56,7 @@ public final class StateDrawing {
     view.onSend(message, from, to);
   }
 
-  public List<Shape> shapes() {
+  public List<ViewShape> shapes() {
     return Collections.unmodifiableList(shapes);
   }
 
@@ -69,15 +69,15 @@ public final class StateDrawing {
     return Collections.unmodifiableList(keyFacts);
   }
 
-  int declare(Shape.Kind kind, String title, List<String> labels, List<String> fields) {
-    shapes.add(new Shape(kind, title, labels, fields));
+  int declare(ViewShape.Kind kind, String title, List<String> labels, List<String> fields) {
+    shapes.add(new ViewShape(kind, title, labels, fields));
     return shapes.size() - 1;
   }
 
   void addField(int index, String field) {
-    Shape shape = shapes.get(index);
+    ViewShape shape = shapes.get(index);
     List<String> fields = Stream.concat(shape.fields().stream(), Stream.of(field)).toList();
-    shapes.set(index, new Shape(shape.kind(), shape.title(), shape.labels(), fields));
+    shapes.set(index, new ViewShape(shape.kind(), shape.title(), shape.labels(), fields));
   }
 
   void cell(

@@ -3,7 +3,7 @@ package dev.faultline.trace;
 import dev.faultline.values.NodeId;
 
 /** A trace listener that also keeps the nodes' logs. Without one, logs take no memory. */
-public interface NodeLogListener extends Tape {
+public interface NodeLogListener extends TraceListener {
 
   /** Called for each {@link LogLine} and {@link LogMark}, after the handler has returned. */
   void logged(long event, long time, NodeId node, Fact entry);

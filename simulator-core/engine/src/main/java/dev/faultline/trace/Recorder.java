@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Numbers the events of a run, hashes them into its fingerprint, and collects the facts that their
  * handlers report.
  *
- * <p>An optional {@link Tape} observes the run; it changes neither the numbers nor the fingerprint.
+ * <p>An optional {@link TraceListener} observes the run; it changes neither the numbers nor the
+ * fingerprint.
  */
 public final class Recorder {
   /** Receives the facts of an event after its handler has returned. */
@@ -40,7 +41,7 @@ public final class Recorder {
   private final long maxEvents;
   private final long maxEventsPerInstant;
   private final FactListener listener;
-  private final @Nullable Tape configuredTape;
+  private final @Nullable TraceListener configuredTape;
   private final PerClassCache<RecordHasher> hashers = new PerClassCache<>(RecordHasher::of);
 
   /** Caches how each class of message or fact is handled. */
@@ -72,7 +73,7 @@ public final class Recorder {
   private Handling[] handlings = new Handling[16];
 
   /** The trace listener, or null while it is muted. */
-  private @Nullable Tape tape;
+  private @Nullable TraceListener tape;
 
   private boolean wantsDescriptions;
   private long fingerprint = 0x6A09E667F3BCC908L;
@@ -89,7 +90,7 @@ public final class Recorder {
       long maxEvents,
       long maxEventsPerInstant,
       FactListener listener,
-      @Nullable Tape tape) {
+      @Nullable TraceListener tape) {
     this.withContents = withContents;
     this.maxEvents = maxEvents;
     this.maxEventsPerInstant = maxEventsPerInstant;
@@ -98,7 +99,7 @@ public final class Recorder {
     mute(false);
   }
 
-  /** Suspends or resumes passing events to the trace listener ({@link Tape}). */
+  /** Suspends or resumes passing events to the trace listener ({@link TraceListener}). */
   public void mute(boolean muted) {
     tape = muted ? null : configuredTape;
     wantsDescriptions = withContents || tape != null;
@@ -289,7 +290,7 @@ public final class Recorder {
   }
 
   /** Returns the trace listener, or null if there is none or it is muted. */
-  public @Nullable Tape tape() {
+  public @Nullable TraceListener tape() {
     return tape;
   }
 

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A trace listener that formats a run's events as trace entries and passes them to a consumer. */
-public record TapeToEntries(Consumer<TraceEntry> sink) implements Tape {
+public record TapeToEntries(Consumer<TraceEntry> sink) implements TraceListener {
   @Override
   public void handled(
       long event,

@@ -72,7 +72,7 @@ class EffectTest {
   @Test
   void nodesAreNamedAnywhere() {
     assertThat(new Effect.Clog(LinkEnd.of(N1), LinkEnd.of(N2)).named()).containsExactly(N1, N2);
-    assertThat(new Effect.Order(new Ask.Replace(Optional.of(N1)), SECOND).named())
+    assertThat(new Effect.Order(new AdminRequest.Replace(Optional.of(N1)), SECOND).named())
         .containsExactly(N1, N2);
     assertThat(
             new Effect.Partition(
@@ -110,8 +110,8 @@ class EffectTest {
     assertIs(new Effect.Errors(SECOND, Share.ALL), "errors", true, "100%", "n2");
     assertIs(new Effect.Traitor(SECOND, List.of()), "traitor", true, "n2");
     assertIs(new Effect.Rollout(N1, broken), "rollout", true, "n1", "100% errors");
-    assertIs(new Effect.Order(new Ask.Add(true), SECOND), "add", true, "n2", "learner");
-    assertIs(new Effect.Order(new Ask.Remove(), SECOND), "remove", true, "n2");
+    assertIs(new Effect.Order(new AdminRequest.Add(true), SECOND), "add", true, "n2", "learner");
+    assertIs(new Effect.Order(new AdminRequest.Remove(), SECOND), "remove", true, "n2");
     assertIs(new Effect.Clog(LinkEnd.of(first), LinkEnd.of(first)), "clog", true, "n1");
     assertIs(
         new MessageClog(LinkEnd.of(first), LinkEnd.of(first), "Vote"), "clog", true, "Vote", "n1");
@@ -151,14 +151,15 @@ class EffectTest {
   void aCommandChangesTheVotersAsItsSuccessWould() {
     NodeId spare = NodeId.of("n3");
 
-    assertThat(votersAfter(new Ask.Add(false), spare)).containsExactly(N1, N2, spare);
-    assertThat(votersAfter(new Ask.Add(true), spare)).containsExactly(N1, N2);
-    assertThat(votersAfter(new Ask.Remove(), N1)).containsExactly(N2);
-    assertThat(votersAfter(new Ask.Replace(Optional.of(spare)), N1)).containsExactly(N2, spare);
-    assertThat(votersAfter(new Ask.Members(), spare)).containsExactly(spare);
+    assertThat(votersAfter(new AdminRequest.Add(false), spare)).containsExactly(N1, N2, spare);
+    assertThat(votersAfter(new AdminRequest.Add(true), spare)).containsExactly(N1, N2);
+    assertThat(votersAfter(new AdminRequest.Remove(), N1)).containsExactly(N2);
+    assertThat(votersAfter(new AdminRequest.Replace(Optional.of(spare)), N1))
+        .containsExactly(N2, spare);
+    assertThat(votersAfter(new AdminRequest.Members(), spare)).containsExactly(spare);
   }
 
-  private static Set<NodeId> votersAfter(Ask ask, NodeId server) {
+  private static Set<NodeId> votersAfter(AdminRequest ask, NodeId server) {
     Set<NodeId> voters = new TreeSet<>(List.of(N1, N2));
     ask.carryOut(List.of(server), voters);
     return voters;
@@ -193,7 +194,7 @@ class EffectTest {
     Duration days = Duration.ofDays(2);
     Effect kill = new Effect.Kill(SECOND);
     FaultRule.Trigger sync =
-        new FaultRule.DiskReached(Anchor.DiskPoint.AFTER_SYNC, Optional.empty());
+        new FaultRule.DiskReached(StartCondition.DiskPoint.AFTER_SYNC, Optional.empty());
     List<Supplier<Object>> invalid =
         List.of(
             () -> new Effect.Stop(SECOND, zero),

@@ -5,7 +5,7 @@ import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.work.Period;
 import java.util.List;
 
@@ -70,8 +70,8 @@ public record Availability(
           totals.add(entry);
           perWindow.add(entry);
         });
-    Tally.Breakdown all = totals.breakdown(until, List.of(), List.of());
-    List<Tally.Span> gaps =
+    OperationSummary.Breakdown all = totals.breakdown(until, List.of(), List.of());
+    List<OperationSummary.Span> gaps =
         OperationStatsAccumulator.serviceLevels(all).gapsBetweenSuccesses(shortestOutage);
     return of(all.classes(), windows, perWindow.counts(), gaps, 0);
   }
@@ -80,7 +80,7 @@ public record Availability(
       ClassCounts counts,
       Windows windows,
       List<Counts> perWindow,
-      List<Tally.Span> outages,
+      List<OperationSummary.Span> outages,
       long warmUp) {
     return new Availability(
         counts.counted(),
@@ -91,7 +91,7 @@ public record Availability(
   }
 
   /** Returns the outages clipped to the time after the warm-up. */
-  static List<Outage> outagesAfter(long warmUp, List<Tally.Span> outages) {
+  static List<Outage> outagesAfter(long warmUp, List<OperationSummary.Span> outages) {
     return outages.stream()
         .filter(outage -> outage.to() > warmUp)
         .map(outage -> new Outage(Math.max(warmUp, outage.from()), outage.to()))

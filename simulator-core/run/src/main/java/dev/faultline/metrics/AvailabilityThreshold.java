@@ -6,9 +6,9 @@ import dev.faultline.history.ClassCounts;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Tally;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary;
+import dev.faultline.history.OperationSummary.Span;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.SubjectOutage;
@@ -56,9 +56,9 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
 
   @Override
   public Judgement judge(Ending ending) {
-    Traffic traffic = Traffic.of(ending);
+    ClientStatistics traffic = ClientStatistics.of(ending);
     OperationStats stats = traffic.measured();
-    Optional<Tally.Served> served = served(traffic);
+    Optional<OperationSummary.Served> served = served(traffic);
     if (served.isEmpty()) {
       return ThresholdResultBuilder.undecided(
           "no operation"
@@ -84,12 +84,12 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
 
   @Override
   public Optional<String> warning(Ending ending) {
-    return served(Traffic.of(ending))
+    return served(ClientStatistics.of(ending))
         .flatMap(all -> sample().shortfall(all.due(), "operations", ending));
   }
 
   private Optional<String> missingEvidence(
-      Optional<Tally.Served> served, Span span, CoordinatedOmission omitted) {
+      Optional<OperationSummary.Served> served, Span span, CoordinatedOmission omitted) {
     LongPredicate isMissedWith =
         lost ->
             served
@@ -101,7 +101,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
   }
 
   /** Returns this limit in a form that can be evaluated on any time interval of a run. */
-  SloGate gate(Readings readings, CoordinatedOmission omitted) {
+  SloGate gate(RunMeasurements readings, CoordinatedOmission omitted) {
     return new SloGate(
         limitInWords(),
         sample(),
@@ -113,7 +113,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
         (stats, span) -> missingEvidence(served(stats), span, omitted));
   }
 
-  private boolean covers(LedgerEntry entry, Readings readings) {
+  private boolean covers(LedgerEntry entry, RunMeasurements readings) {
     Record operation = entry.operation().operation();
     String type =
         operation instanceof CustomOperation custom
@@ -122,7 +122,8 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
     return of.isEmpty() || of.get().equals(readings.kinds().getOrDefault(type, type));
   }
 
-  private SloGateMeasurement read(Tally.Served served, OperationStats stats, ServiceLevels levels) {
+  private SloGateMeasurement read(
+      OperationSummary.Served served, OperationStats stats, ServiceLevels levels) {
     SloGateMeasurement reading = read(served);
     ClassCounts counts = stats.counts();
     boolean lostOnlyAtEnd =
@@ -136,7 +137,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
         : reading;
   }
 
-  private SloGateMeasurement read(Tally.Served served) {
+  private SloGateMeasurement read(OperationSummary.Served served) {
     return new SloGateMeasurement(
         served.share() >= atLeast.value() ? Verdict.PASS : Verdict.VIOLATION,
         served.due(),
@@ -167,7 +168,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
 
   @Override
   public Optional<String> figureInWords(Ending ending) {
-    return served(Traffic.of(ending))
+    return served(ClientStatistics.of(ending))
         .map(all -> NumberFormats.percent(all.share(), Rounding.DOWN))
         .map(share -> "availability" + of.map(" of "::concat).orElse("") + " " + share);
   }
@@ -176,20 +177,21 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
     return of.map(kind -> " of kind " + kind).orElse("");
   }
 
-  private Optional<Tally.Served> served(Traffic traffic) {
+  private Optional<OperationSummary.Served> served(ClientStatistics traffic) {
     return of.isEmpty()
         ? served(traffic.measured())
         : Optional.ofNullable(traffic.byKind().get(of.get()));
   }
 
-  private static Optional<Tally.Served> served(OperationStats stats) {
+  private static Optional<OperationSummary.Served> served(OperationStats stats) {
     ClassCounts counts = stats.counts();
     return counts.counted() == 0
         ? Optional.empty()
-        : Optional.of(new Tally.Served(counts.counted(), counts.of(OperationClass.SUCCEEDED)));
+        : Optional.of(
+            new OperationSummary.Served(counts.counted(), counts.of(OperationClass.SUCCEEDED)));
   }
 
-  private static String longestOutage(Traffic traffic, Ending ending) {
+  private static String longestOutage(ClientStatistics traffic, Ending ending) {
     return traffic
         .serviceLevels()
         .outages(ending.readings().period().from(), Long.MAX_VALUE)

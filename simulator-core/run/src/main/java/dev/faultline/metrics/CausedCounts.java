@@ -1,7 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
@@ -57,7 +57,7 @@ final class CausedCounts {
 
   private long findEnd(int fault, RecoveryTimes recoveries) {
     long end = periodEnds[fault];
-    if (recoveries.of(fault).kind() != TimeTo.Kind.CUT_SHORT
+    if (recoveries.of(fault).kind() != TimeSinceFault.Kind.CUT_SHORT
         || earlier.withoutLater(fault) == levels
         // A next fault without a rerun is not net of this one, and has those losses itself.
         || faults.get(earlier.nextWithRerun(fault).orElseThrow()).from()
@@ -123,7 +123,7 @@ final class CausedCounts {
   }
 
   /** Counts until the next fault, or to the end if a rerun tells the later duplicates apart. */
-  long executedTwice(int fault, long next, Symptoms.Counts inRun) {
+  long executedTwice(int fault, long next, FaultObservations.Counts inRun) {
     Counter counter =
         (run, from, to) -> (run == levels ? inRun : run.duplicates()).between(from, to);
     // A paused server executes its requests just after the fault.

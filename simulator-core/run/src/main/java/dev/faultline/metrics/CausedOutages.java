@@ -1,6 +1,6 @@
 package dev.faultline.metrics;
 
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.SubjectOutage;
@@ -16,10 +16,10 @@ final class CausedOutages {
   private final ServiceLevels levels;
   private final EarlierFaults earlier;
   private final DipAttribution dips;
-  private final List<Tally.Span> outages;
+  private final List<OperationSummary.Span> outages;
 
   /** For each outage, the last of the faults that have a dip in it. */
-  private final Map<Tally.Span, Integer> lastFaults = new HashMap<>();
+  private final Map<OperationSummary.Span, Integer> lastFaults = new HashMap<>();
 
   CausedOutages(int faults, ServiceLevels levels, EarlierFaults earlier, DipAttribution dips) {
     this.levels = levels;
@@ -28,7 +28,7 @@ final class CausedOutages {
     this.outages = levels.outageSpans();
     for (int fault = 0; fault < faults; fault++) {
       for (Dip dip : dips.dipsOf(fault)) {
-        for (Tally.Span outage : overlapping(dip.from(), dip.to())) {
+        for (OperationSummary.Span outage : overlapping(dip.from(), dip.to())) {
           lastFaults.put(outage, earlier.group(fault));
         }
       }
@@ -46,7 +46,8 @@ final class CausedOutages {
     List<SubjectOutage> added = new ArrayList<>();
     List<SubjectOutage> narrower = new ArrayList<>();
     for (Dip dip : dips.dipsOf(fault)) {
-      for (Tally.Span span : overlapping(Math.max(from, dip.from()), Math.min(to, dip.to()))) {
+      for (OperationSummary.Span span :
+          overlapping(Math.max(from, dip.from()), Math.min(to, dip.to()))) {
         long start = Math.max(span.from(), Math.max(from, dip.from()));
         long end = Math.min(span.to(), Math.min(to, dip.to()));
         ServiceLevels with =
@@ -87,9 +88,10 @@ final class CausedOutages {
         .toList();
   }
 
-  private List<Tally.Span> overlapping(long from, long to) {
+  private List<OperationSummary.Span> overlapping(long from, long to) {
     return from < to
-        ? BinarySearch.overlapping(from, to, outages, Tally.Span::from, Tally.Span::to)
+        ? BinarySearch.overlapping(
+            from, to, outages, OperationSummary.Span::from, OperationSummary.Span::to)
         : List.of();
   }
 }

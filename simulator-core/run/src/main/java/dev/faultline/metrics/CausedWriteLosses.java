@@ -1,7 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
 import java.util.ArrayList;
@@ -41,11 +41,12 @@ final class CausedWriteLosses {
   }
 
   private final List<FaultSpan> faults;
-  private final Symptoms.Counts lost;
+  private final FaultObservations.Counts lost;
   private final ServiceLevels levels;
   private int runs;
 
-  private CausedWriteLosses(List<FaultSpan> faults, Symptoms.Counts lost, ServiceLevels levels) {
+  private CausedWriteLosses(
+      List<FaultSpan> faults, FaultObservations.Counts lost, ServiceLevels levels) {
     this.faults = faults;
     this.lost = lost;
     this.levels = levels;
@@ -56,7 +57,7 @@ final class CausedWriteLosses {
    * reruns did not suffice to tell.
    */
   static List<Optional<Long>> of(
-      List<FaultSpan> faults, Symptoms.Counts lost, ServiceLevels levels) {
+      List<FaultSpan> faults, FaultObservations.Counts lost, ServiceLevels levels) {
     return faults.isEmpty() ? List.of() : new CausedWriteLosses(faults, lost, levels).bisect();
   }
 

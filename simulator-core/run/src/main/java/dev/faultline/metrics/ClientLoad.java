@@ -2,7 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ public record ClientLoad(
 
   /** Like {@link #of(List, List, long)}, but computed once for the run of these readings. */
   public static ClientLoad of(
-      List<PlannedOperation> due, List<Operation> history, long until, Readings readings) {
+      List<PlannedOperation> due, List<Operation> history, long until, RunMeasurements readings) {
     return RunAnalyses.once(
         ClientLoad.class, readings, List.of(due, history, until), () -> of(due, history, until));
   }

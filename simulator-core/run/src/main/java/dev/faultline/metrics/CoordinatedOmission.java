@@ -1,7 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.servicelevel.ClosedLoopTime;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NumberFormats;
@@ -19,7 +19,9 @@ record CoordinatedOmission(Ending ending, ServiceLevels levels, int loops) {
 
   static CoordinatedOmission of(Ending ending) {
     return new CoordinatedOmission(
-        ending, Traffic.of(ending).serviceLevels(), ending.readings().ledger().closedLoops());
+        ending,
+        ClientStatistics.of(ending).serviceLevels(),
+        ending.readings().ledger().closedLoops());
   }
 
   /** Returns the part of the run after the warm-up and the start-up. */

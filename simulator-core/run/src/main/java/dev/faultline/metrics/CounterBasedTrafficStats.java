@@ -1,17 +1,18 @@
 package dev.faultline.metrics;
 
 import dev.faultline.history.BusinessOutcome;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
+import dev.faultline.history.RunMeasurements;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
 /** The traffic statistics of a run that only counted its operations. */
-record CounterBasedTrafficStats(Tally tally, Readings readings) implements Traffic {
+record CounterBasedTrafficStats(OperationSummary tally, RunMeasurements readings)
+    implements ClientStatistics {
   @Override
-  public Tally.Breakdown breakdown() {
+  public OperationSummary.Breakdown breakdown() {
     return tally.breakdown();
   }
 
@@ -21,7 +22,7 @@ record CounterBasedTrafficStats(Tally tally, Readings readings) implements Traff
   }
 
   @Override
-  public SortedMap<String, Tally.Served> byKind() {
+  public SortedMap<String, OperationSummary.Served> byKind() {
     return OperationKindCounter.named(tally.byClass(), readings);
   }
 
@@ -37,7 +38,7 @@ record CounterBasedTrafficStats(Tally tally, Readings readings) implements Traff
             OperationStatsAccumulator.serviceLevels(breakdown()).outageSpans()));
   }
 
-  private static Availability.Counts counts(Tally.Window window) {
+  private static Availability.Counts counts(OperationSummary.Window window) {
     return new Availability.Counts(window.due(), window.latencies().count(), window.completed());
   }
 

@@ -4,7 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.NodeId;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class DetectionTimes {
   private final boolean isReported;
   private final NavigableMap<Long, List<FaultSpan>> byStart;
-  private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
+  private final NavigableMap<Long, List<FaultObservations.Suspicion>> suspicions;
 
   /** For each node, until when faults halt it or cause an outage, by the start of each period. */
   private final Map<NodeId, NavigableMap<Long, Long>> causes = new HashMap<>();
@@ -53,13 +53,13 @@ final class DetectionTimes {
     }
   }
 
-  static NavigableMap<Long, List<Symptoms.Suspicion>> suspicionsByTime(Ending ending) {
+  static NavigableMap<Long, List<FaultObservations.Suspicion>> suspicionsByTime(Ending ending) {
     return new TreeMap<>(
         ending.readings().symptoms().suspicions().orElse(List.of()).stream()
-            .collect(Collectors.groupingBy(Symptoms.Suspicion::time)));
+            .collect(Collectors.groupingBy(FaultObservations.Suspicion::time)));
   }
 
-  TimeTo of(FaultSpan fault, long until, TimeTo recovery) {
+  TimeSinceFault of(FaultSpan fault, long until, TimeSinceFault recovery) {
     return of(
         fault,
         until,
@@ -68,7 +68,7 @@ final class DetectionTimes {
   }
 
   /** Times the detection in a rerun that lacks later faults. */
-  TimeTo in(ServiceLevels rerun, FaultSpan fault, long until, TimeTo recovery) {
+  TimeSinceFault in(ServiceLevels rerun, FaultSpan fault, long until, TimeSinceFault recovery) {
     return of(
         fault,
         until,
@@ -77,24 +77,28 @@ final class DetectionTimes {
             .filter(each -> fault.from() <= each.time() && each.time() <= until));
   }
 
-  private TimeTo of(
-      FaultSpan fault, long until, TimeTo recovery, Stream<Symptoms.Suspicion> inPeriod) {
+  private TimeSinceFault of(
+      FaultSpan fault,
+      long until,
+      TimeSinceFault recovery,
+      Stream<FaultObservations.Suspicion> inPeriod) {
     // A rollout is no failure, and a suspicion of its service may be due to any other fault.
     if (!isReported || fault.kind() == FaultKind.ROLLOUT) {
-      return TimeTo.UNTOLD;
+      return TimeSinceFault.UNTOLD;
     }
     Map<NodeId, Long> firstBySuspect = new LinkedHashMap<>();
     inPeriod
         .filter(suspicion -> concerns(suspicion, fault))
-        .filter(suspicion -> !recovery.equals(TimeTo.NO_DIP) || !isOfOtherFault(suspicion, fault))
+        .filter(suspicion ->
+            !recovery.equals(TimeSinceFault.NO_DIP) || !isOfOtherFault(suspicion, fault))
         .forEach(suspicion -> firstBySuspect.putIfAbsent(suspicion.suspect(), suspicion.time()));
     return firstBySuspect.values().stream()
         .reduce(stopsNodes(fault) ? Math::max : Math::min)
-        .map(time -> TimeTo.took(time - fault.from()))
+        .map(time -> TimeSinceFault.took(time - fault.from()))
         .orElse(
             fault.isOrder()
-                ? TimeTo.UNTOLD
-                : new TimeTo(TimeTo.Kind.UNNOTICED, until - fault.from()));
+                ? TimeSinceFault.UNTOLD
+                : new TimeSinceFault(TimeSinceFault.Kind.UNNOTICED, until - fault.from()));
   }
 
   /**
@@ -109,7 +113,7 @@ final class DetectionTimes {
    * Returns whether a later fault explains a suspicion, or any that halts the node or is in its
    * outage.
    */
-  private boolean isOfOtherFault(Symptoms.Suspicion suspicion, FaultSpan fault) {
+  private boolean isOfOtherFault(FaultObservations.Suspicion suspicion, FaultSpan fault) {
     Map.Entry<Long, Long> cause =
         causes
             .getOrDefault(suspicion.suspect(), Collections.emptyNavigableMap())
@@ -126,7 +130,7 @@ final class DetectionTimes {
                 || (later.spent() >= suspicion.time() && concerns(suspicion, later)));
   }
 
-  private static boolean concerns(Symptoms.Suspicion suspicion, FaultSpan fault) {
+  private static boolean concerns(FaultObservations.Suspicion suspicion, FaultSpan fault) {
     return fault.affected().explains(suspicion.node(), suspicion.suspect());
   }
 }

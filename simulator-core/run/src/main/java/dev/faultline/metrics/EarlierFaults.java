@@ -5,7 +5,7 @@ import static dev.faultline.servicelevel.Dip.BRIEF;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Disruptions;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -35,7 +35,7 @@ final class EarlierFaults {
   private final List<FaultSpan> faults;
   private final ServiceLevels levels;
   private final FaultTimeline timeline;
-  private final Optional<Symptoms.Counts> duplicates;
+  private final Optional<FaultObservations.Counts> duplicates;
 
   /** The faults that are compared with a rerun instead of the baseline. */
   private final NavigableSet<Integer> withRerun = new TreeSet<>();
@@ -54,7 +54,7 @@ final class EarlierFaults {
       List<FaultSpan> faults,
       FaultTimeline timeline,
       ServiceLevels levels,
-      Optional<Symptoms.Counts> duplicates) {
+      Optional<FaultObservations.Counts> duplicates) {
     this.faults = faults;
     this.levels = levels;
     this.timeline = timeline;

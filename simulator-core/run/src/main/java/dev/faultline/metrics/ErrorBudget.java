@@ -74,7 +74,7 @@ public final class ErrorBudget {
 
   /** Returns the budget of a run; empty without an objective, or see {@link #whyUnmeasured}. */
   public static Optional<ErrorBudget> of(Ending ending) {
-    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
     return levels
         .slo()
         .availability()
@@ -86,7 +86,7 @@ public final class ErrorBudget {
 
   /** Returns why a run that has an availability objective has no budget, if so. */
   public static Optional<String> whyUnmeasured(Ending ending) {
-    if (Traffic.of(ending).serviceLevels().slo().availability().isEmpty()) {
+    if (ClientStatistics.of(ending).serviceLevels().slo().availability().isEmpty()) {
       return Optional.empty();
     }
     if (ending.readings().ledger().closedLoops() > 0) {
@@ -98,11 +98,11 @@ public final class ErrorBudget {
   }
 
   private static long scheduled(Ending ending) {
-    return Traffic.of(ending).measured().counts().counted();
+    return ClientStatistics.of(ending).measured().counts().counted();
   }
 
   private static long measuredFrom(Ending ending) {
-    return Traffic.of(ending).serviceLevels().measuredFrom();
+    return ClientStatistics.of(ending).serviceLevels().measuredFrom();
   }
 
   private double allowedShare() {

@@ -33,8 +33,8 @@ public record FaultImpact(
     long served,
     long lost,
     List<Availability.Outage> outages,
-    TimeTo detect,
-    TimeTo recover,
+    TimeSinceFault detect,
+    TimeSinceFault recover,
     Optional<Long> executedTwice,
     Optional<Long> writesLost) {
   public FaultImpact {
@@ -58,15 +58,17 @@ public record FaultImpact(
 
   /** Returns whether the fault overlaps another, and has losses but no dip. */
   public boolean sharesDip() {
-    return overlaps && lost > 0 && recover.equals(TimeTo.NO_DIP);
+    return overlaps && lost > 0 && recover.equals(TimeSinceFault.NO_DIP);
   }
 
   /**
    * Returns the time to detect as gates and sweeps use it: an undetected fault that caused no
    * service dip is reported as "no dip", since it needed no detection.
    */
-  public TimeTo neededToDetect() {
-    return detect.stayedOut() && recover.equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : detect;
+  public TimeSinceFault neededToDetect() {
+    return detect.stayedOut() && recover.equals(TimeSinceFault.NO_DIP)
+        ? TimeSinceFault.NO_DIP
+        : detect;
   }
 
   /** Returns the bounds on {@link #recover}, if service came back while the load paused. */

@@ -2,8 +2,8 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Symptoms;
-import dev.faultline.history.Tally;
+import dev.faultline.history.FaultObservations;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -26,13 +26,13 @@ public final class FaultImpactAnalysis {
   /** The faults that acted. The parts of the analysis refer to them by index. */
   private final List<FaultSpan> faults;
 
-  private final Symptoms symptoms;
+  private final FaultObservations symptoms;
   private final ServiceLevels levels;
   private final FaultTimeline timeline;
 
   private final long measured;
   private final long planned;
-  private final List<Tally.Span> outages;
+  private final List<OperationSummary.Span> outages;
   private final EarlierFaults earlier;
   private final DipAttribution dips;
   private final RecoveryTimes recoveries;
@@ -57,7 +57,7 @@ public final class FaultImpactAnalysis {
    */
   static Optional<FaultImpactAnalysis> of(Ending ending) {
     List<FaultSpan> faults = FaultTimeline.effective(ending.faults(), ending.duration());
-    return faults.isEmpty() || Traffic.of(ending).serviceLevels().omitsReruns()
+    return faults.isEmpty() || ClientStatistics.of(ending).serviceLevels().omitsReruns()
         ? Optional.empty()
         : Optional.of(
             RunAnalyses.once(
@@ -67,7 +67,7 @@ public final class FaultImpactAnalysis {
   private FaultImpactAnalysis(List<FaultSpan> injected, Ending ending) {
     faults = injected.stream().filter(FaultSpan::hasActed).toList();
     symptoms = ending.readings().symptoms();
-    levels = Traffic.of(ending).serviceLevels();
+    levels = ClientStatistics.of(ending).serviceLevels();
     timeline = new FaultTimeline(faults, levels.faults().until());
 
     measured = ending.duration();
@@ -176,9 +176,9 @@ public final class FaultImpactAnalysis {
   /**
    * Returns the time to recover from a fault, even if later faults began before service was back.
    */
-  static TimeTo untilServiceIsBack(FaultImpact impact, Ending ending) {
+  static TimeSinceFault untilServiceIsBack(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
-    return impact.recover().kind() == TimeTo.Kind.CUT_SHORT
+    return impact.recover().kind() == TimeSinceFault.Kind.CUT_SHORT
         ? all.recoveries.of(all.indexOf(impact.fault()).orElseThrow(), all.measured)
         : impact.recover();
   }
@@ -238,7 +238,7 @@ public final class FaultImpactAnalysis {
     long until = periodEnds[index];
     long served = counts.served(index);
     boolean isUnknown = !levels.measuresOutages() || (served == 0 && dips.dipsOf(index).isEmpty());
-    TimeTo recovery = isUnknown ? TimeTo.UNTOLD : recoveries.of(index);
+    TimeSinceFault recovery = isUnknown ? TimeSinceFault.UNTOLD : recoveries.of(index);
     // Duplicates can show long after the impact period.
     long next =
         recoveries.nextFault(index) == measured ? Long.MAX_VALUE : recoveries.nextFault(index);
@@ -256,9 +256,9 @@ public final class FaultImpactAnalysis {
   }
 
   /** A suspicion after a later fault has begun counts only if it comes without that fault too. */
-  private TimeTo detection(int index, TimeTo recovery) {
+  private TimeSinceFault detection(int index, TimeSinceFault recovery) {
     FaultSpan fault = faults.get(index);
-    TimeTo time = detections.of(fault, periodEnds[index], recovery);
+    TimeSinceFault time = detections.of(fault, periodEnds[index], recovery);
     boolean isAfterNext =
         time.measured()
             .flatMap(nanos ->
@@ -277,7 +277,8 @@ public final class FaultImpactAnalysis {
         Math.min(
             measured, levels.measuresOutages() ? fault.spent() : timeline.startAfterEndOf(fault));
     long served = levels.succeeded(fault.from(), until);
-    TimeTo recovery = levels.measuresOutages() && served > 0 ? TimeTo.NO_DIP : TimeTo.UNTOLD;
+    TimeSinceFault recovery =
+        levels.measuresOutages() && served > 0 ? TimeSinceFault.NO_DIP : TimeSinceFault.UNTOLD;
     return new FaultImpact(
         fault,
         until,
@@ -331,12 +332,12 @@ public final class FaultImpactAnalysis {
    *
    * @param includesQueueing whether the wait for a busy client counts
    */
-  Map<FaultSpan, TimeTo> recoveryFromSlowdowns(boolean includesQueueing) {
+  Map<FaultSpan, TimeSinceFault> recoveryFromSlowdowns(boolean includesQueueing) {
     DipAttribution slowdowns =
         DipAttribution.of(
             faults, levels, earlier, (run, rerun) -> run.dipsAndSlowdowns(rerun, includesQueueing));
     RecoveryTimes all = new RecoveryTimes(faults, timeline, slowdowns, planned);
-    Map<FaultSpan, TimeTo> times = new LinkedHashMap<>();
+    Map<FaultSpan, TimeSinceFault> times = new LinkedHashMap<>();
     for (int i = 0; i < faults.size(); i++) {
       times.put(faults.get(i), all.of(i));
     }

@@ -3,7 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Latencies;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -61,7 +61,7 @@ public final class FaultPhases {
   public FaultPhases(FaultImpact impact, Ending ending) {
     this.impact = impact;
     this.ending = ending;
-    this.levels = Traffic.of(ending).serviceLevels();
+    this.levels = ClientStatistics.of(ending).serviceLevels();
   }
 
   /** Returns the measured time in which a fault was active, which can be empty or negative. */

@@ -4,7 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Disruptions;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.servicelevel.FaultTimeline;
 import java.util.Comparator;
 import java.util.List;
@@ -22,11 +22,11 @@ record FaultSloIntervalSelector(
   private static final long MIN_INTERVAL = 1_000_000_000;
 
   private long measuredFrom() {
-    return Traffic.of(ending).serviceLevels().measuredFrom();
+    return ClientStatistics.of(ending).serviceLevels().measuredFrom();
   }
 
   Stream<Span> spans() {
-    FaultTimeline faults = Traffic.of(ending).serviceLevels().faults();
+    FaultTimeline faults = ClientStatistics.of(ending).serviceLevels().faults();
     return impacts.stream()
         .flatMap(impact ->
             Stream.concat(
@@ -59,7 +59,7 @@ record FaultSloIntervalSelector(
                     entry.succeeded() && !latency.threshold().admits((double) entry.latency()))
                 .count();
     double share = Math.min(Disruptions.SLOW_SHARE, latency.tolerated());
-    return Traffic.of(ending).disruptions().slowUntil(until, next, slow, share);
+    return ClientStatistics.of(ending).disruptions().slowUntil(until, next, slow, share);
   }
 
   /** Returns the fault's own duration as an interval, which a long recovery cannot dilute. */

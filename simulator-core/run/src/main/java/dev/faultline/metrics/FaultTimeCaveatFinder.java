@@ -2,7 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.Significance;
@@ -21,11 +21,11 @@ final class FaultTimeCaveatFinder {
 
   private final long limit;
   private final Ending ending;
-  private final Map<FaultSpan, TimeTo> slowResponses;
-  private final Map<FaultSpan, TimeTo> slowOperations;
+  private final Map<FaultSpan, TimeSinceFault> slowResponses;
+  private final Map<FaultSpan, TimeSinceFault> slowOperations;
   private final List<FaultImpact> impacts;
   private final ServiceLevels levels;
-  private final NavigableMap<Long, List<Symptoms.Suspicion>> suspicions;
+  private final NavigableMap<Long, List<FaultObservations.Suspicion>> suspicions;
 
   FaultTimeCaveatFinder(Threshold limit, Ending ending) {
     this.limit = (long) limit.limit();
@@ -34,7 +34,7 @@ final class FaultTimeCaveatFinder {
     this.slowResponses = analysis.map(all -> all.recoveryFromSlowdowns(false)).orElse(Map.of());
     this.slowOperations = analysis.map(all -> all.recoveryFromSlowdowns(true)).orElse(Map.of());
     this.impacts = FaultImpactAnalysis.perFault(analysis);
-    this.levels = Traffic.of(ending).serviceLevels();
+    this.levels = ClientStatistics.of(ending).serviceLevels();
     this.suspicions = DetectionTimes.suspicionsByTime(ending);
   }
 
@@ -46,8 +46,8 @@ final class FaultTimeCaveatFinder {
   /**
    * Returns the time to recover from slow operations, if it exceeds the limit and that from dips.
    */
-  private Optional<Long> slowdown(FaultImpact impact, Map<FaultSpan, TimeTo> recovery) {
-    return Optional.of(recovery.getOrDefault(impact.fault(), TimeTo.NO_DIP).nanos())
+  private Optional<Long> slowdown(FaultImpact impact, Map<FaultSpan, TimeSinceFault> recovery) {
+    return Optional.of(recovery.getOrDefault(impact.fault(), TimeSinceFault.NO_DIP).nanos())
         .filter(nanos -> nanos > Math.max(limit, impact.recover().nanos()));
   }
 
@@ -126,7 +126,7 @@ final class FaultTimeCaveatFinder {
   /** At a low rate, a few successes can end the dip of a fault that spares some operations. */
   private boolean isThinlyObserved(FaultImpact impact, long deadline) {
     long start = impact.fault().from();
-    return impact.recover().kind() == TimeTo.Kind.MEASURED
+    return impact.recover().kind() == TimeSinceFault.Kind.MEASURED
         && deadline < impact.fault().spent()
         && levels.succeeded(start + impact.recover().nanos(), deadline) < Significance.CONCLUSIVE
         && levels.hasLateOperationAt(start, deadline);
@@ -167,16 +167,16 @@ final class FaultTimeCaveatFinder {
 
   private Optional<Wait> lateWait(FaultImpact impact, NodeId node) {
     long start = impact.fault().from();
-    Optional<TimeTo> time =
+    Optional<TimeSinceFault> time =
         suspicions(impact)
             .filter(each -> each.suspect().equals(node))
             .findFirst()
-            .map(each -> TimeTo.took(each.time() - start));
+            .map(each -> TimeSinceFault.took(each.time() - start));
     // On a faulty link, it suffices that the node suspects the other end.
     if (time.isEmpty()
         && suspicions(impact).noneMatch(each -> each.node().equals(node))
         && (dipsToItsEnd(impact) || isSlowAfterLimit(impact))) {
-      time = Optional.of(new TimeTo(TimeTo.Kind.UNNOTICED, impact.until() - start));
+      time = Optional.of(new TimeSinceFault(TimeSinceFault.Kind.UNNOTICED, impact.until() - start));
     }
     return time.filter(late -> late.nanos() > limit)
         .map(late -> new Wait(() -> node + ", hit by " + impact.inWords(), late));
@@ -192,7 +192,7 @@ final class FaultTimeCaveatFinder {
     return impact.recover().nanos() > Math.max(limit, lasted - lasted / 4);
   }
 
-  private Stream<Symptoms.Suspicion> suspicions(FaultImpact impact) {
+  private Stream<FaultObservations.Suspicion> suspicions(FaultImpact impact) {
     return suspicions.subMap(impact.fault().from(), true, impact.until(), true).values().stream()
         .flatMap(List::stream)
         .filter(each -> impact.fault().affected().explains(each.node(), each.suspect()));

@@ -4,8 +4,8 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.work.Period;
 import java.util.Comparator;
 import java.util.List;
@@ -16,8 +16,12 @@ import java.util.stream.Stream;
 
 /** The traffic statistics of a run that kept its history. Times are virtual nanoseconds. */
 record HistoryBasedTrafficStats(
-    List<Operation> history, Readings readings, long until, long planned, List<FaultSpan> faults)
-    implements Traffic {
+    List<Operation> history,
+    RunMeasurements readings,
+    long until,
+    long planned,
+    List<FaultSpan> faults)
+    implements ClientStatistics {
 
   /** Returns the ledger entries of the fault phase's operations, in order of invocation. */
   Stream<LedgerEntry> entries() {
@@ -30,12 +34,12 @@ record HistoryBasedTrafficStats(
 
   /** Returns the totals counted during the run, or else computes them from the history. */
   @Override
-  public Tally.Breakdown breakdown() {
+  public OperationSummary.Breakdown breakdown() {
     return readings.ledger().totals().orElseGet(() -> count(entries(), faults));
   }
 
   /** A history cannot be run again, so the part before its faults stands in for the baseline. */
-  private Tally.Breakdown count(Stream<LedgerEntry> entries, List<FaultSpan> injected) {
+  private OperationSummary.Breakdown count(Stream<LedgerEntry> entries, List<FaultSpan> injected) {
     long first = injected.stream().mapToLong(FaultSpan::from).min().orElse(until);
     OperationStatsAccumulator totals =
         new OperationStatsAccumulator(new Period(readings.period().from(), planned, 1));
@@ -49,7 +53,7 @@ record HistoryBasedTrafficStats(
   }
 
   @Override
-  public SortedMap<String, Tally.Served> byKind() {
+  public SortedMap<String, OperationSummary.Served> byKind() {
     OperationKindCounter kinds = new OperationKindCounter();
     long from = serviceLevels().measuredFrom();
     entries().filter(entry -> entry.operation().intended() >= from).forEach(kinds::add);
@@ -65,7 +69,7 @@ record HistoryBasedTrafficStats(
   }
 
   private Availability computeAvailability() {
-    Tally.Breakdown totals = breakdown();
+    OperationSummary.Breakdown totals = breakdown();
     return Availability.of(
         totals.measured().counts(),
         Windows.of(until),

@@ -6,7 +6,7 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.About;
@@ -50,13 +50,14 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
       List<Wait> waits = new ArrayList<>();
       Set<Long> startsWithDip =
           FaultImpact.of(ending).stream()
-              .filter(impact -> !impact.recover().equals(TimeTo.NO_DIP))
+              .filter(impact -> !impact.recover().equals(TimeSinceFault.NO_DIP))
               .map(impact -> impact.fault().from())
               .collect(Collectors.toSet());
       for (FaultImpact impact : FaultImpact.of(ending)) {
-        TimeTo time = caveats.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
+        TimeSinceFault time =
+            caveats.isSlowAfterLimit(impact) ? impact.detect() : needed(impact, ending);
         // The harmless one of two faults that start together says nothing about the pair.
-        if (!time.equals(TimeTo.NO_DIP) || !startsWithDip.contains(impact.fault().from())) {
+        if (!time.equals(TimeSinceFault.NO_DIP) || !startsWithDip.contains(impact.fault().from())) {
           waits.add(Wait.of(impact, time, ending));
         }
       }
@@ -82,14 +83,16 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
     }
 
     /** Returns the time to detect; none if service recovered in time or was never affected. */
-    private TimeTo needed(FaultImpact impact, Ending ending) {
+    private TimeSinceFault needed(FaultImpact impact, Ending ending) {
       boolean isBackInTime =
-          impact.recover().equals(TimeTo.UNTOLD)
+          impact.recover().equals(TimeSinceFault.UNTOLD)
               ? impact.until() < ending.duration()
                   && threshold.admits((double) impact.detect().nanos())
               : impact.recover().measured().isPresent()
                   && threshold.admits((double) impact.recover().nanos());
-      return impact.detect().stayedOut() && isBackInTime ? TimeTo.UNTOLD : impact.neededToDetect();
+      return impact.detect().stayedOut() && isBackInTime
+          ? TimeSinceFault.UNTOLD
+          : impact.neededToDetect();
     }
   }
 
@@ -111,17 +114,18 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
 
     @Override
     public Optional<String> figureInWords(Ending ending) {
-      Stream<TimeTo> ofFaults =
+      Stream<TimeSinceFault> ofFaults =
           FaultImpact.of(ending).stream()
               .map(impact -> FaultImpactAnalysis.untilServiceIsBack(impact, ending));
-      List<TimeTo> times =
+      List<TimeSinceFault> times =
           Stream.concat(ofFaults, Wait.withoutFault(ending).stream().map(Wait::time))
-              .filter(time -> !time.equals(TimeTo.NO_DIP) && !time.equals(TimeTo.UNTOLD))
+              .filter(time ->
+                  !time.equals(TimeSinceFault.NO_DIP) && !time.equals(TimeSinceFault.UNTOLD))
               .toList();
       if (times.isEmpty()) {
         return Optional.of("no interruption to recover from");
       }
-      long longest = times.stream().mapToLong(TimeTo::nanos).max().orElseThrow();
+      long longest = times.stream().mapToLong(TimeSinceFault::nanos).max().orElseThrow();
       // A lower limit has its worst case elsewhere.
       return Optional.of("recovered within " + ThresholdResultBuilder.time(longest))
           .filter(any -> threshold.admits(0));
@@ -132,7 +136,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
       if (!measuresDips(ending)) {
         return ThresholdResultBuilder.undecided(ThresholdResultBuilder.NO_RECOVERY_TIME);
       }
-      ServiceLevels levels = Traffic.of(ending).serviceLevels();
+      ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
       List<Wait> waits = new ArrayList<>();
       Optional<String> unobserved = Optional.empty();
       for (FaultImpact impact : FaultImpact.of(ending)) {
@@ -176,7 +180,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
 
     /** At a low rate, a long overload can have too few operations to be significant as a dip. */
     private Optional<String> untimedLosses(Ending ending) {
-      ServiceLevels levels = Traffic.of(ending).serviceLevels();
+      ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
       return DegradedPeriod.of(levels)
           .filter(period -> !threshold.admits((double) (period.to() - period.from())))
           .filter(period -> period.hasLossesBesideDips(levels))
@@ -190,11 +194,12 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
      * A lease, a buffer or a slowly growing queue can hide a fault for longer than the run lasts.
      */
     private static Optional<String> stillActive(Ending ending) {
-      ServiceLevels levels = Traffic.of(ending).serviceLevels();
+      ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
       return FaultImpact.of(ending).stream()
           .filter(
               impact -> impact.fault().spent() >= ending.duration() && !impact.fault().isOrder())
-          .filter(impact -> impact.recover().equals(TimeTo.NO_DIP) || levels.endsWithRisingWaits())
+          .filter(impact ->
+              impact.recover().equals(TimeSinceFault.NO_DIP) || levels.endsWithRisingWaits())
           .findFirst()
           .map(impact ->
               impact.inWords()
@@ -271,7 +276,8 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
 
     private static Optional<String> stillLosing(Ending ending) {
       return FaultImpact.of(ending).stream()
-          .filter(impact -> impact.lost() > 0 && impact.recover().kind() == TimeTo.Kind.NEVER)
+          .filter(
+              impact -> impact.lost() > 0 && impact.recover().kind() == TimeSinceFault.Kind.NEVER)
           .findFirst()
           .filter(impact -> !MissingEvidence.endsInUsualDip(ending))
           .map(impact ->
@@ -360,7 +366,8 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
           return Optional.of(impact.inWords() + " may have erased the only copy of other writes");
         }
         boolean hasRecovery = ending.end() > ending.duration();
-        boolean isBack = !impact.recover().stayedOut() && !impact.recover().equals(TimeTo.UNTOLD);
+        boolean isBack =
+            !impact.recover().stayedOut() && !impact.recover().equals(TimeSinceFault.UNTOLD);
         if (!hasRecovery && impact.until() == ending.duration() && !isBack) {
           return Optional.of("the run ended before service was back after " + impact.inWords());
         }
@@ -370,7 +377,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
   }
 
   private static boolean measuresDips(Ending ending) {
-    return Traffic.of(ending).serviceLevels().measuresOutages();
+    return ClientStatistics.of(ending).serviceLevels().measuresOutages();
   }
 
   private static Optional<WriteMetrics> writes(Ending ending) {

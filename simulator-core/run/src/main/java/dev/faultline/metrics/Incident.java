@@ -1,7 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.servicelevel.ServiceLevels;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +33,7 @@ record Incident(List<FaultImpact> faults, Ending ending) {
 
   /** In a closed loop, the counts of overlapping faults can add up to more than the run lost. */
   long lost() {
-    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
     long charged = FaultImpactAnalysis.of(ending).orElseThrow().lostTo(faults);
     return Math.min(charged, levels.lost(0, Long.MAX_VALUE));
   }

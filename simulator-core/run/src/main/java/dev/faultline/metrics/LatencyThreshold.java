@@ -4,8 +4,8 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Latencies;
 import dev.faultline.history.OperationStats;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
@@ -83,7 +83,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
 
   @Override
   public Judgement judge(Ending ending) {
-    OperationStats stats = Traffic.of(ending).measured();
+    OperationStats stats = ClientStatistics.of(ending).measured();
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     return ThresholdResultBuilder.undecidedIf(
         read(stats, ending.readings())
@@ -98,7 +98,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
 
   @Override
   public Optional<String> figureInWords(Ending ending) {
-    return read(Traffic.of(ending).measured(), ending.readings())
+    return read(ClientStatistics.of(ending).measured(), ending.readings())
         .filter(reading -> !reading.isLowerBound())
         .map(reading ->
             quantile.key() + " latency " + NumberFormats.duration((long) reading.figure()));
@@ -107,7 +107,8 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
   @Override
   public Optional<String> warning(Ending ending) {
     return sample()
-        .shortfall(withUnanswered(Traffic.of(ending).measured()).count(), "operations", ending);
+        .shortfall(
+            withUnanswered(ClientStatistics.of(ending).measured()).count(), "operations", ending);
   }
 
   /** What was not observed can only be slow, so it cannot miss a lower limit. */
@@ -141,7 +142,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
   }
 
   /** Returns this limit in a form that can be evaluated on any time interval of a run. */
-  SloGate gate(Readings readings, CoordinatedOmission omitted) {
+  SloGate gate(RunMeasurements readings, CoordinatedOmission omitted) {
     return new SloGate(
         threshold.toString(),
         sample(),
@@ -162,7 +163,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
   }
 
   /** Evaluates the latency limit on a set of operations; empty if they say nothing about it. */
-  private Optional<SloGateMeasurement> read(OperationStats stats, Readings readings) {
+  private Optional<SloGateMeasurement> read(OperationStats stats, RunMeasurements readings) {
     Latencies all = withUnanswered(stats);
     if (all.count() == 0) {
       return Optional.empty();

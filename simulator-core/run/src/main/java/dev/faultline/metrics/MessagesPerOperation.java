@@ -29,7 +29,7 @@ public record MessagesPerOperation(Threshold threshold)
 
   @Override
   public Judgement judge(Ending ending) {
-    long operations = Traffic.of(ending).outcomes().ok();
+    long operations = ClientStatistics.of(ending).outcomes().ok();
     if (operations == 0) {
       return ThresholdResultBuilder.undecided("no operation succeeded");
     }

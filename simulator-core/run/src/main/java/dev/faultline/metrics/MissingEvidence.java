@@ -2,7 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultRule;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class MissingEvidence {
 
   /** Finds a fault that met only refusals, as when stock has run out. */
   static Optional<String> faultAmidRefusals(Ending ending) {
-    return Traffic.of(ending)
+    return ClientStatistics.of(ending)
         .serviceLevels()
         .onlyRefusals()
         .flatMap(span ->
@@ -41,7 +41,7 @@ final class MissingEvidence {
    */
   static Optional<String> servedOnlyInRecovery(
       Ending ending, Span span, Optional<String> kind, LongPredicate decidesVerdict) {
-    long waiting = Traffic.of(ending).serviceLevels().succeededOnlyInRecovery(span, kind);
+    long waiting = ClientStatistics.of(ending).serviceLevels().succeededOnlyInRecovery(span, kind);
     return waiting == 0 || !decidesVerdict.test(waiting) || endsInUsualDip(ending)
         ? Optional.empty()
         : Optional.of(
@@ -72,7 +72,9 @@ final class MissingEvidence {
   static boolean endsInUsualDip(Ending ending) {
     List<FaultImpact> all = FaultImpact.of(ending);
     List<FaultImpact> unfinished =
-        all.stream().filter(impact -> impact.recover().kind() == TimeTo.Kind.NEVER).toList();
+        all.stream()
+            .filter(impact -> impact.recover().kind() == TimeSinceFault.Kind.NEVER)
+            .toList();
     return !unfinished.isEmpty()
         && unfinished.stream()
             .allMatch(last ->

@@ -1,8 +1,8 @@
 package dev.faultline.metrics;
 
 import dev.faultline.history.LedgerEntry;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.values.PerClassCache;
 import java.util.SortedMap;
@@ -38,16 +38,17 @@ final class OperationKindCounter {
    * Returns the scheduled and successful operations by the name of their Java class, or by their
    * own name if they are custom.
    */
-  SortedMap<String, Tally.Served> counts() {
-    SortedMap<String, Tally.Served> counts = new TreeMap<>();
-    byName.forEach((name, count) -> counts.put(name, new Tally.Served(count.due, count.succeeded)));
+  SortedMap<String, OperationSummary.Served> counts() {
+    SortedMap<String, OperationSummary.Served> counts = new TreeMap<>();
+    byName.forEach(
+        (name, count) -> counts.put(name, new OperationSummary.Served(count.due, count.succeeded)));
     return counts;
   }
 
   /** Re-keys counts from Java class names to the service's names for the operation kinds. */
-  static SortedMap<String, Tally.Served> named(
-      SortedMap<String, Tally.Served> counts, Readings readings) {
-    SortedMap<String, Tally.Served> named = new TreeMap<>();
+  static SortedMap<String, OperationSummary.Served> named(
+      SortedMap<String, OperationSummary.Served> counts, RunMeasurements readings) {
+    SortedMap<String, OperationSummary.Served> named = new TreeMap<>();
     counts.forEach((type, served) -> named.put(readings.kinds().getOrDefault(type, type), served));
     return named;
   }

@@ -139,7 +139,7 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, Sta
 
   @Override
   public Judgement judge(Ending ending) {
-    OperationStats stats = Traffic.of(ending).measured();
+    OperationStats stats = ClientStatistics.of(ending).measured();
     ClassCounts counts = stats.counts();
     if (counts.total() == 0) {
       return ThresholdResultBuilder.undecided(
@@ -208,7 +208,7 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, Sta
   private static long inStartUp(Bound bound, Ending ending) {
     boolean isMinimum =
         bound.threshold().unit() != Threshold.Unit.SHARE && !bound.threshold().admits(0);
-    Traffic traffic = Traffic.of(ending);
+    ClientStatistics traffic = ClientStatistics.of(ending);
     return isMinimum && ending.readings().period().from() == 0
         ? bound.count(traffic.classes()) - bound.count(traffic.measured().counts())
         : 0;
@@ -216,7 +216,7 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, Sta
 
   @Override
   public Optional<String> warning(Ending ending) {
-    long operations = Traffic.of(ending).measured().counts().total();
+    long operations = ClientStatistics.of(ending).measured().counts().total();
     return bounds.stream()
         .map(bound -> RequiredSampleSize.tolerating(bound.tolerated()))
         .flatMap(sample -> sample.shortfall(operations, "operations", ending).stream())
@@ -261,7 +261,7 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, Sta
     // An order continues after its client timed out or died, and no entry has its outcome.
     long timedOut = counts.of(OperationClass.TIMED_OUT) - counts.of(BusinessOutcome.COMPENSATED);
     // An order scheduled while its client was down was never sent, so its outcome is known.
-    long unknown = Traffic.of(ending).outcomes().unknown();
+    long unknown = ClientStatistics.of(ending).outcomes().unknown();
     long died = Math.min(counts.of(OperationClass.CLIENT_DIED), Math.max(0, unknown - timedOut));
     long escalations = ending.readings().symptoms().escalations();
     long unbounded =

@@ -8,8 +8,8 @@ import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.history.Outcome;
-import dev.faultline.history.Tally;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.LatencyObjective;
 import dev.faultline.servicelevel.OperationDictionary;
@@ -144,15 +144,16 @@ public final class OperationStatsAccumulator {
    *
    * @param business the business outcomes over time, where they were counted
    */
-  public Tally.Breakdown breakdown(
+  public OperationSummary.Breakdown breakdown(
       long end, List<FaultSpan> faults, List<Map<BusinessOutcome, Long>> business) {
     long ok = classes.of(OperationClass.SUCCEEDED) + classes.of(OperationClass.REFUSED);
     long waiting = clientBusy + queued;
     FaultTimeline timeline = new FaultTimeline(faults, Math.min(end, period.until()));
     Optional<StartUp> unmeasured = startUp.end(timeline.first(), reruns, this::longestStartUp);
-    return new Tally.Breakdown(
+    return new OperationSummary.Breakdown(
         classes,
-        new Tally.Outcomes(ok, classes.total() - ok - unknown - waiting, unknown, waiting),
+        new OperationSummary.Outcomes(
+            ok, classes.total() - ok - unknown - waiting, unknown, waiting),
         Collections.unmodifiableSortedMap(answers),
         clientBusy,
         anyAnswered,
@@ -162,7 +163,7 @@ public final class OperationStatsAccumulator {
   }
 
   /** Returns the service levels behind totals that an accumulator has made. */
-  public static ServiceLevels serviceLevels(Tally.Breakdown totals) {
+  public static ServiceLevels serviceLevels(OperationSummary.Breakdown totals) {
     return (ServiceLevels) totals.source();
   }
 }

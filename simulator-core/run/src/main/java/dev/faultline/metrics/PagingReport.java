@@ -30,7 +30,7 @@ public record PagingReport(List<FaultPage> faults, List<Alert> falsePages) {
    * @param timeToPage measured if there is a page; else cut short if the run stopped before the end
    *     of its fault phase, and never if it did not
    */
-  public record FaultPage(FaultImpact impact, Optional<Alert> page, TimeTo timeToPage) {
+  public record FaultPage(FaultImpact impact, Optional<Alert> page, TimeSinceFault timeToPage) {
     /** Returns the time to page; 0 if the page was already firing when the fault started. */
     public Optional<Long> nanos() {
       return timeToPage.measured();
@@ -72,7 +72,7 @@ public record PagingReport(List<FaultPage> faults, List<Alert> falsePages) {
   private static boolean isHarmless(FaultImpact impact, Ending ending) {
     return impact.fault().isOrder()
         && impact.lost() == 0
-        && impact.recover().equals(TimeTo.NO_DIP)
+        && impact.recover().equals(TimeSinceFault.NO_DIP)
         && ending
             .readings()
             .measurements()
@@ -83,15 +83,15 @@ public record PagingReport(List<FaultPage> faults, List<Alert> falsePages) {
 
   private static FaultPage faultPage(FaultImpact impact, Optional<Alert> page, Ending ending) {
     long start = impact.fault().from();
-    TimeTo.Kind unpaged =
+    TimeSinceFault.Kind unpaged =
         ending.duration() < ending.readings().period().until()
-            ? TimeTo.Kind.CUT_SHORT
-            : TimeTo.Kind.NEVER;
+            ? TimeSinceFault.Kind.CUT_SHORT
+            : TimeSinceFault.Kind.NEVER;
     return new FaultPage(
         impact,
         page,
-        page.map(alert -> TimeTo.took(Math.max(0, alert.from() - start)))
-            .orElse(new TimeTo(unpaged, ending.duration() - start)));
+        page.map(alert -> TimeSinceFault.took(Math.max(0, alert.from() - start)))
+            .orElse(new TimeSinceFault(unpaged, ending.duration() - start)));
   }
 
   private static Optional<Alert> firstPage(

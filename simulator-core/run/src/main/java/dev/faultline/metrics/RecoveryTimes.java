@@ -53,15 +53,15 @@ final class RecoveryTimes {
   }
 
   /** Returns the longest time from a cause to the end of its dip, up to the next fault. */
-  TimeTo of(int fault) {
+  TimeSinceFault of(int fault) {
     return of(fault, nextFault(fault));
   }
 
   /** Like {@link #of(int)}, but waits until the given time. */
-  TimeTo of(int fault, long next) {
+  TimeSinceFault of(int fault, long next) {
     List<Dip> own = dips.dipsOf(fault);
     if (own.isEmpty()) {
-      return TimeTo.NO_DIP;
+      return TimeSinceFault.NO_DIP;
     }
     long longest = Long.MIN_VALUE;
     long cause = 0;
@@ -72,9 +72,10 @@ final class RecoveryTimes {
       longest = Math.max(longest, Math.min(own.get(i).to(), next) - cause);
     }
     if (own.getLast().to() < next) {
-      return TimeTo.took(longest);
+      return TimeSinceFault.took(longest);
     }
-    return new TimeTo(next == planned ? TimeTo.Kind.NEVER : TimeTo.Kind.CUT_SHORT, longest);
+    return new TimeSinceFault(
+        next == planned ? TimeSinceFault.Kind.NEVER : TimeSinceFault.Kind.CUT_SHORT, longest);
   }
 
   /** The operations that were in flight can end between two dips before any new one succeeds. */

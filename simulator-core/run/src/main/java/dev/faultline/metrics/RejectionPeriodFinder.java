@@ -2,8 +2,8 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.history.Outcome;
-import dev.faultline.history.Tally.Span;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

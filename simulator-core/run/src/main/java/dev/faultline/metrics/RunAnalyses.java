@@ -1,7 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -16,7 +16,7 @@ public final class RunAnalyses {
 
   /** Runs the analysis, unless the last one of its type had equal inputs. */
   public static <T> T once(
-      Class<T> type, Readings readings, List<Object> inputs, Supplier<T> analyze) {
+      Class<T> type, RunMeasurements readings, List<Object> inputs, Supplier<T> analyze) {
     return readings.figures().map(run -> run.analysis(type, inputs, analyze)).orElseGet(analyze);
   }
 }

@@ -2,7 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationStats;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;

@@ -3,8 +3,8 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationStats;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.servicelevel.LatencyObjective;
 import java.util.List;
 import java.util.NavigableMap;
@@ -21,10 +21,10 @@ final class SloGateIntervalEvaluator {
   private final long longest;
 
   SloGateIntervalEvaluator(SloGate gate, Ending ending) {
-    Readings readings = ending.readings();
+    RunMeasurements readings = ending.readings();
     this.gate = gate;
-    this.objective = Traffic.of(ending).serviceLevels().objective();
-    long from = Traffic.of(ending).serviceLevels().measuredFrom();
+    this.objective = ClientStatistics.of(ending).serviceLevels().objective();
+    long from = ClientStatistics.of(ending).serviceLevels().measuredFrom();
     this.byDue =
         ending.history().stream()
             .filter(operation ->

@@ -5,7 +5,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
 
 /**
  * The availability or latency that a gate measured on a set of operations.
@@ -40,7 +40,7 @@ record SloGateMeasurement(
   }
 
   /** Mentions the operations that never started. */
-  SloGateMeasurement withUnstarted(OperationStats stats, Readings readings) {
+  SloGateMeasurement withUnstarted(OperationStats stats, RunMeasurements readings) {
     long neverStarted = stats.counts().of(OperationClass.NEVER_STARTED);
     if (neverStarted == 0) {
       return this;

@@ -1,7 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.Lazy;

@@ -6,7 +6,7 @@ import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.OperationStats;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.work.Period;
 import dev.faultline.workload.Counter;
@@ -67,17 +67,18 @@ public final class StreamingOperationStats implements Counter {
   }
 
   /** Returns the summary of a fault-free run that ended at {@code end}, in virtual nanoseconds. */
-  public Tally tally(long end) {
+  public OperationSummary tally(long end) {
     return tally(end, List.of());
   }
 
   /** Returns the summary of a run with faults. */
-  public Tally tally(long end, List<FaultSpan> faults) {
+  public OperationSummary tally(long end, List<FaultSpan> faults) {
     int count = period.windowsBefore(end);
     List<Availability.Counts> counts = windows.counts();
-    Tally.Breakdown breakdown = totals.breakdown(end, faults, windows.business().subList(0, count));
+    OperationSummary.Breakdown breakdown =
+        totals.breakdown(end, faults, windows.business().subList(0, count));
     OperationStats measured = breakdown.measured();
-    return new Tally(
+    return new OperationSummary(
         breakdown.outcomes(),
         breakdown.answers(),
         measured.counts().counted(),
@@ -85,7 +86,7 @@ public final class StreamingOperationStats implements Counter {
         measured.counts().of(OperationClass.NEVER_STARTED),
         IntStream.range(0, count)
             .mapToObj(i ->
-                new Tally.Window(
+                new OperationSummary.Window(
                     counts.get(i).due(), latencyPerWindow[i], counts.get(i).completed()))
             .toList(),
         kinds.counts(),

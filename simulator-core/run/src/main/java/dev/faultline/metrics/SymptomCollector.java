@@ -8,8 +8,8 @@ import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.history.FaultTimes;
-import dev.faultline.history.Symptoms;
 import dev.faultline.trace.Candidacy;
 import dev.faultline.trace.DeadLetterFact;
 import dev.faultline.trace.Detection;
@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the suspected failures, duplicate executions and lost writes ({@link Symptoms}) of a run
- * from the facts that nodes report. Every run has one. The gates {@code writesLost} and {@code
- * executedTwice} limit its metrics, unless the system has a collector of its own for them.
+ * Collects the suspected failures, duplicate executions and lost writes ({@link FaultObservations})
+ * of a run from the facts that nodes report. Every run has one. The gates {@code writesLost} and
+ * {@code executedTwice} limit its metrics, unless the system has a collector of its own for them.
  */
 public final class SymptomCollector implements LostWritesMetricCollector {
   private static final MetricAlias ALIAS = MetricAlias.of("symptoms");
@@ -70,7 +70,7 @@ public final class SymptomCollector implements LostWritesMetricCollector {
   /** Null until a node reports that it has executed a request. */
   private @Nullable DuplicateKeyCounter executed;
 
-  private final List<Symptoms.Suspicion> suspicions = new ArrayList<>();
+  private final List<FaultObservations.Suspicion> suspicions = new ArrayList<>();
 
   /** The time slot in which each node was last suspected of having failed; never iterated. */
   private final Map<NodeId, Long> suspected = new HashMap<>();
@@ -83,7 +83,7 @@ public final class SymptomCollector implements LostWritesMetricCollector {
   private long escalations;
   private boolean detects;
   private @Nullable NodeId leader;
-  private Optional<Symptoms.Counts> reportedLosses = Optional.empty();
+  private Optional<FaultObservations.Counts> reportedLosses = Optional.empty();
 
   /**
    * Creates a collector that counts in time slots, which are split wherever a fault begins or ends.
@@ -176,7 +176,7 @@ public final class SymptomCollector implements LostWritesMetricCollector {
     if (suspect != null
         && time < until
         && !Objects.equals(suspected.put(suspect, slotOf(time)), slotOf(time))) {
-      suspicions.add(new Symptoms.Suspicion(time, node, suspect));
+      suspicions.add(new FaultObservations.Suspicion(time, node, suspect));
     }
   }
 
@@ -212,27 +212,31 @@ public final class SymptomCollector implements LostWritesMetricCollector {
   public void useLossTimes(List<Long> times) {
     SortedMap<Long, Long> bySlot = new TreeMap<>();
     times.forEach(time -> bySlot.merge(slotOf(time), 1L, Long::sum));
-    reportedLosses = Optional.of(new Symptoms.Counts(bySlot));
+    reportedLosses = Optional.of(new FaultObservations.Counts(bySlot));
   }
 
   /** Returns the requests that took effect again so far; empty if no effect was reported. */
-  public Optional<Symptoms.Counts> executedTwice() {
-    return Optional.ofNullable(executed).map(keys -> new Symptoms.Counts(keys.counts()));
+  public Optional<FaultObservations.Counts> executedTwice() {
+    return Optional.ofNullable(executed).map(keys -> new FaultObservations.Counts(keys.counts()));
   }
 
   /** Returns the suspicions so far; empty if the system reports none. */
-  public Optional<List<Symptoms.Suspicion>> suspicions() {
+  public Optional<List<FaultObservations.Suspicion>> suspicions() {
     return detects ? Optional.of(List.copyOf(suspicions)) : Optional.empty();
   }
 
-  /** Returns a section with the {@link Symptoms} as its details, from which outputs show them. */
+  /**
+   * Returns a section with the {@link FaultObservations} as its details, from which outputs show
+   * them.
+   */
   @Override
   public Measurements measure(long end) {
-    Symptoms symptoms =
-        new Symptoms(
+    FaultObservations symptoms =
+        new FaultObservations(
             suspicions(),
             executedTwice(),
-            reportedLosses.or(() -> lostWrites.map(counted -> new Symptoms.Counts(writesLost))),
+            reportedLosses.or(
+                () -> lostWrites.map(counted -> new FaultObservations.Counts(writesLost))),
             unsettledWrites(),
             escalations);
     List<MetricValue> values =
@@ -245,9 +249,9 @@ public final class SymptomCollector implements LostWritesMetricCollector {
             .withDetails(symptoms));
   }
 
-  private static MetricValue total(Metric metric, Optional<Symptoms.Counts> counts) {
+  private static MetricValue total(Metric metric, Optional<FaultObservations.Counts> counts) {
     return counts
-        .map(Symptoms.Counts::total)
+        .map(FaultObservations.Counts::total)
         .map(total -> metric.exactly(total).withStatement(metric.description() + ": " + total))
         .orElseGet(() -> metric.unmeasured(notReported(metric)));
   }

@@ -41,7 +41,7 @@ public final class ThresholdResultBuilder {
 
   /** Says how a gate counts the operations after the warm-up that never started, if any. */
   static Optional<String> unstarted(Ending ending, String countedAs) {
-    long count = Traffic.of(ending).neverStarted();
+    long count = ClientStatistics.of(ending).neverStarted();
     return count == 0
         ? Optional.empty()
         : Optional.of(

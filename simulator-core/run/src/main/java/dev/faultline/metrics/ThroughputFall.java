@@ -1,7 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.BinarySearch;
@@ -36,8 +36,8 @@ public record ThroughputFall(
   private static final double NOTABLE_FALL = 0.5;
 
   public static Optional<ThroughputFall> of(FaultImpact impact, Ending ending) {
-    ServiceLevels levels = Traffic.of(ending).serviceLevels();
-    Tally.Span span = FaultPhases.during(impact.fault(), levels);
+    ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
+    OperationSummary.Span span = FaultPhases.during(impact.fault(), levels);
     long from = span.from();
     long to = span.to();
     if (!levels.isClosedLoop() || from >= to) {
@@ -85,7 +85,7 @@ public record ThroughputFall(
   /** Includes the outages of other faults. */
   private static long outageNanos(ServiceLevels levels, long from, long to) {
     return BinarySearch.overlapping(
-            from, to, levels.outageSpans(), Tally.Span::from, Tally.Span::to)
+            from, to, levels.outageSpans(), OperationSummary.Span::from, OperationSummary.Span::to)
         .stream()
         .mapToLong(span -> Math.min(to, span.to()) - Math.max(from, span.from()))
         .sum();

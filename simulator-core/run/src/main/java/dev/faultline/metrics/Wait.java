@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  *
  * @param cause names what started it, such as {@code the crash fault at 5s}
  */
-record Wait(Supplier<String> cause, TimeTo time) {
-  static Wait of(FaultImpact impact, TimeTo time, Ending ending) {
+record Wait(Supplier<String> cause, TimeSinceFault time) {
+  static Wait of(FaultImpact impact, TimeSinceFault time, Ending ending) {
     return new Wait(() -> FaultImpactAnalysis.name(impact, ending), time);
   }
 
   /** Returns the waits for the end of the dips that belong to no fault, each from its own start. */
   static List<Wait> withoutFault(Ending ending) {
-    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
     String uncaused = "which no fault caused";
     // A fault's own outage can lie within a collapse that only the baseline never leaves.
     String shared = levels.faults().isEmpty() ? uncaused : "which occurs without faults too";
@@ -38,8 +38,8 @@ record Wait(Supplier<String> cause, TimeTo time) {
     return new Wait(
         () -> "the dip at " + ThresholdResultBuilder.time(dip.from()) + ", " + origin,
         dip.to() < end
-            ? TimeTo.took(dip.to() - dip.from())
-            : new TimeTo(TimeTo.Kind.NEVER, end - dip.from()));
+            ? TimeSinceFault.took(dip.to() - dip.from())
+            : new TimeSinceFault(TimeSinceFault.Kind.NEVER, end - dip.from()));
   }
 
   /**
@@ -49,7 +49,7 @@ record Wait(Supplier<String> cause, TimeTo time) {
    * @param what {@code detection} or {@code recovery}
    */
   static Judgement judge(ImpactThreshold gate, Stream<Wait> all, String what, Ending ending) {
-    List<Wait> waits = all.filter(wait -> !wait.time.equals(TimeTo.UNTOLD)).toList();
+    List<Wait> waits = all.filter(wait -> !wait.time.equals(TimeSinceFault.UNTOLD)).toList();
     if (waits.isEmpty()) {
       return ThresholdResultBuilder.undecided(
           "the time to " + what + " could not be measured for any fault");
@@ -82,7 +82,7 @@ record Wait(Supplier<String> cause, TimeTo time) {
   }
 
   private String inWords(String what) {
-    return time.equals(TimeTo.NO_DIP)
+    return time.equals(TimeSinceFault.NO_DIP)
         ? cause.get() + ": no dip"
         : cause.get()
             + ": "

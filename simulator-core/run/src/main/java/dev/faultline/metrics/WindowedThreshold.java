@@ -4,7 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.WorstSpan;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.values.Require;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
   }
 
   private static Stream<Span> windows(long length, Ending ending) {
-    long first = Traffic.of(ending).serviceLevels().measuredFrom();
+    long first = ClientStatistics.of(ending).serviceLevels().measuredFrom();
     long last = Math.max(first, ending.duration() - length);
     long step = Math.ceilDiv(length, STEPS);
     return LongStream.concat(

@@ -2,7 +2,7 @@ package dev.faultline.servicelevel;
 
 import dev.faultline.history.BlockedTime;
 import dev.faultline.history.Disruptions;
-import dev.faultline.history.Tally.Span;
+import dev.faultline.history.OperationSummary.Span;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 

@@ -1,7 +1,7 @@
 package dev.faultline.servicelevel;
 
 import dev.faultline.history.Disruptions;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class DisruptionsBuilder {
 
   Disruptions build() {
     Map<Long, Long> servedAfter = new TreeMap<>();
-    for (Tally.Span outage : levels.outageSpans()) {
+    for (OperationSummary.Span outage : levels.outageSpans()) {
       servedAfter.put(outage.to(), table.succeeded(outage.to(), bucketEnd(outage.to())));
     }
     List<Disruptions.Bucket> buckets = new ArrayList<>();

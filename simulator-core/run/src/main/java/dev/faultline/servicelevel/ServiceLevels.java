@@ -3,9 +3,9 @@ package dev.faultline.servicelevel;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.BlockedTime;
 import dev.faultline.history.Disruptions;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.history.Latencies;
-import dev.faultline.history.Symptoms;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.Lazy;
 import java.util.Comparator;
@@ -31,14 +31,14 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   private final Settings settings;
   private final FaultTimeline faults;
-  private final Optional<Tally.Span> onlyRefusals;
+  private final Optional<OperationSummary.Span> onlyRefusals;
   private final Optional<StartUp> startUp;
   private final LatencyObjective objective;
   private final Lazy<OperationTable> table;
   private final Optional<Reruns> reruns;
   private final Lazy<ServiceLevels> baseline;
   private final Lazy<OutageFinder> outages = new Lazy<>(this::findOutages);
-  private final Lazy<List<Tally.Span>> outageSpans = new Lazy<>(this::mergeOutages);
+  private final Lazy<List<OperationSummary.Span>> outageSpans = new Lazy<>(this::mergeOutages);
   private final Lazy<DipFinder> dips = new Lazy<>(() -> new DipFinder(this, this::baseline));
   private final Lazy<List<Dip>> dipsOfBaseline = new Lazy<>(() -> dips.get().ofBaseline());
   private final Map<ServiceLevels, DipFinder> dipsByRerun = new HashMap<>();
@@ -46,8 +46,8 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   private final Lazy<BlockedTime> blocked = new Lazy<>(() -> BlockedClients.timeOf(this));
   private final Lazy<Disruptions> disruptions =
       new Lazy<>(() -> new DisruptionsBuilder(this, table()).build());
-  private List<Symptoms.Suspicion> suspicions = List.of();
-  private Symptoms.Counts duplicates = new Symptoms.Counts(new TreeMap<>());
+  private List<FaultObservations.Suspicion> suspicions = List.of();
+  private FaultObservations.Counts duplicates = new FaultObservations.Counts(new TreeMap<>());
   private boolean hasBaseline;
   private boolean omitsReruns;
 
@@ -73,7 +73,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
       OperationLog log,
       Settings settings,
       FaultTimeline faults,
-      Optional<Tally.Span> onlyRefusals,
+      Optional<OperationSummary.Span> onlyRefusals,
       Optional<StartUp> startUp,
       Optional<Reruns> reruns) {
     this.settings = settings;
@@ -145,20 +145,20 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   /** Sets the requests that took effect twice in a rerun, which has no other readings. */
-  public void useDuplicates(Symptoms.Counts counts) {
+  public void useDuplicates(FaultObservations.Counts counts) {
     duplicates = counts;
   }
 
   /** Sets the suspicions that nodes reported in a rerun. */
-  public void useSuspicions(List<Symptoms.Suspicion> reported) {
+  public void useSuspicions(List<FaultObservations.Suspicion> reported) {
     suspicions = List.copyOf(reported);
   }
 
-  public List<Symptoms.Suspicion> suspicions() {
+  public List<FaultObservations.Suspicion> suspicions() {
     return suspicions;
   }
 
-  public Symptoms.Counts duplicates() {
+  public FaultObservations.Counts duplicates() {
     return duplicates;
   }
 
@@ -220,7 +220,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   /** Returns the first long period in which operations were refused and none succeeded. */
-  public Optional<Tally.Span> onlyRefusals() {
+  public Optional<OperationSummary.Span> onlyRefusals() {
     return onlyRefusals;
   }
 
@@ -291,7 +291,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
    *
    * @param kind the name of the only kind of operation that counts
    */
-  public long succeededOnlyInRecovery(Tally.Span span, Optional<String> kind) {
+  public long succeededOnlyInRecovery(OperationSummary.Span span, Optional<String> kind) {
     OperationTable all = table();
     long until = faults.until();
     IntPredicate waited = row -> !all.isLost(row) && all.ended(row) >= until;
@@ -414,7 +414,7 @@ public final class ServiceLevels implements Supplier<Disruptions> {
 
   /** Returns the parts of the outages that lie in a period. */
   public List<SubjectOutage> outages(long from, long to) {
-    List<Tally.Span> spans = outageSpans();
+    List<OperationSummary.Span> spans = outageSpans();
     int first = BinarySearch.countWhile(spans, span -> span.to() <= from);
     long earliest = first < spans.size() ? spans.get(first).from() : to;
     return BinarySearch.since(earliest, outages(), SubjectOutage::from).stream()
@@ -425,14 +425,16 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   /** Returns the periods in which any subject had an outage, in order and without overlap. */
-  public List<Tally.Span> outageSpans() {
+  public List<OperationSummary.Span> outageSpans() {
     return outageSpans.get();
   }
 
-  private List<Tally.Span> mergeOutages() {
+  private List<OperationSummary.Span> mergeOutages() {
     List<Dip> all =
         outages().stream().map(each -> new Dip(each.from(), each.to(), true, 0)).toList();
-    return Dip.merged(all).stream().map(dip -> new Tally.Span(dip.from(), dip.to())).toList();
+    return Dip.merged(all).stream()
+        .map(dip -> new OperationSummary.Span(dip.from(), dip.to()))
+        .toList();
   }
 
   /** Returns the longest outage that may have gone unreported; empty if none are measured. */
@@ -519,13 +521,13 @@ public final class ServiceLevels implements Supplier<Disruptions> {
   }
 
   /** Returns the times of at least this length without a success, whatever their operations. */
-  public List<Tally.Span> gapsBetweenSuccesses(long shortest) {
+  public List<OperationSummary.Span> gapsBetweenSuccesses(long shortest) {
     int[] rows = IntStream.range(0, table().size()).toArray();
     return SuccessGap.all(
             table(), rows, shortest, row -> table().latency(row) < shortest, 0, faults.until())
         .stream()
         .filter(gap -> gap.length() >= shortest)
-        .map(gap -> new Tally.Span(gap.from(), gap.to()))
+        .map(gap -> new OperationSummary.Span(gap.from(), gap.to()))
         .toList();
   }
 }

@@ -34,6 +34,6 @@ final class DefaultChecks {
   }
 
   private static boolean allowsFinalReads(RunSettings settings) {
-    return settings.recovery() != Healing.NONE;
+    return settings.recovery() != HealingPolicy.NONE;
   }
 }

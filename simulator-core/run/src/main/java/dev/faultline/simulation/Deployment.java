@@ -141,7 +141,7 @@ public interface Deployment<M> {
    * Returns warnings and errors about settings that do not suit this run's network or faults.
    * Timeouts are reported through {@link #timeouts} instead.
    */
-  default List<Misfit> misfits(RunSettings run) {
+  default List<ConfigProblem> misfits(RunSettings run) {
     return List.of();
   }
 

@@ -2,7 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.check.Verdict;
 import dev.faultline.values.NodeId;
-import dev.faultline.workload.Cohorts.Cohort;
+import dev.faultline.workload.ScheduledOperationCounts.Cohort;
 import dev.faultline.workload.WorkloadSettings;
 import java.util.Optional;
 import java.util.Set;

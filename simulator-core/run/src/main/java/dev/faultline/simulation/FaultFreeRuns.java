@@ -2,7 +2,7 @@ package dev.faultline.simulation;
 
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.random.Choices;
 import dev.faultline.servicelevel.Reruns;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -142,7 +142,7 @@ final class FaultFreeRuns {
       }
       RunResult result = isWhole ? run.run() : run.finish();
       return result.readings().symptoms().writesLost().stream()
-          .mapToLong(Symptoms.Counts::total)
+          .mapToLong(FaultObservations.Counts::total)
           .findAny();
     } finally {
       release();
@@ -159,7 +159,7 @@ final class FaultFreeRuns {
       }
       Workload workload = run.workload();
       if (workload != null) {
-        if (end == settings.duration().toNanos() && settings.recovery() != Healing.NONE) {
+        if (end == settings.duration().toNanos() && settings.recovery() != HealingPolicy.NONE) {
           drain(run, workload, time);
         }
         workload.end();

@@ -38,7 +38,7 @@ final class FinalCheckPhase {
   }
 
   CheckResult run() {
-    if (simulation.settings().recovery() == Healing.NONE) {
+    if (simulation.settings().recovery() == HealingPolicy.NONE) {
       return undecided("the run has no recovery phase");
     }
     if (simulation.isStopped()) {

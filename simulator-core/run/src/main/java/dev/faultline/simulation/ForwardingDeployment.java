@@ -134,7 +134,7 @@ public interface ForwardingDeployment<M>
   }
 
   @Override
-  default List<Misfit> misfits(RunSettings run) {
+  default List<ConfigProblem> misfits(RunSettings run) {
     return delegate().misfits(run);
   }
 

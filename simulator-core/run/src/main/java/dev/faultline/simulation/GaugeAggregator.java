@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
-import dev.faultline.history.LevelCurve;
-import dev.faultline.history.LevelCurve.Change;
+import dev.faultline.history.GaugeSeries;
+import dev.faultline.history.GaugeSeries.Change;
 import dev.faultline.trace.Level;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -98,10 +98,10 @@ final class GaugeAggregator {
     }
   }
 
-  List<LevelCurve> curves() {
+  List<GaugeSeries> curves() {
     return gauges.entrySet().stream()
         .map(gauge ->
-            new LevelCurve(gauge.getKey(), gauge.getValue().changes, gauge.getValue().comparedAs))
+            new GaugeSeries(gauge.getKey(), gauge.getValue().changes, gauge.getValue().comparedAs))
         .toList();
   }
 }

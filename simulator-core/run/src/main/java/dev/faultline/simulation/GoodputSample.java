@@ -1,18 +1,23 @@
 package dev.faultline.simulation;
 
 import dev.faultline.values.Durations;
-import dev.faultline.workload.Cohorts;
-import dev.faultline.workload.Cohorts.Cohort;
+import dev.faultline.workload.ScheduledOperationCounts;
+import dev.faultline.workload.ScheduledOperationCounts.Cohort;
 
-/** One goodput window: the operations scheduled in the {@link Cohorts} slots {@code [from, to)}. */
+/**
+ * One goodput window: the operations scheduled in the {@link ScheduledOperationCounts} slots {@code
+ * [from, to)}.
+ */
 record GoodputSample(long from, long to, Cohort cohort) {
-  /** Converts nanoseconds to a number of {@link Cohorts} time slots, rounding up. */
+  /**
+   * Converts nanoseconds to a number of {@link ScheduledOperationCounts} time slots, rounding up.
+   */
   static long slots(long nanos) {
-    return Math.ceilDiv(nanos, Cohorts.SLOT_NANOS);
+    return Math.ceilDiv(nanos, ScheduledOperationCounts.SLOT_NANOS);
   }
 
-  /** Formats a number of {@link Cohorts} time slots as a duration. */
+  /** Formats a number of {@link ScheduledOperationCounts} time slots as a duration. */
   static String time(long slots) {
-    return Durations.format(slots * Cohorts.SLOT_NANOS);
+    return Durations.format(slots * ScheduledOperationCounts.SLOT_NANOS);
   }
 }

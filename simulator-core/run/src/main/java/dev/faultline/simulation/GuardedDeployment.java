@@ -384,7 +384,7 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     callProtocol.accept(run);
     return violations.call(system, "misfits", () -> copy(system.misfits(run)), List.of());
   }

@@ -165,7 +165,7 @@ public final class GuardedProtocol<C extends Record> implements Protocol<C> {
   }
 
   @Override
-  public List<Misfit> unsuitableDefaults(C config, RunSettings run) {
+  public List<ConfigProblem> unsuitableDefaults(C config, RunSettings run) {
     return call(
         "unsuitableDefaults",
         () -> List.copyOf(protocol.unsuitableDefaults(config, run)),

@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.Standstill;
+import dev.faultline.check.StalledSystemState;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** The verdict of the liveness check, its reason and, if progress stalled, a diagnosis. */
-record LivenessResult(Verdict verdict, ViolationMessage why, Optional<Standstill> standstill) {
+record LivenessResult(
+    Verdict verdict, ViolationMessage why, Optional<StalledSystemState> standstill) {
   static final String NAME = "liveness";
 
   LivenessResult(Verdict verdict, String why) {
     this(verdict, ViolationMessage.of("%s", why), Optional.empty());
   }
 
-  static LivenessResult violated(ViolationMessage why, Optional<Standstill> standstill) {
+  static LivenessResult violated(ViolationMessage why, Optional<StalledSystemState> standstill) {
     return new LivenessResult(Verdict.VIOLATION, why, standstill);
   }
 

@@ -4,9 +4,9 @@ import dev.faultline.check.FactObserver;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Validation;
 import dev.faultline.random.Choices;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TapeToEntries;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -36,7 +36,7 @@ public record Options(
     Optional<Consumer<TraceEntry>> trace,
     Optional<Choices> choices,
     List<FactObserver> observers,
-    Optional<Tape> tape) {
+    Optional<TraceListener> tape) {
   /**
    * Has the checks of a scenario that lists none: all invariants, the rules of the service, and the
    * consistency models that the system guarantees. It has no trace or observers.
@@ -71,7 +71,7 @@ public record Options(
   }
 
   /** Returns a copy that sends every event to this trace listener instead of to {@link #trace}. */
-  public Options taping(Tape sink) {
+  public Options taping(TraceListener sink) {
     return new Options(
         invariants,
         validations,

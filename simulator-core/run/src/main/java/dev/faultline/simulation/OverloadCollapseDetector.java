@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.workload.Cohorts;
+import dev.faultline.workload.ScheduledOperationCounts;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -14,14 +14,17 @@ final class OverloadCollapseDetector {
 
   private static final int SAMPLES_PER_FAULT_PHASE = 4;
 
-  /** The minimum {@link Cohorts} time slots between backlog samples; a shorter trend is noise. */
+  /**
+   * The minimum {@link ScheduledOperationCounts} time slots between backlog samples; a shorter
+   * trend is noise.
+   */
   private static final int MIN_INTERVAL = 25;
 
   private final Simulation simulation;
   private final PostFaultLoad run;
   private final FaultFreeBaseline baseline;
 
-  /** The time between two backlog samples, in {@link Cohorts} time slots. */
+  /** The time between two backlog samples, in {@link ScheduledOperationCounts} time slots. */
   private final long interval;
 
   /** When the ordered links deliver what they held at the end of the fault phase. */
@@ -45,7 +48,7 @@ final class OverloadCollapseDetector {
   }
 
   private static long faultPhaseSlots(Simulation simulation) {
-    return simulation.settings().duration().toNanos() / Cohorts.SLOT_NANOS;
+    return simulation.settings().duration().toNanos() / ScheduledOperationCounts.SLOT_NANOS;
   }
 
   /**
@@ -73,7 +76,7 @@ final class OverloadCollapseDetector {
     QueueBacklogSample first = run.sample(now - 2);
     QueueBacklogSample last = run.sample(now);
     // What waited behind a delayed message arrives all at once, which is no overload.
-    if (first.slot() < releasedAt / Cohorts.SLOT_NANOS) {
+    if (first.slot() < releasedAt / ScheduledOperationCounts.SLOT_NANOS) {
       return Optional.empty();
     }
     // Operations scheduled in the earlier interval have had the later one to succeed.

@@ -1,10 +1,10 @@
 package dev.faultline.simulation;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.PartitionNemesis;
 import dev.faultline.fault.RollingRestarts;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -30,7 +30,7 @@ public record PlannedFault(
   /** When a fault begins. */
   public sealed interface Start {}
 
-  public record Once(Anchor anchor) implements Start {}
+  public record Once(StartCondition anchor) implements Start {}
 
   public record Repeated(FaultRule.Schedule schedule) implements Start {}
 
@@ -71,8 +71,8 @@ public record PlannedFault(
 
   private Optional<NodeId> reporter() {
     return switch (start) {
-      case Once(Anchor.OnEvent fact) -> fact.node();
-      case Once(Anchor.OnDisk disk) -> disk.node();
+      case Once(StartCondition.OnEvent fact) -> fact.node();
+      case Once(StartCondition.OnDisk disk) -> disk.node();
       case Repeated(FaultRule.Each each) -> each.trigger().node();
       default -> Optional.empty();
     };

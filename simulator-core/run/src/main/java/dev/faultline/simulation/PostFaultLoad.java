@@ -2,9 +2,9 @@ package dev.faultline.simulation;
 
 import dev.faultline.node.Machine;
 import dev.faultline.values.NodeId;
-import dev.faultline.workload.Cohorts;
-import dev.faultline.workload.Cohorts.Cohort;
 import dev.faultline.workload.Ledger;
+import dev.faultline.workload.ScheduledOperationCounts;
+import dev.faultline.workload.ScheduledOperationCounts.Cohort;
 import dev.faultline.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
 
 /**
  * Keeps the workload running after the fault phase, and advances the simulation only as far as
- * callers ask. Time is counted in the 10 ms slots of {@link Cohorts}.
+ * callers ask. Time is counted in the 10 ms slots of {@link ScheduledOperationCounts}.
  */
 final class PostFaultLoad {
   private final Simulation simulation;
   private final Workload workload;
-  private final Cohorts cohorts;
+  private final ScheduledOperationCounts cohorts;
   private final long faultPhaseEnd;
 
   private final long[] busyBefore;
@@ -45,7 +45,8 @@ final class PostFaultLoad {
     this.busyBefore =
         simulation.cluster().servers().stream().mapToLong(Machine::busyNanos).toArray();
     samples.add(
-        QueueBacklogSample.of(faultPhaseEnd / Cohorts.SLOT_NANOS, simulation.cluster().servers()));
+        QueueBacklogSample.of(
+            faultPhaseEnd / ScheduledOperationCounts.SLOT_NANOS, simulation.cluster().servers()));
     workload.goOn(clients);
   }
 
@@ -76,7 +77,7 @@ final class PostFaultLoad {
 
   /** Returns the current time slot. */
   long slot() {
-    return simulation.engine().now() / Cohorts.SLOT_NANOS;
+    return simulation.engine().now() / ScheduledOperationCounts.SLOT_NANOS;
   }
 
   /** Runs to the end of a time slot and returns the number of operations scheduled in it. */
@@ -99,12 +100,12 @@ final class PostFaultLoad {
   private void runUntil(long slot) {
     while (!isOver() && samples.getLast().slot() + interval <= slot) {
       long next = samples.getLast().slot() + interval;
-      simulation.runTo(next * Cohorts.SLOT_NANOS - 1);
+      simulation.runTo(next * ScheduledOperationCounts.SLOT_NANOS - 1);
       samples.add(QueueBacklogSample.of(next, simulation.cluster().servers()));
       ended = !simulation.isStopped() && endCondition.getAsBoolean();
     }
     if (!ended) {
-      simulation.runTo(slot * Cohorts.SLOT_NANOS - 1);
+      simulation.runTo(slot * ScheduledOperationCounts.SLOT_NANOS - 1);
     }
   }
 

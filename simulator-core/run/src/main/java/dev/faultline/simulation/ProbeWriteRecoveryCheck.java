@@ -1,6 +1,6 @@
 package dev.faultline.simulation;
 
-import dev.faultline.check.Standstill;
+import dev.faultline.check.StalledSystemState;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
@@ -46,7 +46,7 @@ final class ProbeWriteRecoveryCheck {
   private final Simulation simulation;
   private final RecoveryTimeLimits bounds;
 
-  /** The healed quorum under {@link Healing#CORE}; otherwise empty. */
+  /** The healed quorum under {@link HealingPolicy#CORE}; otherwise empty. */
   private final List<NodeId> core;
 
   ProbeWriteRecoveryCheck(Simulation simulation, List<NodeId> core) {
@@ -122,7 +122,7 @@ final class ProbeWriteRecoveryCheck {
           Verdict.UNDECIDED, "no client is running, so progress cannot be checked");
     }
     if (!stalled.isEmpty()) {
-      Standstill standstill = last.standstill();
+      StalledSystemState standstill = last.standstill();
       String words = standstill.inWords();
       ViolationMessage message =
           ViolationMessage.withSignature(
@@ -147,7 +147,8 @@ final class ProbeWriteRecoveryCheck {
         core.isEmpty() ? Optional.empty() : recovery.settling().flatMap(this::leaderChurn);
     return leaderChurn
         .map(why ->
-            LivenessResult.violated(ViolationMessage.of("%s", why), Optional.of(Standstill.UNREST)))
+            LivenessResult.violated(
+                ViolationMessage.of("%s", why), Optional.of(StalledSystemState.UNREST)))
         .orElse(new LivenessResult(Verdict.PASS, progress));
   }
 

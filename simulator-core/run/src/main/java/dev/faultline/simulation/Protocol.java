@@ -113,7 +113,7 @@ public interface Protocol<C extends Record> {
    * Returns warnings about settings whose values do not suit a run. A warning is shown only if the
    * scenario left that setting at its default.
    */
-  default List<Misfit> unsuitableDefaults(C config, RunSettings run) {
+  default List<ConfigProblem> unsuitableDefaults(C config, RunSettings run) {
     return List.of();
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.node.Machine;
-import dev.faultline.workload.Cohorts;
+import dev.faultline.workload.ScheduledOperationCounts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /**
  * The state of all servers' queues at one moment.
  *
- * @param slot when it was taken, in {@link Cohorts} time slots
+ * @param slot when it was taken, in {@link ScheduledOperationCounts} time slots
  * @param waiting messages and jobs in all queues together
  * @param served messages and jobs that each server has taken from its queues so far
  * @param busy nanoseconds that each server has been busy so far
@@ -56,7 +56,7 @@ record QueueBacklogSample(long slot, long waiting, List<Long> served, List<Long>
    * idle. A server that served nothing is assumed to be as fast as the fastest.
    */
   double capacitySince(QueueBacklogSample earlier) {
-    double nanos = (double) (slot - earlier.slot) * Cohorts.SLOT_NANOS;
+    double nanos = (double) (slot - earlier.slot) * ScheduledOperationCounts.SLOT_NANOS;
     double[] each = new double[served.size()];
     for (int server = 0; server < each.length; server++) {
       long worked = busy.get(server) - earlier.busy.get(server);

@@ -20,8 +20,8 @@ import org.apiguardian.api.API;
  * @param catchUp the extra time allowed for each operation of the run that a server missed
  * @param turn the extra time allowed for each client, if clients have to wait for each other
  * @param core the minimum number of servers that are up and connected
- * @param settling for a system that needs only the core to be healed ({@link Healing#CORE}): how
- *     long leaders may keep changing after every client has made progress, on accurate clocks;
+ * @param settling for a system that needs only the core to be healed ({@link HealingPolicy#CORE}):
+ *     how long leaders may keep changing after every client has made progress, on accurate clocks;
  *     empty for a system that needs all faults to end
  * @param rest the maximum time to quiescence (locks free, nothing in doubt) once every server is up
  *     and the load has ended, on accurate clocks. The run waits for it only if an invariant
@@ -104,8 +104,8 @@ public record Recovery(
   }
 
   /**
-   * Returns a copy for a system that needs only a quorum to be healed ({@link Healing#CORE}), and
-   * whose leaders must stop changing within this time.
+   * Returns a copy for a system that needs only a quorum to be healed ({@link HealingPolicy#CORE}),
+   * and whose leaders must stop changing within this time.
    */
   public Recovery settlingWithin(Duration time) {
     return new Recovery(latency, sync, bound, catchUp, turn, core, Optional.of(time), rest, proof);

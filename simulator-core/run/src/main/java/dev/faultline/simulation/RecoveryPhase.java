@@ -109,9 +109,11 @@ final class RecoveryPhase {
     return convergence;
   }
 
-  /** Heals the faults; returns the healed quorum under {@link Healing#CORE}, else no servers. */
+  /**
+   * Heals the faults; returns the healed quorum under {@link HealingPolicy#CORE}, else no servers.
+   */
   private List<NodeId> heal(Recovery recovery) {
-    if (simulation.settings().recovery() == Healing.CORE) {
+    if (simulation.settings().recovery() == HealingPolicy.CORE) {
       return simulation.faults().healCore(recovery.core());
     }
     simulation.faults().heal(recovery.core());

@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.network.BurstLoss;
-import dev.faultline.network.Noise;
+import dev.faultline.network.LinkDegradation;
 import dev.faultline.node.Machine;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
@@ -57,9 +57,9 @@ record RecoveryPhaseLatencies(Distribution latency, Distribution sync) {
         .forEach(client -> simulation.cluster().get(client).disk().syncsTake(syncs));
   }
 
-  private Noise noise() {
+  private LinkDegradation noise() {
     BurstLoss none = new BurstLoss(Duration.ofSeconds(1), Duration.ofSeconds(1), Share.NONE);
-    return new Noise(
+    return new LinkDegradation(
         (from, to) -> true,
         Optional.of(latency),
         Optional.of(Share.NONE),

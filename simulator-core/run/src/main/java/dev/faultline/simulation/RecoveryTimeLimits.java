@@ -63,7 +63,8 @@ record RecoveryTimeLimits(Simulation simulation) {
   long forQuiescence(Recovery recovery, long operations) {
     long nanos = nanos(recovery.rest().plus(recovery.catchUp().multipliedBy(operations)));
     long now = simulation.engine().now();
-    long last = simulation.inFlight().stream().mapToLong(Flight::arrives).max().orElse(now);
+    long last =
+        simulation.inFlight().stream().mapToLong(InFlightMessage::arrives).max().orElse(now);
     if (simulation.network().isTcp()) {
       last = Math.max(last, simulation.network().lastArrivalInOrder());
     }
@@ -81,7 +82,10 @@ record RecoveryTimeLimits(Simulation simulation) {
             : simulation.inFlight().stream()
                 .collect(
                     Collectors.toMap(
-                        Flight::to, flight -> 1L, Long::sum, simulation.network()::inTransit));
+                        InFlightMessage::to,
+                        flight -> 1L,
+                        Long::sum,
+                        simulation.network()::inTransit));
     long longest =
         simulation.cluster().servers().stream()
             .mapToLong(server -> server.backlogNanos(arriving.getOrDefault(server.id(), 0L)))

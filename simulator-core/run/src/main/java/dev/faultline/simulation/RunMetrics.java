@@ -11,12 +11,12 @@ import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricCollectorGroup;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.history.Saturation;
-import dev.faultline.history.Symptoms;
 import dev.faultline.history.TypeCounts;
 import dev.faultline.metrics.FaultAwareMetricCollector;
 import dev.faultline.metrics.HistoryMetricCollector;
@@ -262,7 +262,7 @@ final class RunMetrics {
   }
 
   /** Returns the measurements of a run that ended at {@code end}, in virtual nanoseconds. */
-  Readings read(
+  RunMeasurements read(
       World world,
       Cluster cluster,
       Network network,
@@ -288,13 +288,13 @@ final class RunMetrics {
           .servers()
           .forEach(server -> server.load().ifPresent(load -> servers.put(server.id(), load)));
     }
-    return new Readings(
+    return new RunMeasurements(
         period,
         stats.map(counted -> counted.tally(end, faults)),
         List.copyOf(servers.values()),
         servers.isEmpty() ? List.of() : groups(system, servers),
         severalOpen,
-        measurements.details(Symptoms.class).orElseThrow(),
+        measurements.details(FaultObservations.class).orElseThrow(),
         kinds(),
         network.hasIdleBandwidth(),
         new LedgerContext(

@@ -9,8 +9,8 @@ import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
+import dev.faultline.metrics.ClientStatistics;
 import dev.faultline.metrics.ServiceLevelGates;
-import dev.faultline.metrics.Traffic;
 import dev.faultline.schedule.ScheduleRunner;
 import dev.faultline.service.ConvergenceValidation;
 import dev.faultline.workload.PlannedOperation;
@@ -42,7 +42,7 @@ final class RunPhaseDriver {
     countMessagesAndSyncs();
     Workload workload = simulation.workload();
     if (!simulation.isStopped()
-        && simulation.settings().recovery() != Healing.NONE
+        && simulation.settings().recovery() != HealingPolicy.NONE
         && simulation.schedule().isEmpty()
         && workload != null) {
       workload.endFaultPhase(
@@ -101,7 +101,7 @@ final class RunPhaseDriver {
             spans);
     simulation.recorder().exceeded().ifPresent(undecided::add);
     if (workload != null) {
-      checkOperations(workload, Traffic.of(ending));
+      checkOperations(workload, ClientStatistics.of(ending));
     }
     checks.addAll(0, invariantRunner.results());
     for (Validation validation : simulation.options().validations()) {
@@ -177,7 +177,7 @@ final class RunPhaseDriver {
             judgement.warnings()));
   }
 
-  private void checkOperations(Workload workload, Traffic traffic) {
+  private void checkOperations(Workload workload, ClientStatistics traffic) {
     workload.ledger().reconcile(traffic.classes());
     // Only the fault phase counts: successes during recovery would hide a phase without any.
     // A schedule may well end before any operation does.

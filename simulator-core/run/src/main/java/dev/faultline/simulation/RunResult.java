@@ -10,19 +10,19 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
+import dev.faultline.history.GaugeSeries;
 import dev.faultline.history.LeaderSpan;
-import dev.faultline.history.LevelCurve;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.ClientLoad;
+import dev.faultline.metrics.ClientStatistics;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
+import dev.faultline.metrics.GaugeSummary;
 import dev.faultline.metrics.ImpactReport;
 import dev.faultline.metrics.Latency;
-import dev.faultline.metrics.LevelSummary;
 import dev.faultline.metrics.PagingReport;
-import dev.faultline.metrics.Traffic;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
@@ -73,8 +73,8 @@ public record RunResult(
     List<PlannedOperation> operations,
     List<IdleFault> idleFaults,
     List<LeaderSpan> leaders,
-    List<LevelCurve> levels,
-    Readings readings,
+    List<GaugeSeries> levels,
+    RunMeasurements readings,
     RunNotes notes) {
   /** The reason in {@code undecided} for a run with a workload but no successful operation. */
   public static final String NOTHING_SUCCEEDED = "no operation succeeded";
@@ -100,8 +100,8 @@ public record RunResult(
   }
 
   /** Returns the client-side statistics, with or without a history. */
-  public Traffic traffic() {
-    return Traffic.of(history, readings, measured(), duration);
+  public ClientStatistics traffic() {
+    return ClientStatistics.of(history, readings, measured(), duration);
   }
 
   /** Returns the availability and outages of the fault phase after its warm-up. */
@@ -195,8 +195,8 @@ public record RunResult(
   }
 
   /** Returns the maximum of a gauge and its longest time above zero. */
-  public LevelSummary summary(LevelCurve level) {
-    return LevelSummary.of(level, measured(), end);
+  public GaugeSummary summary(GaugeSeries level) {
+    return GaugeSummary.of(level, measured(), end);
   }
 
   /** Returns how many operations never started because their client was busy with successes. */

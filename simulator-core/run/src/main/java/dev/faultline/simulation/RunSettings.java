@@ -8,8 +8,8 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.network.Domains;
 import dev.faultline.network.NetworkSettings;
 import dev.faultline.network.Placement;
-import dev.faultline.random.Chance;
 import dev.faultline.random.Distribution;
+import dev.faultline.random.RandomnessOverrides;
 import dev.faultline.service.Service;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Sections;
@@ -55,7 +55,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record RunSettings(
     long seed,
-    Chance chance,
+    RandomnessOverrides chance,
     Duration duration,
     List<NodeId> nodes,
     List<NodeId> spares,
@@ -69,7 +69,7 @@ public record RunSettings(
     Optional<WorkloadSettings> workload,
     List<PlannedOperation> operations,
     boolean replayed,
-    Healing recovery,
+    HealingPolicy recovery,
     Bounds bounds,
     Duration warmUp,
     Retention history,
@@ -86,7 +86,7 @@ public record RunSettings(
   public static RunSettings calm(long seed, Duration duration, List<NodeId> nodes) {
     return new RunSettings(
         seed,
-        Chance.PLAIN,
+        RandomnessOverrides.PLAIN,
         duration,
         nodes,
         List.of(),
@@ -100,7 +100,7 @@ public record RunSettings(
         Optional.empty(),
         List.of(),
         false,
-        Healing.ALL,
+        HealingPolicy.ALL,
         Bounds.DEFAULT,
         Duration.ZERO,
         Retention.FULL,
@@ -217,12 +217,12 @@ public record RunSettings(
   }
 
   /** Returns a copy with these overrides of the seed's random draws. */
-  public RunSettings with(Chance other) {
+  public RunSettings with(RandomnessOverrides other) {
     return edited(draft -> draft.chance = other);
   }
 
   /** Returns a copy that heals these faults before the recovery phase. */
-  public RunSettings with(Healing other) {
+  public RunSettings with(HealingPolicy other) {
     return edited(draft -> draft.recovery = other);
   }
 
@@ -286,7 +286,7 @@ public record RunSettings(
 
   /** A mutable copy of the settings, in which a {@code with} method replaces one field. */
   private final class Draft {
-    private Chance chance = chance();
+    private RandomnessOverrides chance = chance();
     private List<NodeId> spares = spares();
     private Optional<Deployment<?>> upgrade = upgrade();
     private NetworkSettings network = network();
@@ -298,7 +298,7 @@ public record RunSettings(
     private Optional<WorkloadSettings> workload = workload();
     private List<PlannedOperation> operations = operations();
     private boolean replayed = replayed();
-    private Healing recovery = recovery();
+    private HealingPolicy recovery = recovery();
     private Bounds bounds = bounds();
     private Duration warmUp = warmUp();
     private Retention history = history();

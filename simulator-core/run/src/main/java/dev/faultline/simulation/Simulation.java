@@ -296,30 +296,32 @@ public final class Simulation {
    * Returns the in-flight messages in order of arrival. Under a schedule they are in the order of
    * sending, and their time of arrival is {@link Long#MAX_VALUE}.
    */
-  public List<Flight> inFlight() {
+  public List<InFlightMessage> inFlight() {
     if (wiring.schedule.isPresent()) {
       return wiring.schedule.get().inFlight().stream().map(Simulation::flight).toList();
     }
-    List<Flight> flights = new ArrayList<>();
+    List<InFlightMessage> flights = new ArrayList<>();
     engine.forEachPending((event, time, sequence) -> {
       if (wiring.network.isArrival(event)) {
         flights.add(flight(event, time, sequence));
       }
     });
-    flights.sort(Comparator.comparingLong(Flight::arrives).thenComparingLong(Flight::number));
+    flights.sort(
+        Comparator.comparingLong(InFlightMessage::arrives)
+            .thenComparingLong(InFlightMessage::number));
     return flights;
   }
 
   /** Returns the message that the next queue entry delivers; empty if it is no message arrival. */
-  Optional<Flight> nextArrival() {
+  Optional<InFlightMessage> nextArrival() {
     Event event = engine.next();
     return event != null && wiring.network.isArrival(event)
         ? Optional.of(flight(event, engine.nextTime(), 0))
         : Optional.empty();
   }
 
-  private static Flight flight(HeldMessages.Held held) {
-    return new Flight(
+  private static InFlightMessage flight(HeldMessages.Held held) {
+    return new InFlightMessage(
         held.from().id(),
         held.to().id(),
         held.content(),
@@ -329,9 +331,9 @@ public final class Simulation {
         held.cause());
   }
 
-  private static Flight flight(Event event, long time, long sequence) {
+  private static InFlightMessage flight(Event event, long time, long sequence) {
     Object message = event.subject;
-    return new Flight(
+    return new InFlightMessage(
         Network.origin(event),
         Network.destination(event).id(),
         message == null ? "" : message,
@@ -346,16 +348,16 @@ public final class Simulation {
    *
    * @throws IllegalArgumentException when it is no longer on its way
    */
-  public void deliver(Flight flight) {
+  public void deliver(InFlightMessage flight) {
     wiring.network.deliverNow(find(flight));
   }
 
   /** Drops an in-flight message. */
-  public void drop(Flight flight) {
+  public void drop(InFlightMessage flight) {
     Engine.defuse(find(flight));
   }
 
-  private Event find(Flight flight) {
+  private Event find(InFlightMessage flight) {
     if (wiring.schedule.isPresent()) {
       throw new IllegalArgumentException(
           "only a step of the schedule can deliver or drop a message");

@@ -44,8 +44,8 @@ import dev.faultline.trace.LogMark;
 import dev.faultline.trace.NodeLogListener;
 import dev.faultline.trace.Recorder;
 import dev.faultline.trace.SilentFact;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.Wiped;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
@@ -219,7 +219,7 @@ final class SimulationAssembler {
     if (!settings.replayed()) {
       new RecurringFaultGenerator(faults, engine, choices).plan(settings.rules());
     }
-    if (workload != null && settings.recovery() != Healing.NONE) {
+    if (workload != null && settings.recovery() != HealingPolicy.NONE) {
       GoodputRecoveryCheck.prepare(deployment, workload.ledger());
     }
     contract.checkSetUp(invariantRunner);
@@ -343,7 +343,7 @@ final class SimulationAssembler {
       hint(fact, time);
       int before = invariantRunner.violationCount();
       invariants.on(fact, node, time, event);
-      Tape tape = recorder.tape();
+      TraceListener tape = recorder.tape();
       if (tape instanceof NodeLogListener logs
           && (fact instanceof LogLine || fact instanceof LogMark)) {
         logs.logged(event, time, node, fact);
@@ -409,7 +409,7 @@ final class SimulationAssembler {
     private void announce(SilentFact fact, NodeId node) {
       invariantRunner.on(fact, node, engine.now(), recorder.events());
       passToCollectors(fact, node, engine.now());
-      Tape tape = recorder.tape();
+      TraceListener tape = recorder.tape();
       if (tape != null) {
         tape.reportedSilently(recorder.events(), engine.now(), node.machine(), fact);
       }

@@ -1,7 +1,7 @@
 package dev.faultline.simulation;
 
-import dev.faultline.check.Standstill;
-import dev.faultline.check.Standstill.Lead;
+import dev.faultline.check.StalledSystemState;
+import dev.faultline.check.StalledSystemState.Lead;
 import dev.faultline.history.LeaderSpan;
 import dev.faultline.network.NamedMessage;
 import dev.faultline.values.NodeId;
@@ -49,12 +49,12 @@ final class StallObserver {
         });
   }
 
-  private boolean isAmongServers(Flight flight) {
+  private boolean isAmongServers(InFlightMessage flight) {
     return servers.contains(flight.from()) && servers.contains(flight.to());
   }
 
   /** Summarizes what was observed so far. */
-  Standstill standstill() {
+  StalledSystemState standstill() {
     long now = simulation.engine().now();
     long middle = begin + (now - begin) / 2;
     List<String> recurring = new ArrayList<>();
@@ -72,7 +72,7 @@ final class StallObserver {
             .distinct()
             .toList();
     Lead lead = lead(spans, leaders);
-    return new Standstill(lead, lead == Lead.STEADY ? leaders : List.of(), recurring);
+    return new StalledSystemState(lead, lead == Lead.STEADY ? leaders : List.of(), recurring);
   }
 
   private Lead lead(List<LeaderSpan> spans, List<NodeId> leaders) {

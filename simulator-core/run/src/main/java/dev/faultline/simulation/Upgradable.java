@@ -77,7 +77,7 @@ public record Upgradable<M>(Deployment<M> before, Deployment<M> after)
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     return union(before.misfits(run), after.misfits(run), Function.identity());
   }
 

@@ -10,7 +10,7 @@ import dev.faultline.node.Machine;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.trace.Recorder;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.NodeId;
@@ -128,7 +128,7 @@ final class ClientDriver {
     @Override
     @SuppressWarnings("unchecked")
     public void run() {
-      Tape tape = recorder.tape();
+      TraceListener tape = recorder.tape();
       if (tape != null) {
         tape.began(recorder.current(), id);
       }
@@ -310,7 +310,7 @@ final class ClientDriver {
 
   private void complete(OpenOperation operation, Outcome<?> outcome) {
     last = close(operation, outcome, false);
-    Tape tape = recorder.tape();
+    TraceListener tape = recorder.tape();
     if (tape != null && !isDownAfterCrash()) {
       tape.ended(recorder.current(), operation.id);
     }

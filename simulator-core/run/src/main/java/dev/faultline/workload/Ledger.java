@@ -33,7 +33,7 @@ public final class Ledger {
   private final LateOutcomePolicy late;
   private long scheduled;
   private long begun;
-  private @Nullable Cohorts cohorts;
+  private @Nullable ScheduledOperationCounts cohorts;
   private long owed;
   private long scheduledInFaultPhase;
 
@@ -243,9 +243,9 @@ public final class Ledger {
   }
 
   /** Returns the counts per time slot; the first call starts them at {@code from}, now or later. */
-  public Cohorts follow(long from) {
+  public ScheduledOperationCounts follow(long from) {
     if (cohorts == null) {
-      cohorts = new Cohorts(from);
+      cohorts = new ScheduledOperationCounts(from);
     }
     return cohorts;
   }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fixtures.Faults;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
@@ -242,10 +242,10 @@ class DiskSyncTest {
     assertThat(stage.log()).containsExactly("30.5ms n1 starts");
   }
 
-  private static FaultAction atDisk(Anchor.DiskPoint point, int nth) {
+  private static FaultAction atDisk(StartCondition.DiskPoint point, int nth) {
     return new FaultAction(
         "strike",
-        new Anchor.OnDisk(point, Optional.of(N1), nth),
+        new StartCondition.OnDisk(point, Optional.of(N1), nth),
         Optional.of(Duration.ofMillis(5)),
         Faults.crash("n1"));
   }
@@ -253,7 +253,7 @@ class DiskSyncTest {
   @Test
   @DisplayName("a crash before a sync completes loses what it covers")
   void beforeSync() {
-    play(atDisk(Anchor.DiskPoint.BEFORE_SYNC, 2));
+    play(atDisk(StartCondition.DiskPoint.BEFORE_SYNC, 2));
     disk().<String>journal("log").append("first");
     disk().sync(() -> stage.note("first"));
     run(2);
@@ -268,7 +268,7 @@ class DiskSyncTest {
   @Test
   @DisplayName("a crash after a sync keeps what it covers, and the node never hears of it")
   void afterSync() {
-    play(atDisk(Anchor.DiskPoint.AFTER_SYNC, 1));
+    play(atDisk(StartCondition.DiskPoint.AFTER_SYNC, 1));
     disk().<String>cell("x").write("first");
     disk().sync(() -> stage.note("never"));
     run(2);

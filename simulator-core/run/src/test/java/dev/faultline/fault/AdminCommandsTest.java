@@ -30,15 +30,15 @@ class AdminCommandsTest {
 
   private final Stage stage = new Stage();
 
-  private static Effect order(Ask ask, String... servers) {
+  private static Effect order(AdminRequest ask, String... servers) {
     return new Effect.Order(ask, named(servers));
   }
 
   private static Effect add(String... servers) {
-    return order(new Ask.Add(false), servers);
+    return order(new AdminRequest.Add(false), servers);
   }
 
-  private static final Ask BY_A_SPARE = new Ask.Replace(Optional.empty());
+  private static final AdminRequest BY_A_SPARE = new AdminRequest.Replace(Optional.empty());
 
   private List<FaultSpan> run(Runs runs) {
     return result(runs).faults();
@@ -80,7 +80,7 @@ class AdminCommandsTest {
         run(
             new Runs()
                 .fault(fault("a", 10, 20, add("n4")))
-                .fault(fault("b", 15, order(new Ask.Transfer(), "n2"))));
+                .fault(fault("b", 15, order(new AdminRequest.Transfer(), "n2"))));
     assertThat(stage.log())
         .containsExactly(
             "10ms admin is told to Add[server=n4, learner=false]",
@@ -112,7 +112,7 @@ class AdminCommandsTest {
   @DisplayName("orders about several servers are given in turn")
   void inTurn() {
     stage.administeredBy(OBEDIENT);
-    run(new Runs().fault(fault("o", 10, order(new Ask.Remove(), "n1", "n2"))));
+    run(new Runs().fault(fault("o", 10, order(new AdminRequest.Remove(), "n1", "n2"))));
     assertThat(stage.log())
         .containsExactly(
             "10ms admin is told to Remove[server=n1]", "10ms admin is told to Remove[server=n2]");
@@ -128,7 +128,7 @@ class AdminCommandsTest {
             .fault(fault("o", 10, order(BY_A_SPARE, "n2")));
     RunResult result = result(runs);
     assertThat(result.actions().getLast().effect())
-        .isEqualTo(order(new Ask.Replace(Optional.of(NodeId.of("n5"))), "n2"));
+        .isEqualTo(order(new AdminRequest.Replace(Optional.of(NodeId.of("n5"))), "n2"));
     assertThat(result.faults().getLast().label()).isEqualTo("replace n2 by n5");
   }
 
@@ -252,7 +252,7 @@ class AdminCommandsTest {
   @Test
   @DisplayName("after orders that were carried out, the members that are known suffice")
   void healsKnownMembers() {
-    FaultAction order = fault("o", 5, order(new Ask.Remove(), "n2", "n3"));
+    FaultAction order = fault("o", 5, order(new AdminRequest.Remove(), "n2", "n3"));
     assertThat(shrunk(OBEDIENT, order).isUp(NodeId.of("n2"))).isFalse();
   }
 
@@ -260,9 +260,9 @@ class AdminCommandsTest {
   @DisplayName("while an order for other members is uncertain, whoever may decide starts again")
   void healsAll() {
     Stage.Office deaf = (order, done) -> {};
-    FaultAction open = fault("o", 5, order(new Ask.Members(), "n1"));
+    FaultAction open = fault("o", 5, order(new AdminRequest.Members(), "n1"));
     assertThat(shrunk(deaf, open).isUp(NodeId.of("n2"))).isTrue();
-    FaultAction transfer = fault("o", 5, order(new Ask.Transfer(), "n1"));
+    FaultAction transfer = fault("o", 5, order(new AdminRequest.Transfer(), "n1"));
     assertThat(shrunk(deaf, transfer).isUp(NodeId.of("n2"))).isFalse();
     Stage.Office unwilling = (order, done) -> done.accept(new OrderOutcome.Refused("no"));
     assertThat(shrunk(unwilling, open).isUp(NodeId.of("n2"))).isTrue();
@@ -286,7 +286,7 @@ class AdminCommandsTest {
         .isThrownBy(() -> order(BY_A_SPARE, "n1", "n2"))
         .withMessage("this admin command must name exactly one server");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Effect.Order(new Ask.Transfer(), new Target.Majority()));
+        .isThrownBy(() -> new Effect.Order(new AdminRequest.Transfer(), new Target.Majority()));
   }
 
   @Test

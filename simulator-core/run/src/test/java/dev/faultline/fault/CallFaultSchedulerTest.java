@@ -32,12 +32,12 @@ class CallFaultSchedulerTest {
   private final Testbed bed = new Testbed().clients("c1");
   private final CallFaultScheduler calls = bed.faults().calls();
 
-  private static Anchor anchor(long from, Optional<NodeId> node, int nth, long after) {
-    return new Anchor.OnEvent(
+  private static StartCondition anchor(long from, Optional<NodeId> node, int nth, long after) {
+    return new StartCondition.OnEvent(
         new CallTrigger(SYNC, Duration.ofMillis(from)), node, nth, Duration.ofMillis(after));
   }
 
-  private static FaultAction action(String id, Anchor anchor, Effect effect) {
+  private static FaultAction action(String id, StartCondition anchor, Effect effect) {
     return new FaultAction(id, anchor, Optional.of(Duration.ofMillis(5)), effect);
   }
 

@@ -68,7 +68,7 @@ class FaultInjectorTest {
         own.plan(
             new FaultAction(
                 point.name(),
-                new Anchor.OnEvent(trigger, Optional.empty(), 1, Duration.ofMillis(5)),
+                new StartCondition.OnEvent(trigger, Optional.empty(), 1, Duration.ofMillis(5)),
                 Optional.empty(),
                 PAUSE_REPORTER));
       }
@@ -177,7 +177,9 @@ class FaultInjectorTest {
 
   @Test
   void faultsThatExpandBeginJustAfterTheSyncThatTriggersThem() {
-    Anchor sync = new Anchor.OnDisk(Anchor.DiskPoint.AFTER_SYNC, Optional.of(NodeId.of("n1")), 1);
+    StartCondition sync =
+        new StartCondition.OnDisk(
+            StartCondition.DiskPoint.AFTER_SYNC, Optional.of(NodeId.of("n1")), 1);
     Effect rolling =
         new Effect.RollingRestart(crash("n2"), Duration.ofMillis(1), Duration.ofMillis(1), 1);
     bed.plan(
@@ -272,7 +274,7 @@ class FaultInjectorTest {
       }
     }
     bed.cluster().addAdministrator(bed.start("admin", context -> new Admin(bed)));
-    Effect remove = new Effect.Order(new Ask.Remove(), named("n1"));
+    Effect remove = new Effect.Order(new AdminRequest.Remove(), named("n1"));
     bed.plan(
         fault("running", 0, 10, remove),
         fault("queued", 1, 2, remove),

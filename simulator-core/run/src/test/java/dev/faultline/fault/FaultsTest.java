@@ -184,7 +184,7 @@ class FaultsTest {
         onFact("second", "Seen", 2, 10, crash("n3")),
         new FaultAction(
             "of n2",
-            new Anchor.OnEvent(
+            new StartCondition.OnEvent(
                 new FactTrigger("Seen"), Optional.of(NodeId.of("n2")), 2, Duration.ZERO),
             Optional.empty(),
             crash("n4")));
@@ -362,10 +362,14 @@ class FaultsTest {
   void refused() {
     Duration negative = Duration.ofMillis(-1);
     Stream.<Runnable>of(
-            () -> new Anchor.At(negative),
-            () -> new Anchor.OnEvent(new FactTrigger("F"), Optional.empty(), 0, Duration.ZERO),
-            () -> new Anchor.OnEvent(new FactTrigger("F"), Optional.empty(), 1, negative),
-            () -> new Anchor.OnDisk(Anchor.DiskPoint.BEFORE_SYNC, Optional.empty(), 0),
+            () -> new StartCondition.At(negative),
+            () ->
+                new StartCondition.OnEvent(
+                    new FactTrigger("F"), Optional.empty(), 0, Duration.ZERO),
+            () -> new StartCondition.OnEvent(new FactTrigger("F"), Optional.empty(), 1, negative),
+            () ->
+                new StartCondition.OnDisk(
+                    StartCondition.DiskPoint.BEFORE_SYNC, Optional.empty(), 0),
             () -> new Effect.Slow(named("n1"), 0.5, Duration.ZERO),
             () -> new Effect.Slow(named("n1"), 2, negative),
             () -> new Effect.SlowDisk(named("n1"), Double.NaN),
@@ -376,7 +380,7 @@ class FaultsTest {
             () -> new FaultRule.Every(Duration.ZERO, Duration.ZERO, Optional.empty()),
             () ->
                 new FaultAction(
-                    "x", new Anchor.At(Duration.ZERO), Optional.of(negative), pause("n1")))
+                    "x", new StartCondition.At(Duration.ZERO), Optional.of(negative), pause("n1")))
         .forEach(making -> assertThatIllegalArgumentException().isThrownBy(making::run));
   }
 }

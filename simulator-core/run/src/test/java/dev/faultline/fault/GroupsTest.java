@@ -9,7 +9,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.history.Outcome;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
@@ -134,7 +134,7 @@ class GroupsTest {
     Simulation simulation =
         stage.play(
             runs(fault("a", 10, crash(new Target.Named(ids("n1", "n2")))))
-                .recovering(Healing.CORE));
+                .recovering(HealingPolicy.CORE));
     simulation.run();
     assertThat(simulation.isUp(NodeId.of("n1"))).isTrue();
     assertThat(simulation.isUp(NodeId.of("n2"))).isFalse();
@@ -143,18 +143,18 @@ class GroupsTest {
   @Test
   @DisplayName("clients that crashed for good stay down as long as one is left")
   void oneClientIsLeft() {
-    assertThat(recovered(new Target.RandomOf(2, "clients"), Healing.ALL)).hasSize(1);
+    assertThat(recovered(new Target.RandomOf(2, "clients"), HealingPolicy.ALL)).hasSize(1);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"ALL", "CORE"})
   @DisplayName("somebody has to show that the system works: clients start again when none is left")
-  void noClientIsLeft(Healing healing) {
+  void noClientIsLeft(HealingPolicy healing) {
     assertThat(recovered(new Target.Group("clients"), healing)).containsExactly("c1", "c2", "c3");
   }
 
   /** The clients that complete an operation after the faults; all were frozen, some are down. */
-  private Set<String> recovered(Target crashed, Healing healing) {
+  private Set<String> recovered(Target crashed, HealingPolicy healing) {
     RunResult result =
         stage
             .play(

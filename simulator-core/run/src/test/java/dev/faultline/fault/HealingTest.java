@@ -125,12 +125,12 @@ class HealingTest {
     assertThat(new RecoveryQuorumSelector(bed.cluster(), bed.network()).of(2))
         .isEqualTo(ids("n4", "n5"));
     bed.plan(
-        fault("add", 2, new Effect.Order(new Ask.Add(false), named("n1"))),
+        fault("add", 2, new Effect.Order(new AdminRequest.Add(false), named("n1"))),
         fault(
             "replace",
             3,
-            new Effect.Order(new Ask.Replace(Optional.of(NodeId.of("n2"))), named("n2"))),
-        fault("members", 4, new Effect.Order(new Ask.Members(), new Target.All())));
+            new Effect.Order(new AdminRequest.Replace(Optional.of(NodeId.of("n2"))), named("n2"))),
+        fault("members", 4, new Effect.Order(new AdminRequest.Members(), new Target.All())));
 
     assertThat(LongStream.rangeClosed(1, 4).map(time -> bed.at(time).cluster().membersUp()))
         .containsExactly(2L, 3L, 4L, 5L);
@@ -138,7 +138,8 @@ class HealingTest {
 
   @Test
   void healingTheCoreEndsAllOtherKindsOfFaultsAndDisarmsDiskTriggers() {
-    Anchor sync = new Anchor.OnDisk(Anchor.DiskPoint.BEFORE_SYNC, Optional.empty(), 1);
+    StartCondition sync =
+        new StartCondition.OnDisk(StartCondition.DiskPoint.BEFORE_SYNC, Optional.empty(), 1);
     bed.plan(new FaultAction("sync", sync, Optional.empty(), crash("n1")));
     under(loss(1), crash("c1")).healCore(3);
 

@@ -118,14 +118,14 @@ class TriggeredFaultGeneratorTest {
   @DisplayName("whether a rule acts on a fact is drawn for it alone, not for the n-th of its kind")
   void chancesAreIndependent() {
     FaultRule.Trigger seen = seen(Optional.empty(), "20%", "0ms").trigger();
-    List<Anchor> all = begins(each(seen, "20%", "0s", "0s"));
-    List<Anchor> late = begins(each(seen, "20%", "0s", "0.5s"));
+    List<StartCondition> all = begins(each(seen, "20%", "0s", "0s"));
+    List<StartCondition> late = begins(each(seen, "20%", "0s", "0.5s"));
     assertThat(all).hasSizeBetween(40, 130);
-    assertThat(all).endsWith(late.toArray(Anchor[]::new));
+    assertThat(all).endsWith(late.toArray(StartCondition[]::new));
     assertThat(late).hasSizeGreaterThan(20);
   }
 
-  private static List<Anchor> begins(FaultRule.Each each) {
+  private static List<StartCondition> begins(FaultRule.Each each) {
     FaultRule rule = rule("r", each, "0ms", new Effect.Pause(new Target.Reporter()));
     return run(new Runs().lasting(Duration.ofSeconds(1)).nodes(5).rule(rule)).actions().stream()
         .map(FaultAction::anchor)
@@ -135,7 +135,7 @@ class TriggeredFaultGeneratorTest {
   @Test
   @DisplayName("a rule at a disk point strikes before anything of the sync is durable, or after")
   void diskPoints() {
-    for (Anchor.DiskPoint point : Anchor.DiskPoint.values()) {
+    for (StartCondition.DiskPoint point : StartCondition.DiskPoint.values()) {
       FaultRule rule =
           rule(
               "r",
@@ -151,8 +151,8 @@ class TriggeredFaultGeneratorTest {
     }
   }
 
-  private static boolean isAt(Anchor.DiskPoint point, FaultAction action) {
-    return action.anchor() instanceof Anchor.OnDisk on
+  private static boolean isAt(StartCondition.DiskPoint point, FaultAction action) {
+    return action.anchor() instanceof StartCondition.OnDisk on
         && on.point() == point
         && action.effect().isAimedAt(new Target.Named(List.of(on.node().orElseThrow())));
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class DetectionTimesTest extends ScriptedFatesFixture {
   @Test
   void onlyASuspicionOfWhomTheFaultHitDetectsIt() {
-    assertThat(crashFrom2To6().detect()).isEqualTo(TimeTo.UNTOLD);
+    assertThat(crashFrom2To6().detect()).isEqualTo(TimeSinceFault.UNTOLD);
     assertThat(verdict(TimeToDetect::new, "< 1s")).isEqualTo(Verdict.UNDECIDED);
 
     factsOfN3.putAll(
@@ -28,7 +28,7 @@ class DetectionTimesTest extends ScriptedFatesFixture {
             new Suspected(NodeId.of("n2")),
             9000,
             new Suspected(N1)));
-    assertThat(impacts().getFirst().detect().kind()).isEqualTo(TimeTo.Kind.UNNOTICED);
+    assertThat(impacts().getFirst().detect().kind()).isEqualTo(TimeSinceFault.Kind.UNNOTICED);
     assertThat(verdict(TimeToDetect::new, "< 1s")).as("harmless").isEqualTo(Verdict.PASS);
     fails = during(2000, 3000);
     assertThat(verdict(TimeToDetect::new, "< 1s")).isEqualTo(Verdict.VIOLATION);

@@ -27,7 +27,7 @@ class DipAttributionTest {
   /** Returns the starts of each fault's dips, and last those of the dips without a fault. */
   private static String starts(ScriptedRun run) {
     Ending ending = run.ending();
-    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
     EarlierFaults earlier =
         new EarlierFaults(ending.faults(), levels.faults(), levels, Optional.empty());
     DipAttribution dips = DipAttribution.of(ending.faults(), levels, earlier, ServiceLevels::dips);
@@ -130,7 +130,9 @@ class DipAttributionTest {
             .fault("pause", 2000, 2400, stalling(2000, 2400))
             .fault("slow", 2060, 6000, serving(2060, 6000), slow);
 
-    assertThat(run.impacts()).map(FaultImpact::recover).containsExactly(took(60), TimeTo.NO_DIP);
+    assertThat(run.impacts())
+        .map(FaultImpact::recover)
+        .containsExactly(took(60), TimeSinceFault.NO_DIP);
   }
 
   @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EarlierFaultsTest {
   private static List<Integer> withOwnRerun(ScriptedRun run) {
     Ending ending = run.ending();
-    ServiceLevels levels = Traffic.of(ending).serviceLevels();
+    ServiceLevels levels = ClientStatistics.of(ending).serviceLevels();
     EarlierFaults earlier =
         new EarlierFaults(
             ending.faults(), levels.faults(), levels, ending.readings().symptoms().executedTwice());

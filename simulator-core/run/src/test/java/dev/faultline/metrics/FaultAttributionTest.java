@@ -34,7 +34,7 @@ class FaultAttributionTest {
     return run.impacts().stream().map(FaultImpact::lost).toList();
   }
 
-  private static List<TimeTo> recoveries(ScriptedRun run) {
+  private static List<TimeSinceFault> recoveries(ScriptedRun run) {
     return run.impacts().stream().map(FaultImpact::recover).toList();
   }
 
@@ -124,8 +124,8 @@ class FaultAttributionTest {
             FaultImpact::writesLost)
         .containsExactly(
             tuple(300L, 1L, took(3002), Optional.of(0L), Optional.of(0L)),
-            tuple(0L, 0L, TimeTo.UNTOLD, Optional.of(0L), Optional.of(0L)),
-            tuple(0L, 100L, TimeTo.NO_DIP, Optional.of(0L), Optional.of(0L)));
+            tuple(0L, 0L, TimeSinceFault.UNTOLD, Optional.of(0L), Optional.of(0L)),
+            tuple(0L, 100L, TimeSinceFault.NO_DIP, Optional.of(0L), Optional.of(0L)));
     assertThat(impacts)
         .extracting(impact -> FaultImpactAnalysis.affectedClients(impact.fault(), ending))
         .containsExactly(true, false, false);
@@ -141,13 +141,14 @@ class FaultAttributionTest {
                 .impacts())
         .extracting(FaultImpact::until, FaultImpact::lost, FaultImpact::recover)
         .containsExactly(
-            tuple(millis(6000), 20L, TimeTo.UNTOLD), tuple(millis(END), 0L, TimeTo.UNTOLD));
+            tuple(millis(6000), 20L, TimeSinceFault.UNTOLD),
+            tuple(millis(END), 0L, TimeSinceFault.UNTOLD));
   }
 
   @Test
   void aRunThatStopsEarlyCutsARecoveryShort() {
     assertThat(run().stoppedAt(4000).crash(2000, 4000, failing(2000, END)).impact().recover())
-        .isEqualTo(new TimeTo(TimeTo.Kind.CUT_SHORT, millis(2000)));
+        .isEqualTo(new TimeSinceFault(TimeSinceFault.Kind.CUT_SHORT, millis(2000)));
   }
 
   @Test
@@ -291,7 +292,7 @@ class FaultAttributionTest {
             .regions("a", "b")
             .crash(2000, 8000, failing(2000, 3000), failing(4000, 7000).every(20))
             .ending();
-    Traffic traffic = Traffic.of(ending);
+    ClientStatistics traffic = ClientStatistics.of(ending);
     AddedOutage added = FaultImpactAnalysis.outage(FaultImpact.of(ending).getFirst(), ending);
 
     assertThat(added.hasSeveralParts()).isTrue();
@@ -313,7 +314,7 @@ class FaultAttributionTest {
             .crash(2000, 3000, failing(from, 9000).where(time -> (time - from) % 30 == 0))
             .ending();
 
-    assertThat(FaultImpact.of(ending).getFirst().recover().equals(TimeTo.NO_DIP))
+    assertThat(FaultImpact.of(ending).getFirst().recover().equals(TimeSinceFault.NO_DIP))
         .isNotEqualTo(isOwn);
     assertThat(ImpactReport.of(ending).unexplained()).hasSize(isOwn ? 0 : 1);
   }
@@ -342,7 +343,7 @@ class FaultAttributionTest {
   @Test
   void dipsAreTimedAsIfHarmlessFaultsHadNotHappened() {
     assertThat(recoveries(run().crash(1000, 2000, failing(4000, 4500)).fault("clock", 1500, 3500)))
-        .containsExactly(took(2502), TimeTo.NO_DIP);
+        .containsExactly(took(2502), TimeSinceFault.NO_DIP);
     assertThat(
             recoveries(
                 run()
@@ -360,7 +361,7 @@ class FaultAttributionTest {
                 run()
                     .crash(1000, 2000, failing(4000, 4500))
                     .fault("slow", 1500, 3500, taking(1500, 3500, 150).every(80))))
-        .containsExactly(took(1002), TimeTo.NO_DIP);
+        .containsExactly(took(1002), TimeSinceFault.NO_DIP);
   }
 
   @Test
@@ -378,14 +379,19 @@ class FaultAttributionTest {
 
   @Test
   void theWorstTimeNeverCameOrElseIsTheLongest() {
-    TimeTo cutShort = new TimeTo(TimeTo.Kind.CUT_SHORT, millis(2));
-    TimeTo never = new TimeTo(TimeTo.Kind.NEVER, millis(1));
+    TimeSinceFault cutShort = new TimeSinceFault(TimeSinceFault.Kind.CUT_SHORT, millis(2));
+    TimeSinceFault never = new TimeSinceFault(TimeSinceFault.Kind.NEVER, millis(1));
 
-    assertThat(TimeTo.worst(Stream.of(took(3), never, cutShort))).isEqualTo(never);
-    assertThat(TimeTo.worst(Stream.of(cutShort, took(3)))).isEqualTo(took(3));
-    assertThat(TimeTo.worst(Stream.of(took(2), cutShort))).isEqualTo(cutShort);
+    assertThat(TimeSinceFault.worst(Stream.of(took(3), never, cutShort))).isEqualTo(never);
+    assertThat(TimeSinceFault.worst(Stream.of(cutShort, took(3)))).isEqualTo(took(3));
+    assertThat(TimeSinceFault.worst(Stream.of(took(2), cutShort))).isEqualTo(cutShort);
     assertThat(
-            Stream.of(TimeTo.worst(Stream.of()), TimeTo.NO_DIP, took(3), cutShort, never)
+            Stream.of(
+                    TimeSinceFault.worst(Stream.of()),
+                    TimeSinceFault.NO_DIP,
+                    took(3),
+                    cutShort,
+                    never)
                 .map(time -> time.inWords(ThresholdResultBuilder::time)))
         .containsExactly("-", "no dip", "3ms", "> 2ms", "never");
   }

@@ -12,9 +12,9 @@ import dev.faultline.check.LostWrites;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.fixtures.Stage;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.history.FaultTimes;
-import dev.faultline.history.Symptoms;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.RequestsLost;
 import dev.faultline.metrics.ImpactThreshold.TimeToRecover;
@@ -80,7 +80,7 @@ class FaultImpactTest extends ScriptedFatesFixture {
   @Test
   void whatServesNothingNeverRecovers() {
     fails = time -> time >= 500;
-    assertThat(crashFrom2To6().recover().kind()).isEqualTo(TimeTo.Kind.NEVER);
+    assertThat(crashFrom2To6().recover().kind()).isEqualTo(TimeSinceFault.Kind.NEVER);
   }
 
   @Test
@@ -104,7 +104,7 @@ class FaultImpactTest extends ScriptedFatesFixture {
     assertThat(impacts(fault("a", 2000, 7950, crash("n1"))).getFirst().recover())
         .isEqualTo(took(7952));
     fails = fails.or(time -> time == 9980);
-    assertThat(impacts().getFirst().recover().kind()).isEqualTo(TimeTo.Kind.NEVER);
+    assertThat(impacts().getFirst().recover().kind()).isEqualTo(TimeSinceFault.Kind.NEVER);
   }
 
   @Test
@@ -149,7 +149,7 @@ class FaultImpactTest extends ScriptedFatesFixture {
   void aDipLongAfterAFaultIsTimedFromItsOwnStart() {
     fails = during(7500, 9000).and(time -> time % 30 == 0);
     assertThat(impacts(fault("a", 1000, 500, crash("n1"))).getFirst().recover())
-        .isEqualTo(TimeTo.NO_DIP);
+        .isEqualTo(TimeSinceFault.NO_DIP);
     assertThat(verdict(TimeToRecover::new, "< 1400ms")).isEqualTo(Verdict.VIOLATION);
     assertThat(verdict(TimeToRecover::new, "< 1600ms")).isEqualTo(Verdict.PASS);
   }
@@ -175,7 +175,12 @@ class FaultImpactTest extends ScriptedFatesFixture {
   void theShareOfAKindLeavesOutTheStartUp(Retention retention) {
     fails = during(0, 990);
     assertThat(run(retention).traffic().byKind())
-        .isEqualTo(Map.of("get", new Tally.Served(450, 450), "put", new Tally.Served(450, 450)));
+        .isEqualTo(
+            Map.of(
+                "get",
+                new OperationSummary.Served(450, 450),
+                "put",
+                new OperationSummary.Served(450, 450)));
   }
 
   @Test
@@ -193,7 +198,7 @@ class FaultImpactTest extends ScriptedFatesFixture {
     fails = failsWithoutFaults;
     assertThat(crashFrom2To6())
         .returns(0L, FaultImpact::lost)
-        .returns(TimeTo.NO_DIP, FaultImpact::recover);
+        .returns(TimeSinceFault.NO_DIP, FaultImpact::recover);
     fails = fails.or(during(2000, 3000).and(time -> time % 30 == 0));
     assertThat(impacts().getFirst().recover()).isEqualTo(afterLossAt(970));
   }
@@ -203,7 +208,7 @@ class FaultImpactTest extends ScriptedFatesFixture {
     takes = time -> during(2000, 2060).test(time) ? 2060 - time : 2;
     assertThat(crashFrom2To6())
         .returns(List.of(), FaultImpact::outages)
-        .returns(TimeTo.NO_DIP, FaultImpact::recover);
+        .returns(TimeSinceFault.NO_DIP, FaultImpact::recover);
     Ending ending = run(Retention.SUMMARY).ending();
     assertThat(missingEvidence(timeToRecover("< 50ms"), ending)).contains("set slo.latency");
     assertThat(missingEvidence(timeToRecover("< 70ms"), ending)).isEmpty();
@@ -215,7 +220,7 @@ class FaultImpactTest extends ScriptedFatesFixture {
     fails = during(1970, 2000).or(time -> time == 500);
     assertThat(crashFrom2To6())
         .returns(3L, FaultImpact::lost)
-        .returns(TimeTo.NO_DIP, FaultImpact::recover);
+        .returns(TimeSinceFault.NO_DIP, FaultImpact::recover);
   }
 
   @Test
@@ -223,7 +228,7 @@ class FaultImpactTest extends ScriptedFatesFixture {
     takes = time -> time >= 2000 && time % 20 == 10 ? 60_000 : 2;
     assertThat(crashFrom2To6())
         .returns(395L, FaultImpact::lost)
-        .returns(new TimeTo(TimeTo.Kind.NEVER, millis(8000)), FaultImpact::recover);
+        .returns(new TimeSinceFault(TimeSinceFault.Kind.NEVER, millis(8000)), FaultImpact::recover);
     assertThat(verdict(TimeToRecover::new, "< 5s")).isEqualTo(Verdict.VIOLATION);
     assertThat(verdict(TimeToRecover::new, "< 9s")).isEqualTo(Verdict.UNDECIDED);
   }
@@ -265,15 +270,15 @@ class FaultImpactTest extends ScriptedFatesFixture {
     collector.on(new Stood(), N1, 10);
     collector.on(new Stage.Led(1), N1, 20);
     collector.on(new Stood(), NodeId.of("n2"), 30);
-    assertThat(collector.measure(1000).details(Symptoms.class).orElseThrow().suspicions())
-        .contains(List.of(new Symptoms.Suspicion(30, NodeId.of("n2"), N1)));
+    assertThat(collector.measure(1000).details(FaultObservations.class).orElseThrow().suspicions())
+        .contains(List.of(new FaultObservations.Suspicion(30, NodeId.of("n2"), N1)));
     assertThat(
             collector
                 .measure(1000)
-                .details(Symptoms.class)
+                .details(FaultObservations.class)
                 .orElseThrow()
                 .writesLost()
-                .map(Symptoms.Counts::total))
+                .map(FaultObservations.Counts::total))
         .contains(6L);
   }
 
@@ -296,7 +301,12 @@ class FaultImpactTest extends ScriptedFatesFixture {
             new AvailabilityThreshold(Share.ALL, Optional.of("get")),
             new AvailabilityThreshold(new Share(0.6), Optional.of("put")));
     assertThat(result.traffic().byKind())
-        .isEqualTo(Map.of("get", new Tally.Served(500, 500), "put", new Tally.Served(500, 250)));
+        .isEqualTo(
+            Map.of(
+                "get",
+                new OperationSummary.Served(500, 500),
+                "put",
+                new OperationSummary.Served(500, 250)));
     assertThat(result.violations())
         .extracting(Violation::check)
         .containsExactly("availability.put");

@@ -156,7 +156,8 @@ class FaultPhasesTest {
   })
   void aFaultMustWorsenAFigureByAFifthAndDoubleItOrOutweighLaterFaults(
       double normal, double without, double with, double actual, boolean isCause) {
-    ServiceLevels run = Traffic.of(run().lasting(100).crash(10, 20).ending()).serviceLevels();
+    ServiceLevels run =
+        ClientStatistics.of(run().lasting(100).crash(10, 20).ending()).serviceLevels();
 
     assertThat(
             new IsolatedFault(run, run.baseline())

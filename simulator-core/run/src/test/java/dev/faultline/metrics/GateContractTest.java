@@ -24,7 +24,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.OperationClass;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import dev.faultline.metrics.LatencyThreshold.Quantile;
@@ -68,7 +68,7 @@ class GateContractTest {
             Map.entry("messagesPerOperation < 1", new MessagesPerOperation(limit("< 1"))),
             Map.entry(
                 "level.q.most < 1",
-                new LevelThreshold("q", LevelThreshold.Measure.MOST, limit("< 1"))),
+                new GaugeThreshold("q", GaugeThreshold.Measure.MOST, limit("< 1"))),
             Map.entry(
                 "facts.a-b < 1",
                 new CountThreshold(CountThreshold.Counted.FACTS, "a_b", limit("< 1"))))
@@ -142,22 +142,24 @@ class GateContractTest {
   @Test
   void aPeriodWithOnlyRefusalsNeedsAHundredOfThemAndATenthOfTheRun() {
     assertThat(onlyRefusals(9900, refusing(1000, 2000)))
-        .contains(new Tally.Span(millis(1002), millis(1992)));
+        .contains(new OperationSummary.Span(millis(1002), millis(1992)));
     assertThat(onlyRefusals(9910, refusing(1000, 2000))).isEmpty();
     assertThat(onlyRefusals(3000, refusing(1000, 1990))).isEmpty();
     assertThat(onlyRefusals(3000, refusing(1000, 2500), serving(1700, 1710))).isEmpty();
     assertThat(onlyRefusals(3000, answering(1000, 2500, Behaviour.ERROR, OperationClass.REFUSED)))
         .isEmpty();
     assertThat(onlyRefusals(4000, refusing(500, 2000), refusing(2100, 4000)))
-        .contains(new Tally.Span(millis(502), millis(1992)));
+        .contains(new OperationSummary.Span(millis(502), millis(1992)));
   }
 
   private static Behaviour refusing(long from, long to) {
     return ordering(from, to, BusinessOutcome.REFUSED);
   }
 
-  private static Optional<Tally.Span> onlyRefusals(long duration, Behaviour... answers) {
-    return Traffic.of(run(answers).lasting(duration).ending()).serviceLevels().onlyRefusals();
+  private static Optional<OperationSummary.Span> onlyRefusals(long duration, Behaviour... answers) {
+    return ClientStatistics.of(run(answers).lasting(duration).ending())
+        .serviceLevels()
+        .onlyRefusals();
   }
 
   @Test

@@ -68,8 +68,8 @@ final class Gates {
     return new WindowedThreshold(gate, Optional.empty());
   }
 
-  static TimeTo took(long time) {
-    return TimeTo.took(millis(time));
+  static TimeSinceFault took(long time) {
+    return TimeSinceFault.took(millis(time));
   }
 
   static Verdict verdict(Validation gate, Ending ending) {

@@ -69,9 +69,9 @@ class PagingReportTest {
   @Test
   void aFaultWithoutAPageWaitedUntilTheEndOfTheRun() {
     assertThat(report(run().crash(2000, 4000)).faults().getFirst().timeToPage())
-        .isEqualTo(new TimeTo(TimeTo.Kind.NEVER, millis(8000)));
+        .isEqualTo(new TimeSinceFault(TimeSinceFault.Kind.NEVER, millis(8000)));
     assertThat(report(run().stoppedAt(5000).crash(2000, 4000)).faults().getFirst().timeToPage())
-        .isEqualTo(new TimeTo(TimeTo.Kind.CUT_SHORT, millis(3000)));
+        .isEqualTo(new TimeSinceFault(TimeSinceFault.Kind.CUT_SHORT, millis(3000)));
   }
 
   @ParameterizedTest

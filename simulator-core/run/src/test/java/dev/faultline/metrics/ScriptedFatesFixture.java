@@ -131,11 +131,11 @@ abstract class ScriptedFatesFixture {
     return time -> from <= time && time < to;
   }
 
-  static TimeTo took(long time) {
-    return TimeTo.took(millis(time));
+  static TimeSinceFault took(long time) {
+    return TimeSinceFault.took(millis(time));
   }
 
-  static TimeTo afterLossAt(long time) {
-    return TimeTo.took(millis(time) + 1);
+  static TimeSinceFault afterLossAt(long time) {
+    return TimeSinceFault.took(millis(time) + 1);
   }
 }

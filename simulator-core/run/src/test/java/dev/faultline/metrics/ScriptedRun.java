@@ -13,15 +13,15 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.fixtures.Faults;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.history.FaultTimes;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.history.Outcome;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Symptoms;
-import dev.faultline.history.Tally;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.history.TypeCounts;
 import dev.faultline.metrics.Behaviour.Answers;
 import dev.faultline.metrics.Behaviour.Discarded;
@@ -216,14 +216,14 @@ final class ScriptedRun {
     LedgerContext ledger =
         new LedgerContext(
             byId, Optional.of(totals(faults, entries)), closedLoops, Optional.empty());
-    Readings readings =
-        new Readings(
+    RunMeasurements readings =
+        new RunMeasurements(
             period(),
             Optional.empty(),
             List.of(),
             List.of(),
             true,
-            figures.details(Symptoms.class).orElseThrow(),
+            figures.details(FaultObservations.class).orElseThrow(),
             new TreeMap<>(),
             false,
             ledger,
@@ -313,7 +313,7 @@ final class ScriptedRun {
         : LedgerEntry.of(operation, type);
   }
 
-  private Tally.Breakdown totals(List<Fault> injected, List<LedgerEntry> entries) {
+  private OperationSummary.Breakdown totals(List<Fault> injected, List<LedgerEntry> entries) {
     OperationStatsAccumulator totals =
         new OperationStatsAccumulator(
             period(),

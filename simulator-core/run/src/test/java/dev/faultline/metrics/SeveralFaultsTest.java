@@ -26,7 +26,8 @@ class SeveralFaultsTest extends ScriptedFatesFixture {
     assertThat(both).extracting(FaultImpact::lost).containsExactly(300L, 100L);
     assertThat(both)
         .extracting(FaultImpact::recover)
-        .containsExactly(new TimeTo(TimeTo.Kind.CUT_SHORT, millis(3000)), took(1002));
+        .containsExactly(
+            new TimeSinceFault(TimeSinceFault.Kind.CUT_SHORT, millis(3000)), took(1002));
     assertThat(both).noneMatch(FaultImpact::overlaps);
   }
 
@@ -52,7 +53,7 @@ class SeveralFaultsTest extends ScriptedFatesFixture {
 
     assertThat(impacts(fault("a", 2000, 300, crash("n1")), fault("b", 2700, 300, crash("n2"))))
         .extracting(FaultImpact::recover)
-        .containsExactly(took(1190), TimeTo.NO_DIP);
+        .containsExactly(took(1190), TimeSinceFault.NO_DIP);
   }
 
   @Test
@@ -87,7 +88,7 @@ class SeveralFaultsTest extends ScriptedFatesFixture {
 
     assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
         .extracting(FaultImpact::recover)
-        .containsExactly(TimeTo.NO_DIP, took(6902));
+        .containsExactly(TimeSinceFault.NO_DIP, took(6902));
   }
 
   @Test
@@ -101,7 +102,7 @@ class SeveralFaultsTest extends ScriptedFatesFixture {
                 fault("ended", 1500, 100, crash("n3")),
                 fault("repeated", 2500, 100, crash("n3"))))
         .extracting(FaultImpact::recover)
-        .containsExactly(took(202), TimeTo.NO_DIP, TimeTo.NO_DIP);
+        .containsExactly(took(202), TimeSinceFault.NO_DIP, TimeSinceFault.NO_DIP);
     assertThat(ImpactReport.of(run(Retention.SUMMARY).ending()).unexplained())
         .extracting(UnexplainedLoss::lost)
         .containsExactly(50L);
@@ -115,7 +116,7 @@ class SeveralFaultsTest extends ScriptedFatesFixture {
 
     assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
         .extracting(FaultImpact::recover)
-        .containsExactly(took(8002), TimeTo.NO_DIP);
+        .containsExactly(took(8002), TimeSinceFault.NO_DIP);
   }
 
   @Test
@@ -125,6 +126,6 @@ class SeveralFaultsTest extends ScriptedFatesFixture {
 
     assertThat(impacts(fault("active", 500, crash("n1")), fault("ended", 1500, 100, crash("n3"))))
         .extracting(FaultImpact::recover)
-        .containsExactly(took(8002), TimeTo.NO_DIP);
+        .containsExactly(took(8002), TimeSinceFault.NO_DIP);
   }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which operations are left out as the start-up. */
 class StartUpFilterTest {
   private static Optional<StartUp> startUp(ScriptedRun run) {
-    return Traffic.of(run.lasting(2000).ending()).serviceLevels().startUp();
+    return ClientStatistics.of(run.lasting(2000).ending()).serviceLevels().startUp();
   }
 
   private static Optional<Long> end(ScriptedRun run) {
@@ -41,7 +41,11 @@ class StartUpFilterTest {
   void itLastsUntilTheFirstSuccessAndCountsItsOperationsAfterTheWarmUp() {
     assertThat(startUp(run(failing(0, 300)).warmUp(100)))
         .contains(new StartUp(millis(302), 21, 20, false, false));
-    assertThat(Traffic.of(run(stalling(0, 300)).lasting(1000).ending()).measured().counts().total())
+    assertThat(
+            ClientStatistics.of(run(stalling(0, 300)).lasting(1000).ending())
+                .measured()
+                .counts()
+                .total())
         .isEqualTo(70);
   }
 

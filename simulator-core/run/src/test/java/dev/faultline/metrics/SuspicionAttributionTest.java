@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** To which of several faults a suspicion belongs. */
 class SuspicionAttributionTest {
-  private static TimeTo unnoticedFor(long time) {
-    return new TimeTo(TimeTo.Kind.UNNOTICED, millis(time));
+  private static TimeSinceFault unnoticedFor(long time) {
+    return new TimeSinceFault(TimeSinceFault.Kind.UNNOTICED, millis(time));
   }
 
   @Test
@@ -32,8 +32,9 @@ class SuspicionAttributionTest {
   @Test
   void commandsNeedNoDetection() {
     assertThat(run().fault("rollout", 2000, 4000, suspecting(2300, "n1")).impact().detect())
-        .isEqualTo(TimeTo.UNTOLD);
-    assertThat(run().fault("transfer", 2000, 4000).impact().detect()).isEqualTo(TimeTo.UNTOLD);
+        .isEqualTo(TimeSinceFault.UNTOLD);
+    assertThat(run().fault("transfer", 2000, 4000).impact().detect())
+        .isEqualTo(TimeSinceFault.UNTOLD);
   }
 
   @ParameterizedTest

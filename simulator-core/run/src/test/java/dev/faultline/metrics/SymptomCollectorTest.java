@@ -2,8 +2,8 @@ package dev.faultline.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.history.FaultObservations;
 import dev.faultline.history.FaultTimes;
-import dev.faultline.history.Symptoms;
 import dev.faultline.metrics.Behaviour.Discarded;
 import dev.faultline.metrics.Behaviour.Executed;
 import dev.faultline.trace.Candidacy;
@@ -45,7 +45,7 @@ class SymptomCollectorTest {
     assertThat(
             collector
                 .measure(END)
-                .details(Symptoms.class)
+                .details(FaultObservations.class)
                 .orElseThrow()
                 .executedTwice()
                 .orElseThrow()
@@ -66,7 +66,7 @@ class SymptomCollectorTest {
     assertThat(
             collector
                 .measure(END)
-                .details(Symptoms.class)
+                .details(FaultObservations.class)
                 .orElseThrow()
                 .executedTwice()
                 .orElseThrow()
@@ -103,7 +103,9 @@ class SymptomCollectorTest {
 
     assertThat(collector.suspicions())
         .contains(
-            List.of(new Symptoms.Suspicion(4, n2, n1), new Symptoms.Suspicion(END - 1, n2, n3)));
+            List.of(
+                new FaultObservations.Suspicion(4, n2, n1),
+                new FaultObservations.Suspicion(END - 1, n2, n3)));
   }
 
   @Test
@@ -111,8 +113,13 @@ class SymptomCollectorTest {
     SymptomCollector collector = collector();
     collector.useLossTimes(List.of(0L, END / 2, END / 2));
 
-    Symptoms.Counts lost =
-        collector.measure(END).details(Symptoms.class).orElseThrow().writesLost().orElseThrow();
+    FaultObservations.Counts lost =
+        collector
+            .measure(END)
+            .details(FaultObservations.class)
+            .orElseThrow()
+            .writesLost()
+            .orElseThrow();
     assertThat(lost.total()).isEqualTo(3);
     assertThat(lost.between(END / 2, END)).isEqualTo(2);
   }

@@ -8,12 +8,12 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Validation.Judgement;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.history.LevelCurve;
-import dev.faultline.history.LevelCurve.Change;
+import dev.faultline.history.GaugeSeries;
+import dev.faultline.history.GaugeSeries.Change;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
+import dev.faultline.metrics.GaugeThreshold.Measure;
 import dev.faultline.metrics.LatencyThreshold.Quantile;
-import dev.faultline.metrics.LevelThreshold.Measure;
 import dev.faultline.values.Share;
 import java.util.List;
 import java.util.Optional;
@@ -178,8 +178,8 @@ class ThresholdsTest {
             .map(change -> change.split(" "))
             .map(change -> new Change(millis(Long.parseLong(change[0])), Long.parseLong(change[1])))
             .toList();
-    Validation validation = new LevelThreshold("q", measure, Threshold.parse(limit));
-    Judgement judgement = validation.judge(ending(new LevelCurve("q", curve)));
+    Validation validation = new GaugeThreshold("q", measure, Threshold.parse(limit));
+    Judgement judgement = validation.judge(ending(new GaugeSeries("q", curve)));
     assertThat(validation.name()).isEqualTo("level.q." + measure.key());
     assertThat(judgement.why()).contains(why);
     assertThat(judgement.verdict()).isEqualTo(verdict);
@@ -188,21 +188,29 @@ class ThresholdsTest {
   @Test
   @DisplayName("a level that nobody reports is undecided, and those that are reported are named")
   void unknownLevel() {
-    Validation validation = new LevelThreshold("indoubt", Measure.MOST, Threshold.parse("< 1"));
+    Validation validation = new GaugeThreshold("indoubt", Measure.MOST, Threshold.parse("< 1"));
     assertThat(validation.judge(ending()))
         .isEqualTo(ThresholdResultBuilder.undecided("no node reported indoubt"))
         .extracting(Judgement::verdict)
         .isEqualTo(Verdict.UNDECIDED);
     assertThat(
             validation
-                .judge(ending(new LevelCurve("inDoubt", List.of()), new LevelCurve("q", List.of())))
+                .judge(
+                    ending(new GaugeSeries("inDoubt", List.of()), new GaugeSeries("q", List.of())))
                 .why())
         .contains("no node reported indoubt, only inDoubt, q");
   }
 
-  private static Ending ending(LevelCurve... levels) {
+  private static Ending ending(GaugeSeries... levels) {
     return new Ending(
-        List.of(), millis(1000), millis(1200), 0, 0, List.of(levels), Readings.NONE, List.of());
+        List.of(),
+        millis(1000),
+        millis(1200),
+        0,
+        0,
+        List.of(levels),
+        RunMeasurements.NONE,
+        List.of());
   }
 
   @Test

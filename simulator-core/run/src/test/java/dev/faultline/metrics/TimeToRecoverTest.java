@@ -28,7 +28,8 @@ class TimeToRecoverTest {
             .crash(4000, 4200, failing(4000, 5000))
             .ending();
 
-    assertThat(FaultImpact.of(ending).getFirst().recover().kind()).isEqualTo(TimeTo.Kind.CUT_SHORT);
+    assertThat(FaultImpact.of(ending).getFirst().recover().kind())
+        .isEqualTo(TimeSinceFault.Kind.CUT_SHORT);
     assertThat(verdict(timeToRecover("<= 3002ms"), ending)).isEqualTo(PASS);
     assertThat(why(timeToRecover("< 3002ms"), ending))
         .contains("at 2s: recovery after 3.002s, expected");

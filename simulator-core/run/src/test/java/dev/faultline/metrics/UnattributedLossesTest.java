@@ -103,7 +103,10 @@ class UnattributedLossesTest {
   private static UnattributedLosses withoutDips(ScriptedRun run) {
     Ending ending = run.ending();
     return new UnattributedLosses(
-        Traffic.of(ending).serviceLevels(), FaultImpact.of(ending), List.of(), ending.duration());
+        ClientStatistics.of(ending).serviceLevels(),
+        FaultImpact.of(ending),
+        List.of(),
+        ending.duration());
   }
 
   @Test

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.metrics.ImpactThreshold.ExecutedTwice;
 import dev.faultline.metrics.ImpactThreshold.WritesLost;
 import java.util.List;
@@ -42,8 +42,9 @@ class WritesAndDuplicatesTest {
   /** Returns -1 for a fault that shows no count. */
   private static List<Long> charged(ScriptedRun run) {
     Ending ending = run.ending();
-    Symptoms.Counts lost = ending.readings().symptoms().writesLost().orElseThrow();
-    return CausedWriteLosses.of(ending.faults(), lost, Traffic.of(ending).serviceLevels()).stream()
+    FaultObservations.Counts lost = ending.readings().symptoms().writesLost().orElseThrow();
+    return CausedWriteLosses.of(ending.faults(), lost, ClientStatistics.of(ending).serviceLevels())
+        .stream()
         .map(count -> count.orElse(-1L))
         .toList();
   }

@@ -19,7 +19,7 @@ import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.MessageClog;
 import dev.faultline.fixtures.Testbed;
 import dev.faultline.node.ContainerRuntime;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.util.List;
@@ -54,7 +54,7 @@ class BlockedLinksTest {
             "10ms n3 hears 8 from n1",
             "100ms n2 hears 7 from n1",
             behind + " n2 hears behind from n1");
-    assertThat(bed.trace()).startsWith("10ms #2 " + Tape.CLOGGED);
+    assertThat(bed.trace()).startsWith("10ms #2 " + TraceListener.CLOGGED);
     assertThat(bed.idle()).isEmpty();
   }
 

@@ -16,7 +16,7 @@ import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Links;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.fixtures.Testbed;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -127,7 +127,7 @@ class MessageDeliveryTest {
     bed.at(5).send("n1", "n2", new Json("read")).send("n1", "n3", new Json("write"));
 
     assertThat(bed.arrivals()).containsExactly("16ms n2", "56ms n3");
-    assertThat(bed.trace()).containsExactly("5ms #2 " + Tape.DELAYED);
+    assertThat(bed.trace()).containsExactly("5ms #2 " + TraceListener.DELAYED);
     assertThat(bed.network().idleDelays()).contains(new IdleDelays(List.of(unused)));
   }
 

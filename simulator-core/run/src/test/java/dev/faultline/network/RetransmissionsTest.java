@@ -16,7 +16,7 @@ import dev.faultline.fault.LinkEnd;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.fixtures.Testbed;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.values.Share;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +47,7 @@ class RetransmissionsTest {
     Testbed bed = losingUntil(lossEnds, false).send("n1", "n2", "a");
 
     assertThat(bed.log()).containsExactly(arrival + " n2 hears a from n1");
-    assertThat(bed.trace()).containsExactly("0ms #1 " + Tape.RETRANSMITTED);
+    assertThat(bed.trace()).containsExactly("0ms #1 " + TraceListener.RETRANSMITTED);
   }
 
   @Test

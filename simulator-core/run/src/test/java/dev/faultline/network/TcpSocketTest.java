@@ -22,7 +22,7 @@ import dev.faultline.fault.FaultInjector;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.fixtures.Testbed;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +69,8 @@ class TcpSocketTest {
 
     assertThat(bed.arrivals()).containsExactly("230ms n2", "230ms n2", "310ms n2");
     assertThat(bed.trace())
-        .containsExactly("10ms #1 " + Tape.RETRANSMITTED, "50ms #2 " + Tape.RETRANSMITTED);
+        .containsExactly(
+            "10ms #1 " + TraceListener.RETRANSMITTED, "50ms #2 " + TraceListener.RETRANSMITTED);
   }
 
   @ParameterizedTest

@@ -3,7 +3,7 @@ package dev.faultline.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.Tape;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
@@ -30,7 +30,7 @@ class TailRecorderTest {
   }
 
   /** Plays an event in each nanosecond. One node acts rarely, and two act often. */
-  private void play(Tape tape, int events) {
+  private void play(TraceListener tape, int events) {
     long[] handled = new long[3];
     for (int event = 1; event <= events; event++) {
       int index = event % 1_700 == 0 ? 2 : event % 2;

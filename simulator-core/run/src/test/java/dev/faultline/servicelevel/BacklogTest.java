@@ -8,7 +8,7 @@ import static dev.faultline.servicelevel.RecordedRun.steady;
 import static dev.faultline.servicelevel.RecordedRun.timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.servicelevel.RecordedRun.Fate;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +84,9 @@ class BacklogTest {
     assertThat(levels.hasBacklogAt(ms(9000))).isTrue();
     assertThat(levels.hasBacklogAt(ms(16_000))).isFalse();
     assertThat(levels.normalFrom(ms(9000))).isBetween(ms(14_970), ms(14_990));
-    assertThat(levels.succeededOnlyInRecovery(new Tally.Span(0, Long.MAX_VALUE), Optional.empty()))
+    assertThat(
+            levels.succeededOnlyInRecovery(
+                new OperationSummary.Span(0, Long.MAX_VALUE), Optional.empty()))
         .isZero();
   }
 
@@ -210,7 +212,9 @@ class BacklogTest {
             .levels();
 
     assertThat(levels.growingBacklogs()).hasSize(isDip ? 1 : 0);
-    assertThat(levels.succeededOnlyInRecovery(new Tally.Span(0, Long.MAX_VALUE), Optional.empty()))
+    assertThat(
+            levels.succeededOnlyInRecovery(
+                new OperationSummary.Span(0, Long.MAX_VALUE), Optional.empty()))
         .isGreaterThan(400);
   }
 

@@ -13,7 +13,7 @@ import static dev.faultline.servicelevel.RecordedRun.steady;
 import static dev.faultline.servicelevel.RecordedRun.timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.servicelevel.RecordedRun.Fate;
 import java.util.List;
 import java.util.Optional;
@@ -252,7 +252,9 @@ class DipFinderTest {
         run().fault(9000, 10_000).every(10, 9000, 10_000, time -> ok(10_000 - time)).levels();
 
     assertThat(periods(levels.dips())).containsExactly(never(9000));
-    assertThat(levels.succeededOnlyInRecovery(new Tally.Span(0, Long.MAX_VALUE), Optional.empty()))
+    assertThat(
+            levels.succeededOnlyInRecovery(
+                new OperationSummary.Span(0, Long.MAX_VALUE), Optional.empty()))
         .isEqualTo(100);
     assertThat(levels.normalFrom(ms(9500))).isEqualTo(Dip.NO_END);
   }

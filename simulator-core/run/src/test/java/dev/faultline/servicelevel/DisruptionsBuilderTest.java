@@ -10,7 +10,7 @@ import static dev.faultline.servicelevel.RecordedRun.timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.history.Disruptions;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +49,8 @@ class DisruptionsBuilderTest {
     Disruptions disruptions =
         steady(10, 3000).fault(1000, 1500).every(10, 1000, 1500, error(5)).levels().get();
 
-    assertThat(disruptions.outages()).containsExactly(new Tally.Span(ms(1000), ms(1505)));
+    assertThat(disruptions.outages())
+        .containsExactly(new OperationSummary.Span(ms(1000), ms(1505)));
     assertThat(disruptions.servedAfter()).isEqualTo(Map.of(ms(1505), 49L));
   }
 
@@ -93,6 +94,7 @@ class DisruptionsBuilderTest {
   }
 
   private static long blockedMillis(RecordedRun run) {
-    return Math.round(9000 * run.levels().get().blocked().share(new Tally.Span(0, ms(9000)), 1));
+    return Math.round(
+        9000 * run.levels().get().blocked().share(new OperationSummary.Span(0, ms(9000)), 1));
   }
 }

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.history.OperationClass;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.servicelevel.RecordedRun.Fate;
 import java.util.List;
 import java.util.Map;
@@ -173,7 +173,7 @@ class PeriodQueriesTest {
         .extracting(SubjectOutage::from, SubjectOutage::share)
         .containsExactly(tuple(ms(1500), 1.0), tuple(ms(4000), 0.5));
     assertThat(levels.gapsBetweenSuccesses(ms(1005)))
-        .containsExactly(new Tally.Span(ms(1000), ms(2005)));
+        .containsExactly(new OperationSummary.Span(ms(1000), ms(2005)));
     assertThat(levels.gapsBetweenSuccesses(ms(1006))).isEmpty();
   }
 

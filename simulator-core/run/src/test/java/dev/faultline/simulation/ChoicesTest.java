@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.SingleKv;
@@ -74,7 +74,8 @@ class ChoicesTest {
             new FaultRule(
                 "strike",
                 new FaultRule.Each(
-                    new FaultRule.DiskReached(Anchor.DiskPoint.AFTER_SYNC, Optional.empty()),
+                    new FaultRule.DiskReached(
+                        StartCondition.DiskPoint.AFTER_SYNC, Optional.empty()),
                     new Share(0.1),
                     Duration.ZERO,
                     Duration.ZERO,

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FactTrigger;
@@ -18,6 +17,7 @@ import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.SingleKv;
@@ -87,7 +87,8 @@ class DeterminismTest {
             new FaultRule(
                 "torn",
                 new FaultRule.Each(
-                    new FaultRule.DiskReached(Anchor.DiskPoint.BEFORE_SYNC, Optional.empty()),
+                    new FaultRule.DiskReached(
+                        StartCondition.DiskPoint.BEFORE_SYNC, Optional.empty()),
                     new Share(0.02),
                     Duration.ofMillis(100),
                     Duration.ZERO,
@@ -98,15 +99,15 @@ class DeterminismTest {
         .fault(fault("slow", 900, 400, new Effect.Slow(named("n1"), 2, Duration.ofMillis(1))))
         .fault(fault("drift", 400, 900, new Effect.ClockDrift(named("c1"), Drift.parse("30%"))))
         .fault(onFact("fact", "Applied", 20, 3, crash("n2")))
-        .fault(atDisk("before", Anchor.DiskPoint.BEFORE_SYNC, 30))
-        .fault(atDisk("after", Anchor.DiskPoint.AFTER_SYNC, 50))
-        .fault(atDisk("after later", Anchor.DiskPoint.AFTER_SYNC, 70));
+        .fault(atDisk("before", StartCondition.DiskPoint.BEFORE_SYNC, 30))
+        .fault(atDisk("after", StartCondition.DiskPoint.AFTER_SYNC, 50))
+        .fault(atDisk("after later", StartCondition.DiskPoint.AFTER_SYNC, 70));
   }
 
-  private static FaultAction atDisk(String id, Anchor.DiskPoint point, int nth) {
+  private static FaultAction atDisk(String id, StartCondition.DiskPoint point, int nth) {
     return new FaultAction(
         id,
-        new Anchor.OnDisk(point, Optional.empty(), nth),
+        new StartCondition.OnDisk(point, Optional.empty(), nth),
         Optional.of(Duration.ofMillis(40)),
         crash("n1"));
   }

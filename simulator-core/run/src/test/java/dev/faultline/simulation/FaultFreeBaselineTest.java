@@ -7,7 +7,7 @@ import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.Arrivals;
-import dev.faultline.workload.Cohorts;
+import dev.faultline.workload.ScheduledOperationCounts;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.Optional;
@@ -62,7 +62,7 @@ class FaultFreeBaselineTest {
   }
 
   private static GoodputSample window(int due, int succeeded) {
-    return new GoodputSample(100, 200, new Cohorts.Cohort(due, due, succeeded));
+    return new GoodputSample(100, 200, new ScheduledOperationCounts.Cohort(due, due, succeeded));
   }
 
   private static FaultFreeBaseline baseline(int workers, boolean isStrict) {

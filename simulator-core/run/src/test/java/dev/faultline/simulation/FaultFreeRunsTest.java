@@ -38,7 +38,7 @@ class FaultFreeRunsTest {
 
   @ParameterizedTest
   @CsvSource({"true, ALL", "false, ALL", "false, NONE"})
-  void aRerunEndsItsOperationsAsTheRunDoes(boolean probes, Healing healing) {
+  void aRerunEndsItsOperationsAsTheRunDoes(boolean probes, HealingPolicy healing) {
     Deployment<?> system = probes ? new SingleKv() : OneQueue.of(1);
     Function<List<FaultAction>, RunResult> run =
         faults ->

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
-import dev.faultline.history.LevelCurve;
-import dev.faultline.history.LevelCurve.Change;
+import dev.faultline.history.GaugeSeries;
+import dev.faultline.history.GaugeSeries.Change;
 import dev.faultline.node.Context;
 import dev.faultline.trace.Level;
 import java.time.Duration;
@@ -78,7 +78,7 @@ class GaugeAggregatorTest {
     });
     RunResult result = stage.play(new Runs().fault(fault("crash", 30, crash("n1")))).run();
     assertThat(result.levels())
-        .containsExactly(new LevelCurve("out", List.of(change(10, 2), change(30, 1))));
+        .containsExactly(new GaugeSeries("out", List.of(change(10, 2), change(30, 1))));
   }
 
   @Test
@@ -99,8 +99,8 @@ class GaugeAggregatorTest {
 
     assertThat(result.levels())
         .containsExactly(
-            new LevelCurve("queue", List.of(change(10, 3), change(20, 7), change(30, 5))),
-            new LevelCurve("locks", List.of(change(40, 0))));
+            new GaugeSeries("queue", List.of(change(10, 3), change(20, 7), change(30, 5))),
+            new GaugeSeries("locks", List.of(change(40, 0))));
   }
 
   @Test

@@ -7,9 +7,9 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantRunner;
+import dev.faultline.check.InvariantWithIdleOverride;
 import dev.faultline.check.MultiInvariantChecker;
 import dev.faultline.check.PropertyStatus;
-import dev.faultline.check.SameRule;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.Violation;
@@ -196,7 +196,7 @@ class MultiInvariantCheckerTest {
 
   private static List<CheckResult> resultsAfterOneFact(Invariant invariant, boolean mayBeIdle) {
     InvariantRunner invariantRunner =
-        new InvariantRunner(List.of(new SameRule(invariant, mayBeIdle)));
+        new InvariantRunner(List.of(new InvariantWithIdleOverride(invariant, mayBeIdle)));
     invariantRunner.on(new Stage.Seen("done"), NodeId.of("n1"), 0, 0);
     invariantRunner.atRest(1, 1);
     return invariantRunner.results();
@@ -213,7 +213,7 @@ class MultiInvariantCheckerTest {
   @Test
   void aViolationIsReportedEvenWithoutEvaluations() {
     InvariantRunner invariantRunner =
-        new InvariantRunner(List.of(new SameRule(new WorkFinishes(), true)));
+        new InvariantRunner(List.of(new InvariantWithIdleOverride(new WorkFinishes(), true)));
     invariantRunner.atRest(1, 1);
     assertThat(invariantRunner.results())
         .extracting(CheckResult::verdict)
@@ -222,7 +222,7 @@ class MultiInvariantCheckerTest {
 
   @Test
   void aNamedInvariantOfAnEmbeddedProtocolKeepsItsStatus() {
-    assertThat(resultsAfterOneFact(new SameRule(new NeverTested(), true), false))
+    assertThat(resultsAfterOneFact(new InvariantWithIdleOverride(new NeverTested(), true), false))
         .isEqualTo(resultsAfterOneFact(new NeverTested(), false));
   }
 

@@ -45,7 +45,7 @@ class QuorumOnlyRecoveryTest {
             .nodes(5)
             .lasting(Duration.ofNanos(END))
             .workload(Runs.kv(1, Optional.empty()))
-            .recovering(Healing.CORE)
+            .recovering(HealingPolicy.CORE)
             .faults(List.of(faults));
     AtomicReference<Simulation> simulation = new AtomicReference<>();
     // No probe succeeds, so a run without faults follows, in which the client starts again.

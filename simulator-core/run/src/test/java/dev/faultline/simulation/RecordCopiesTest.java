@@ -7,9 +7,9 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.fixtures.DurableCounter;
 import dev.faultline.history.LeaderSpan;
-import dev.faultline.history.Readings;
-import dev.faultline.random.Chance;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.random.Distribution;
+import dev.faultline.random.RandomnessOverrides;
 import dev.faultline.service.RegisterOperation;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
@@ -59,13 +59,14 @@ class RecordCopiesTest {
   void settingsKeepEarlierChangesThroughLaterOnes() {
     Deployment<?> upgrade = new DurableCounter(false);
     List<NodeId> spares = List.of(NodeId.of("n2"));
-    Chance chance =
-        new Chance(List.of(new Chance.Salt(Duration.ZERO, 1)), Optional.empty(), List.of());
+    RandomnessOverrides chance =
+        new RandomnessOverrides(
+            List.of(new RandomnessOverrides.Salt(Duration.ZERO, 1)), Optional.empty(), List.of());
 
     RunSettings settings =
         RunSettings.calm(1, Duration.ofSeconds(1), List.of(N1))
             .with(chance)
-            .with(Healing.CORE)
+            .with(HealingPolicy.CORE)
             .withSpares(spares)
             .withUpgrade(upgrade)
             .withService(SLOW)
@@ -73,7 +74,7 @@ class RecordCopiesTest {
             .with(Retention.SUMMARY);
 
     assertThat(settings.chance()).isEqualTo(chance);
-    assertThat(settings.recovery()).isEqualTo(Healing.CORE);
+    assertThat(settings.recovery()).isEqualTo(HealingPolicy.CORE);
     assertThat(settings.spares()).isEqualTo(spares);
     assertThat(settings.upgrade()).containsSame(upgrade);
     assertThat(settings.service()).contains(SLOW);
@@ -116,7 +117,7 @@ class RecordCopiesTest {
                 List.of(),
                 leaders,
                 List.of(),
-                Readings.NONE,
+                RunMeasurements.NONE,
                 RunNotes.NONE));
   }
 }

@@ -8,7 +8,7 @@ import static dev.faultline.fixtures.Faults.pause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.CheckResult;
-import dev.faultline.check.Standstill;
+import dev.faultline.check.StalledSystemState;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.disk.DiskSettings;
@@ -304,7 +304,8 @@ class RecoveryPhaseTest {
     Violation violation = result.violations().getFirst();
     assertThat(violation.standstill())
         .contains(
-            new Standstill(Standstill.Lead.STEADY, List.of(NodeId.of("n2")), List.of("Even")));
+            new StalledSystemState(
+                StalledSystemState.Lead.STEADY, List.of(NodeId.of("n2")), List.of("Even")));
     assertThat(violation.claim())
         .isEqualTo("no write of c1 succeeded within 1.7s after the faults ended");
     assertThat(violation.message())
@@ -331,7 +332,7 @@ class RecoveryPhaseTest {
                     .lasting(Duration.ofSeconds(1))
                     .workload(Runs.kv(1, Optional.of(new Rate(50))))
                     .fault(fault("pause", 500, pause("n2")))
-                    .recovering(Healing.CORE))
+                    .recovering(HealingPolicy.CORE))
             .run();
     assertThat(result.violations().getFirst().message())
         .endsWith(

@@ -168,7 +168,7 @@ class RestTest {
   @Test
   @DisplayName("every server is up and hears all others, whatever the recovery did without")
   void allServersAreBack() {
-    for (Healing healing : List.of(Healing.ALL, Healing.CORE)) {
+    for (HealingPolicy healing : List.of(HealingPolicy.ALL, HealingPolicy.CORE)) {
       Stage three = new Stage().recovering(2, BOUND).judgedBy(new AllDone("stage/all-done"));
       three.serving((context, operation, done) -> done.accept(new Outcome.Ok<>("done")));
       three.opening((id, context) -> {
@@ -204,7 +204,8 @@ class RestTest {
             0,
             Optional.of("the run has no recovery phase, or ended before quiescence"));
 
-    assertThat(stage.play(runs().recovering(Healing.NONE)).run().checks()).contains(undecided);
+    assertThat(stage.play(runs().recovering(HealingPolicy.NONE)).run().checks())
+        .contains(undecided);
     assertThat(stage.play(runs()).finish().checks()).contains(undecided);
     assertThat(asked).isEmpty();
   }

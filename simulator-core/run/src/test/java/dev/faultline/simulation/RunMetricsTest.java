@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.trace.Effectuation;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,7 +33,13 @@ class RunMetricsTest {
                 context.report(new Executed(0));
               }
             });
-    return stage.play(runs).run().readings().symptoms().executedTwice().map(Symptoms.Counts::total);
+    return stage
+        .play(runs)
+        .run()
+        .readings()
+        .symptoms()
+        .executedTwice()
+        .map(FaultObservations.Counts::total);
   }
 
   @Test

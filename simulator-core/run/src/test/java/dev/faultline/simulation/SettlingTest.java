@@ -89,7 +89,7 @@ class SettlingTest {
         new Runs()
             .lasting(Duration.ofSeconds(1))
             .workload(Runs.kv(1, Optional.of(new Rate(20))))
-            .recovering(Healing.CORE);
+            .recovering(HealingPolicy.CORE);
     return new Simulation(new Restless(new SingleKv(), times), runs.settings(), Options.DEFAULT)
         .run();
   }

@@ -55,7 +55,7 @@ class StoryTest {
     assertThat(run.inFlight()).isEmpty();
 
     run.runFor(Duration.ofNanos(600_000));
-    Flight reply = run.inFlight().get(0);
+    InFlightMessage reply = run.inFlight().get(0);
     assertThat(reply.from()).isEqualTo(N1);
     assertThat(reply.to()).isEqualTo(C1);
     run.drop(reply);
@@ -80,9 +80,9 @@ class StoryTest {
     stage.say("n1", "n2", "second");
     stage.say("n3", "n2", "third");
     stage.say("n1", "n1", "to myself");
-    List<Flight> flights = run.inFlight();
+    List<InFlightMessage> flights = run.inFlight();
     assertThat(flights)
-        .extracting(Flight::message)
+        .extracting(InFlightMessage::message)
         .containsExactly(
             new Stage.Note("to myself"),
             new Stage.Note("first"),
@@ -113,7 +113,7 @@ class StoryTest {
     stage.say("n1", "n2", "first");
     stage.say("n1", "n2", "second");
 
-    assertThat(run.inFlight()).extracting(Flight::sent).containsExactly(1L, 2L);
+    assertThat(run.inFlight()).extracting(InFlightMessage::sent).containsExactly(1L, 2L);
     run.deliver(run.inFlight().get(1));
     assertThat(trace.getLast())
         .isInstanceOfSatisfying(

@@ -8,7 +8,7 @@ import dev.faultline.fixtures.Accounts.Recall;
 import dev.faultline.fixtures.Accounts.Sum;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import dev.faultline.random.Chance;
+import dev.faultline.random.RandomnessOverrides;
 import dev.faultline.service.Service;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.WorkloadSettings.Keys;
@@ -39,7 +39,7 @@ class RandomOperationSourceTest {
             0,
             load,
             new OperationMix(load, ACCOUNTS),
-            Chance.PLAIN.choices(7, Duration.ofSeconds(1)),
+            RandomnessOverrides.PLAIN.choices(7, Duration.ofSeconds(1)),
             0,
             LongUnaryOperator.identity());
     return Stream.generate(

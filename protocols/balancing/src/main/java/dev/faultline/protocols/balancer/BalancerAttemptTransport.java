@@ -23,7 +23,7 @@ import java.util.Objects;
  * Connects a client's or balancer's {@link RequestAttemptSender} to the messages of {@code
  * balancer}.
  */
-final class BalancerAttemptTransport implements AttemptTransport<Demand> {
+final class BalancerAttemptTransport implements AttemptTransport<RequestPayload> {
   /** Bounds the size of a {@link View}, because a recording stores one for every event. */
   private static final int HOSTS_IN_VIEW = 16;
 
@@ -36,7 +36,7 @@ final class BalancerAttemptTransport implements AttemptTransport<Demand> {
   private final ServerFeedbackSubscriber subscriptions;
   private final Policy policy;
   private final HostSet hostSet;
-  private final RequestAttemptSender<Demand> sender;
+  private final RequestAttemptSender<RequestPayload> sender;
 
   /** For display: the number of active requests, and the first few hosts that have any. */
   record View(int requests, List<Active> active) {}
@@ -77,17 +77,17 @@ final class BalancerAttemptTransport implements AttemptTransport<Demand> {
     return session;
   }
 
-  RequestAttemptSender<Demand> sender() {
+  RequestAttemptSender<RequestPayload> sender() {
     return sender;
   }
 
   @Override
-  public long key(Demand demand) {
+  public long key(RequestPayload demand) {
     return demand.key();
   }
 
   @Override
-  public void send(NodeId to, Demand demand, long sequence, int number, long timeoutNanos) {
+  public void send(NodeId to, RequestPayload demand, long sequence, int number, long timeoutNanos) {
     context.send(to, new Call(demand, session, sequence, number, calls.toldNanos(timeoutNanos)));
   }
 
@@ -97,7 +97,7 @@ final class BalancerAttemptTransport implements AttemptTransport<Demand> {
   }
 
   @Override
-  public void repeated(Demand demand, int attempt) {
+  public void repeated(RequestPayload demand, int attempt) {
     context.report(new BalancerFact.Repeated(demand.request(), attempt));
   }
 

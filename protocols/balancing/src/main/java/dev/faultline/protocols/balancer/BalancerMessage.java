@@ -15,7 +15,7 @@ public sealed interface BalancerMessage {
    * @param attempt identifies the attempt within its request, across all hops; 0 for the first
    * @param timeoutNanos the sender's timeout; it is relative because clocks differ
    */
-  record Call(Demand demand, int session, long sequence, int attempt, long timeoutNanos)
+  record Call(RequestPayload demand, int session, long sequence, int attempt, long timeoutNanos)
       implements BalancerMessage, Sized {
     @Override
     public long bytes() {

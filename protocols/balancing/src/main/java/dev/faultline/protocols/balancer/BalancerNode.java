@@ -21,8 +21,8 @@ public final class BalancerNode
   private final Context<BalancerMessage> context;
   private final BalancerRules rules;
   private final BalancerAttemptTransport transport;
-  private final RetryingCaller<Demand> caller;
-  private final CancellableCallTracker<RetryingCaller<Demand>.Exchange> open;
+  private final RetryingCaller<RequestPayload> caller;
+  private final CancellableCallTracker<RetryingCaller<RequestPayload>.Exchange> open;
   private final HealthEndpoint endpoint;
   private final DuplicateFilter duplicates = new DuplicateFilter();
   private int requests;
@@ -67,7 +67,7 @@ public final class BalancerNode
     if (endpoint.isStopping()) {
       context.send(client, call.reply(Answer.REFUSED));
     } else {
-      RetryingCaller<Demand>.Exchange exchange =
+      RetryingCaller<RequestPayload>.Exchange exchange =
           caller.exchange(
               call.demand(),
               call.nextHop(),
@@ -79,7 +79,7 @@ public final class BalancerNode
     }
   }
 
-  private void cancel(RetryingCaller<Demand>.Exchange exchange) {
+  private void cancel(RetryingCaller<RequestPayload>.Exchange exchange) {
     exchange.cancel();
     endpoint.loadChanged(--requests);
   }

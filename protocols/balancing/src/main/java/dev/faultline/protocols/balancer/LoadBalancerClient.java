@@ -27,7 +27,7 @@ public final class LoadBalancerClient
   private final Context<BalancerMessage> context;
   private final NodeId self;
   private final BalancerAttemptTransport transport;
-  private final RetryingCaller<Demand> caller;
+  private final RetryingCaller<RequestPayload> caller;
   private final Sizes sizes;
   private long requests;
 
@@ -61,14 +61,14 @@ public final class LoadBalancerClient
       long timeoutNanos,
       OperationLabels labels,
       Consumer<Outcome<Served>> done) {
-    Demand demand = demand(request);
+    RequestPayload demand = demand(request);
     long began = context.nanoTime();
     caller
         .exchange(demand, 0, timeoutNanos, answer -> end(answer, demand, began, labels, done))
         .begin();
   }
 
-  private Demand demand(Operation operation) {
+  private RequestPayload demand(Operation operation) {
     RequestId id = new RequestId(self, transport.session(), ++requests);
     long key = operation instanceof Lookup lookup ? Hash.of(lookup.key()) : self.key();
     Priority priority =
@@ -78,12 +78,12 @@ public final class LoadBalancerClient
           case Critical critical -> Priority.CRITICAL;
           case Background background -> Priority.BACKGROUND;
         };
-    return new Demand(id, operation.work().toNanos(), key, priority, sizes);
+    return new RequestPayload(id, operation.work().toNanos(), key, priority, sizes);
   }
 
   private void end(
       Answer answer,
-      Demand demand,
+      RequestPayload demand,
       long began,
       OperationLabels labels,
       Consumer<Outcome<Served>> done) {

@@ -143,7 +143,7 @@ public final class ServerNode implements Node<BalancerMessage> {
       if (job.fails()) {
         return config.errorTime().toNanos();
       }
-      Demand demand = job.call().demand();
+      RequestPayload demand = job.call().demand();
       long workNanos = demand.workNanos() + (cache == null ? 0 : cache.fetch(demand.key()));
       if (attemptWork != null) {
         workNanos += attemptWork.sample(context.random().nextLong());

@@ -76,7 +76,7 @@ class BalancerAttemptTransportTest {
           transport
               .sender()
               .dispatch(
-                  new Demand(
+                  new RequestPayload(
                       new RequestId(context.self(), 0, 1),
                       100_000_000,
                       0,

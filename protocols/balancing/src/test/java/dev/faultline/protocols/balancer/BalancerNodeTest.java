@@ -93,8 +93,9 @@ class BalancerNodeTest {
 
   /** Sends the balancer a request, and returns the call that it forwards. */
   private Sent<BalancerMessage> request(long key) {
-    Demand demand =
-        new Demand(new RequestId(CLIENT, 0, ++sequence), 1, key, Priority.NORMAL, Sizes.NONE);
+    RequestPayload demand =
+        new RequestPayload(
+            new RequestId(CLIENT, 0, ++sequence), 1, key, Priority.NORMAL, Sizes.NONE);
     balancer.receive(CLIENT, new Call(demand, 0, sequence, 0, 1_000_000_000));
     return context.takeSent().getFirst();
   }

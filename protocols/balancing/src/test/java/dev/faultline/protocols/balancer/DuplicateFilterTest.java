@@ -23,7 +23,8 @@ class DuplicateFilterTest {
     return duplicates.isFirstCopy(
         SENDER,
         new Call(
-            new Demand(new RequestId(SENDER, session, sequence), 0, 0, Priority.NORMAL, Sizes.NONE),
+            new RequestPayload(
+                new RequestId(SENDER, session, sequence), 0, 0, Priority.NORMAL, Sizes.NONE),
             session,
             sequence,
             0,

@@ -64,8 +64,8 @@ class RouteTest {
 
   @Test
   void anAttemptNumberCountsTheEarlierAttemptsOfBothHops() {
-    Demand demand =
-        new Demand(new RequestId(NodeId.of("c1"), 0, 1), 0, 0, Priority.NORMAL, Sizes.NONE);
+    RequestPayload demand =
+        new RequestPayload(new RequestId(NodeId.of("c1"), 0, 1), 0, 0, Priority.NORMAL, Sizes.NONE);
 
     assertThat(Call.attemptsBefore(new Call(demand, 0, 1, 2, 0).nextHop() + 3)).isEqualTo(2 + 3);
   }

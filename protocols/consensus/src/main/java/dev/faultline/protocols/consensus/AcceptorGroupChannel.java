@@ -4,8 +4,8 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.consensus.ConsensusMessage.AskGroup;
 import dev.faultline.protocols.consensus.ConsensusMessage.ToGroup;
-import dev.faultline.protocols.paxos.Pace;
 import dev.faultline.protocols.paxos.PaxosMessage;
+import dev.faultline.protocols.paxos.ProposerBackoff;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -76,7 +76,7 @@ final class AcceptorGroupChannel {
     if (pending.isEmpty()) {
       timer.cancel();
     } else {
-      timer.restart(Pace.doubled(timeout, consecutiveTimeouts));
+      timer.restart(ProposerBackoff.doubled(timeout, consecutiveTimeouts));
     }
   }
 

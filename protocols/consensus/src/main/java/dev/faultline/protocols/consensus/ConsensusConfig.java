@@ -2,7 +2,7 @@ package dev.faultline.protocols.consensus;
 
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
-import dev.faultline.protocols.paxos.Pace;
+import dev.faultline.protocols.paxos.ProposerBackoff;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.values.About;
 import dev.faultline.values.Alias;
@@ -56,7 +56,7 @@ public record ConsensusConfig(
           Optional.empty());
 
   public ConsensusConfig {
-    Pace.require(timeout, backOff);
+    ProposerBackoff.require(timeout, backOff);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
   }
@@ -66,7 +66,7 @@ public record ConsensusConfig(
    * phase takes two round trips, one of them within the groups; a client request takes five.
    */
   public static ConsensusConfig fitting(Duration roundTrip) {
-    Pace pace = DEFAULT.pace().fitting(roundTrip.multipliedBy(2));
+    ProposerBackoff pace = DEFAULT.pace().fitting(roundTrip.multipliedBy(2));
     return new ConsensusConfig(
         DEFAULT.quorum,
         Waits.fitting(DEFAULT.groupTimeout, 3, roundTrip),
@@ -82,10 +82,10 @@ public record ConsensusConfig(
    * @throws IllegalArgumentException if it is not
    */
   public void check() {
-    if (groupTimeout.compareTo(Pace.LEAST) < 0 || groupTimeout.compareTo(timeout) >= 0) {
+    if (groupTimeout.compareTo(ProposerBackoff.LEAST) < 0 || groupTimeout.compareTo(timeout) >= 0) {
       throw new IllegalArgumentException(
           "groupTimeout must be at least "
-              + Durations.format(Pace.LEAST)
+              + Durations.format(ProposerBackoff.LEAST)
               + " and below 'timeout', so that a group can fail over before the ballot times out, got "
               + Durations.format(groupTimeout)
               + " and timeout "
@@ -93,7 +93,7 @@ public record ConsensusConfig(
     }
   }
 
-  public Pace pace() {
-    return new Pace(timeout, backOff);
+  public ProposerBackoff pace() {
+    return new ProposerBackoff(timeout, backOff);
   }
 }

@@ -16,10 +16,10 @@ import dev.faultline.protocols.paxos.PaxosMessage.Decided;
 import dev.faultline.protocols.paxos.PaxosMessage.FromAcceptor;
 import dev.faultline.protocols.paxos.PaxosMessage.ToAcceptor;
 import dev.faultline.protocols.paxos.PaxosRules;
+import dev.faultline.protocols.paxos.PaxosTransport;
 import dev.faultline.protocols.paxos.Proposal;
 import dev.faultline.protocols.paxos.Roles;
 import dev.faultline.protocols.paxos.Synod;
-import dev.faultline.protocols.paxos.Wires;
 import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
@@ -143,7 +143,7 @@ public final class ConsensusNode implements Node<ConsensusMessage> {
   }
 
   /** A transport that routes all messages between Paxos roles through the group leaders. */
-  private final class GroupTransport implements Wires {
+  private final class GroupTransport implements PaxosTransport {
     @Override
     public void ask(ToAcceptor request) {
       channels.forEach(channel -> channel.send(new AskGroup(request, Optional.empty())));

@@ -3,7 +3,7 @@ package dev.faultline.protocols.multipaxos;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.multipaxos.Electorate.Tally;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.HeededRival;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.HeededRival;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameCandidate;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Canvass;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Encouraged;

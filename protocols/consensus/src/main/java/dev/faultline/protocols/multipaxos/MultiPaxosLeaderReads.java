@@ -1,7 +1,7 @@
 package dev.faultline.protocols.multipaxos;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadsBegan;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.ReadsBegan;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.ClientRequest;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.ReadSlot;
 import dev.faultline.protocols.replicated.ClientResponder;

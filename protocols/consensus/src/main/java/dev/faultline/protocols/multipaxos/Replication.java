@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.multipaxos.Configurations.Governing;
 import dev.faultline.protocols.multipaxos.Electorate.Tally;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadByLateLease;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.ReadByLateLease;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.LostQuorum;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.ReadByLease;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Accept;

@@ -13,7 +13,7 @@ import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /** The acceptor role (Paxos Made Simple, section 2.2). */
-record Acceptor(Context<?> context, PaxosRules rules, Storage storage, Wires wires) {
+record Acceptor(Context<?> context, PaxosRules rules, Storage storage, PaxosTransport wires) {
 
   void receive(NodeId proposer, ToAcceptor request) {
     AcceptorState state = storage.state(request.key());

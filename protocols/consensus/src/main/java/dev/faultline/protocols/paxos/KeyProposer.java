@@ -27,9 +27,9 @@ final class KeyProposer {
   private final Context<?> context;
   private final PaxosRules rules;
   private final QuorumSystem quorums;
-  private final Pace pace;
+  private final ProposerBackoff pace;
   private final Storage storage;
-  private final Wires wires;
+  private final PaxosTransport wires;
   private final String key;
 
   /** The value of the first client request, proposed if no promise reports an accepted value. */
@@ -52,9 +52,9 @@ final class KeyProposer {
       Context<?> context,
       PaxosRules rules,
       QuorumSystem quorums,
-      Pace pace,
+      ProposerBackoff pace,
       Storage storage,
-      Wires wires,
+      PaxosTransport wires,
       ClientRequest first) {
     this.context = context;
     this.rules = rules;

@@ -18,7 +18,7 @@ final class Learner {
   private final Context<?> context;
   private final PaxosRules rules;
   private final QuorumSystem quorums;
-  private final Wires wires;
+  private final PaxosTransport wires;
   private final BiConsumer<String, String> onDecided;
   private final Map<String, String> decisions = new HashMap<>();
   private final Map<String, Map<Proposal, Votes>> acceptances = new HashMap<>();
@@ -27,7 +27,7 @@ final class Learner {
       Context<?> context,
       PaxosRules rules,
       QuorumSystem quorums,
-      Wires wires,
+      PaxosTransport wires,
       BiConsumer<String, String> onDecided) {
     this.context = context;
     this.rules = rules;

@@ -65,7 +65,7 @@ public record PaxosConfig(
     proposers = List.copyOf(proposers);
     acceptors = List.copyOf(acceptors);
     learners = List.copyOf(learners);
-    Pace.require(timeout, backOff);
+    ProposerBackoff.require(timeout, backOff);
     Require.positive("clientRetry", clientRetry);
     SharedSettings.checkCompactEvery(compactEvery);
   }
@@ -75,7 +75,7 @@ public record PaxosConfig(
    * phase takes one round trip; a client request takes three.
    */
   public static PaxosConfig fitting(Duration roundTrip) {
-    Pace pace = DEFAULT.pace().fitting(roundTrip);
+    ProposerBackoff pace = DEFAULT.pace().fitting(roundTrip);
     return new PaxosConfig(
         DEFAULT.proposers,
         DEFAULT.acceptors,
@@ -89,7 +89,7 @@ public record PaxosConfig(
         Optional.empty());
   }
 
-  public Pace pace() {
-    return new Pace(timeout, backOff);
+  public ProposerBackoff pace() {
+    return new ProposerBackoff(timeout, backOff);
   }
 }

@@ -20,7 +20,7 @@ public final class PaxosNode implements Node<PaxosMessage> {
   public PaxosNode(
       Context<PaxosMessage> context, Roles roles, PaxosConfig config, PaxosRules rules) {
     thrifty = config.thrifty() ? new ThriftyQuorum(roles.quorums(), context.self()) : null;
-    Wires wires = new DirectTransport(context, roles, config.learning(), thrifty);
+    PaxosTransport wires = new DirectTransport(context, roles, config.learning(), thrifty);
     synod = new Synod(context, roles, config.pace(), rules, wires, config.compactEvery().orElse(0));
   }
 
@@ -57,7 +57,7 @@ public final class PaxosNode implements Node<PaxosMessage> {
       Roles roles,
       Learning learning,
       @Nullable ThriftyQuorum thrifty)
-      implements Wires {
+      implements PaxosTransport {
     @Override
     public void ask(ToAcceptor request) {
       List<NodeId> asked = thrifty == null ? roles.acceptors() : thrifty.recipients(request);

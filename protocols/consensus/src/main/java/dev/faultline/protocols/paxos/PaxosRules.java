@@ -104,6 +104,6 @@ public class PaxosRules {
    * @param drawn a random number
    */
   protected long backOff(DurationRange range, int refusals, long drawn) {
-    return range.draw(drawn) << Math.min(refusals, Pace.MOST_DOUBLINGS);
+    return range.draw(drawn) << Math.min(refusals, ProposerBackoff.MOST_DOUBLINGS);
   }
 }

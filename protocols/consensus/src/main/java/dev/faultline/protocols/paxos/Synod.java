@@ -23,7 +23,7 @@ public final class Synod {
   private final Context<?> context;
   private final PaxosRules rules;
   private final Storage storage;
-  private final Wires wires;
+  private final PaxosTransport wires;
   private final Acceptor acceptor;
   private final Proposer proposer;
   private final Learner learner;
@@ -39,7 +39,12 @@ public final class Synod {
   }
 
   /** Creates a server that never compacts its log. */
-  public Synod(Context<?> context, Roles roles, Pace pace, PaxosRules rules, Wires wires) {
+  public Synod(
+      Context<?> context,
+      Roles roles,
+      ProposerBackoff pace,
+      PaxosRules rules,
+      PaxosTransport wires) {
     this(context, roles, pace, rules, wires, 0);
   }
 
@@ -48,7 +53,12 @@ public final class Synod {
    * 0.
    */
   public Synod(
-      Context<?> context, Roles roles, Pace pace, PaxosRules rules, Wires wires, int compactEvery) {
+      Context<?> context,
+      Roles roles,
+      ProposerBackoff pace,
+      PaxosRules rules,
+      PaxosTransport wires,
+      int compactEvery) {
     this.context = context;
     this.rules = rules;
     this.wires = wires;

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.raft.RaftConduct.KeptOwnEntry;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.KeptOwnEntry;
 import dev.faultline.protocols.raft.RaftFact.Applied;
 import dev.faultline.protocols.raft.RaftFact.Committed;
 import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;

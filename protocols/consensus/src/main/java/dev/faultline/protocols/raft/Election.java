@@ -3,7 +3,7 @@ package dev.faultline.protocols.raft;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
 import dev.faultline.protocols.raft.ClusterMembership.IndexedConfiguration;
-import dev.faultline.protocols.raft.RaftConduct.HeededRival;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.HeededRival;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
 import dev.faultline.protocols.raft.RaftFact.BecamePreCandidate;
 import dev.faultline.protocols.raft.RaftFact.Voted;

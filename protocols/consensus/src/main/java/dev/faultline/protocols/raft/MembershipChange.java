@@ -1,10 +1,6 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.raft.Goal.Gone;
-import dev.faultline.protocols.raft.Goal.Learning;
-import dev.faultline.protocols.raft.Goal.VotersOnly;
-import dev.faultline.protocols.raft.Goal.Voting;
 import dev.faultline.protocols.raft.RaftFact.CaughtUp;
 import dev.faultline.protocols.raft.RaftLeaderReads.Read;
 import dev.faultline.protocols.raft.RaftMessage.ChangeMembers;
@@ -12,6 +8,10 @@ import dev.faultline.protocols.raft.RaftMessage.MembersChanged;
 import dev.faultline.protocols.raft.RaftMessage.OrderDone;
 import dev.faultline.protocols.raft.RaftMessage.OrderRefused;
 import dev.faultline.protocols.raft.RaftMessage.ToOperator;
+import dev.faultline.protocols.raft.TargetMembership.Gone;
+import dev.faultline.protocols.raft.TargetMembership.Learning;
+import dev.faultline.protocols.raft.TargetMembership.VotersOnly;
+import dev.faultline.protocols.raft.TargetMembership.Voting;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
 import dev.faultline.values.NodeId;
@@ -143,7 +143,7 @@ final class MembershipChange {
   }
 
   private void advance(Pending wanted, Configuration current) {
-    Goal goal = wanted.request().goal();
+    TargetMembership goal = wanted.request().goal();
     if (isReached(goal, current)) {
       answer(wanted, new OrderDone(wanted.request().number()));
       return;
@@ -161,7 +161,7 @@ final class MembershipChange {
     }
   }
 
-  private static boolean isReached(Goal goal, Configuration current) {
+  private static boolean isReached(TargetMembership goal, Configuration current) {
     return switch (goal) {
       case Voting(Member member) -> current.voters().contains(member);
       case Learning(Member member) -> current.members().contains(member);

@@ -29,20 +29,23 @@ final class MembershipCommands {
    *
    * @param disks the disk IDs of the new servers
    */
-  static List<Goal> goals(Order order, Configuration current, Map<NodeId, Long> disks) {
+  static List<TargetMembership> goals(Order order, Configuration current, Map<NodeId, Long> disks) {
     return switch (order) {
       case Order.Add(NodeId server, boolean learner) -> {
         Member member = member(server, disks);
-        yield List.of(learner ? new Goal.Learning(member) : new Goal.Voting(member));
+        yield List.of(
+            learner ? new TargetMembership.Learning(member) : new TargetMembership.Voting(member));
       }
-      case Order.Remove(NodeId server) -> List.of(new Goal.Gone(server));
+      case Order.Remove(NodeId server) -> List.of(new TargetMembership.Gone(server));
       case Order.Replace(NodeId server, NodeId by) ->
           server.equals(by)
-              ? List.of(new Goal.Voting(member(by, disks)))
-              : List.of(new Goal.Voting(member(by, disks)), new Goal.Gone(server));
+              ? List.of(new TargetMembership.Voting(member(by, disks)))
+              : List.of(
+                  new TargetMembership.Voting(member(by, disks)),
+                  new TargetMembership.Gone(server));
       case Order.Members(List<NodeId> servers) ->
           List.of(
-              new Goal.VotersOnly(
+              new TargetMembership.VotersOnly(
                   servers.stream()
                       .map(each -> current.member(each).orElseGet(() -> member(each, disks)))
                       .toList()));

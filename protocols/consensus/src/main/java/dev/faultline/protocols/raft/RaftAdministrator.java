@@ -55,7 +55,7 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
     private final Consumer<OrderOutcome> done;
     private final Deque<NodeId> toIdentify = new ArrayDeque<>();
     private final TreeMap<NodeId, Long> disks = new TreeMap<>();
-    private final Deque<Goal> goals = new ArrayDeque<>();
+    private final Deque<TargetMembership> goals = new ArrayDeque<>();
 
     /** The leader's last membership response, or null if it must be fetched. */
     private @Nullable MembersAre members;

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.raft.RaftConduct.ReadsBegan;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.ReadsBegan;
 import dev.faultline.protocols.raft.RaftMessage.ClientRequest;
 import dev.faultline.protocols.raft.RaftMessage.ReadIndex;
 import dev.faultline.protocols.replicated.ClientResponder;

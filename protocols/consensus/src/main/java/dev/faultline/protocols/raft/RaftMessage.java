@@ -226,7 +226,7 @@ public sealed interface RaftMessage {
    * @param basis the log index of the configuration that the admin client saw; if the leader has
    *     another, it changes nothing, so that delayed duplicates are harmless
    */
-  record ChangeMembers(long number, Goal goal, long basis) implements FromOperator {}
+  record ChangeMembers(long number, TargetMembership goal, long basis) implements FromOperator {}
 
   /** Asks the leader to transfer leadership to a voter. */
   record TransferLead(long number, NodeId to) implements FromOperator {}

@@ -3,7 +3,7 @@ package dev.faultline.protocols.raft;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.raft.ClusterMembership.IndexedConfiguration;
-import dev.faultline.protocols.raft.RaftConduct.LeftUnanswered;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftUnanswered;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
 import dev.faultline.protocols.raft.RaftFact.BecameFollower;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;

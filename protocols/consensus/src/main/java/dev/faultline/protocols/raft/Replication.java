@@ -2,8 +2,8 @@ package dev.faultline.protocols.raft;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
-import dev.faultline.protocols.raft.RaftConduct.ReadByLateLease;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftBehind;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.ReadByLateLease;
 import dev.faultline.protocols.raft.RaftFact.LostQuorum;
 import dev.faultline.protocols.raft.RaftFact.Matched;
 import dev.faultline.protocols.raft.RaftFact.ReadByLease;

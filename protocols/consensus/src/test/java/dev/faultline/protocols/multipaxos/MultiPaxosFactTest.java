@@ -3,9 +3,9 @@ package dev.faultline.protocols.multipaxos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.HeededRival;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadByLateLease;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadsBegan;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.HeededRival;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.ReadByLateLease;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.ReadsBegan;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Acknowledged;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameCandidate;

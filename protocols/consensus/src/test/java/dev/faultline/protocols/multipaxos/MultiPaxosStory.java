@@ -1,6 +1,6 @@
 package dev.faultline.protocols.multipaxos;
 
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
 import dev.faultline.protocols.multipaxos.system.MultiPaxosProtocol;
 import dev.faultline.service.KvOperation.Put;
@@ -41,7 +41,7 @@ final class MultiPaxosStory extends SteppedSimulationFixture<MultiPaxosStory> {
 
   /** The leader is told to let another server lead. */
   MultiPaxosStory handOver(String to) {
-    return order(10, new Ask.Transfer(), to);
+    return order(10, new AdminRequest.Transfer(), to);
   }
 
   /** Who became the leader last. */

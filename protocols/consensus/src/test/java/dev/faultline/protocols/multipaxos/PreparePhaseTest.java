@@ -103,7 +103,8 @@ class PreparePhaseTest {
     node.receive(leader, new Accept(0, OneServer.FIRST, 1, List.of(), 0, 0));
     node.receive(rival, new Prepare(0, new Ballot(2, rival), 1, Ballot.NONE));
 
-    assertThat(context.facts()).contains(new MultiPaxosConduct.HeededRival(OneServer.FIRST, rival));
+    assertThat(context.facts())
+        .contains(new MultiPaxosDiagnosticFact.HeededRival(OneServer.FIRST, rival));
   }
 
   @Test

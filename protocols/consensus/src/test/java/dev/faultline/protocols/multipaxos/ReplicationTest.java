@@ -166,8 +166,8 @@ class ReplicationTest {
       leader.confirm("n1", leader.beat());
     }
 
-    assertThat(leader.facts(MultiPaxosConduct.ReadsBegan.class))
-        .containsExactly(new MultiPaxosConduct.ReadsBegan(OWN, 1, false));
+    assertThat(leader.facts(MultiPaxosDiagnosticFact.ReadsBegan.class))
+        .containsExactly(new MultiPaxosDiagnosticFact.ReadsBegan(OWN, 1, false));
   }
 
   @Test

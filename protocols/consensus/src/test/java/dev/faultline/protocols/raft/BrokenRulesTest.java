@@ -2,7 +2,7 @@ package dev.faultline.protocols.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 
 /** A decision that a bug can get wrong is one method: broken, it is caught in a short story. */
 class BrokenRulesTest {
-  private static final Ask ADD = new Ask.Add(false);
-  private static final Ask REMOVE = new Ask.Remove();
-  private static final Ask MEMBERS = new Ask.Members();
+  private static final AdminRequest ADD = new AdminRequest.Add(false);
+  private static final AdminRequest REMOVE = new AdminRequest.Remove();
+  private static final AdminRequest MEMBERS = new AdminRequest.Members();
 
   /** Tells a story of three servers and two spares with the rule and without. */
   private static void assertCaught(RaftRules broken, String check, Consumer<RaftStory> plot) {

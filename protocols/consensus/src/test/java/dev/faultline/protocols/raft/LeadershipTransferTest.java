@@ -152,7 +152,7 @@ class LeadershipTransferTest {
     lead();
     receive("n2", new AppendAccepted(1, 1, 0));
     receive("admin", new TransferLead(1, NodeId.of("n2")));
-    Goal learning = new Goal.Learning(new Member(NodeId.of("n4"), 7));
+    TargetMembership learning = new TargetMembership.Learning(new Member(NodeId.of("n4"), 7));
     receive("admin", new ChangeMembers(2, learning, 0));
     assertThat(server.view().lastIndex()).isEqualTo(1);
 
@@ -166,7 +166,7 @@ class LeadershipTransferTest {
   void lateCopies() {
     lead();
     receive("n2", new AppendAccepted(1, 1, 0));
-    Goal learning = new Goal.Learning(new Member(NodeId.of("n4"), 7));
+    TargetMembership learning = new TargetMembership.Learning(new Member(NodeId.of("n4"), 7));
     receive("admin", new ChangeMembers(2, learning, 0));
     receive("n2", new AppendAccepted(1, 2, 1));
     context.fakeDisk().completeSyncs();
@@ -175,7 +175,9 @@ class LeadershipTransferTest {
 
     receive("admin", new TransferLead(1, NodeId.of("n3")));
     assertThat(context.facts()).noneMatch(TransferStarted.class::isInstance);
-    receive("admin", new ChangeMembers(3, new Goal.Learning(new Member(NodeId.of("n5"), 8)), 0));
+    receive(
+        "admin",
+        new ChangeMembers(3, new TargetMembership.Learning(new Member(NodeId.of("n5"), 8)), 0));
     receive("n2", new AppendAccepted(1, 2, 3));
     assertThat(context.takeSent()).contains(new Sent<>("admin", new MembersChanged(3)));
     assertThat(server.view().lastIndex()).isEqualTo(2);

@@ -43,7 +43,7 @@ class MembershipChangeTest {
   private static final Member FOURTH = new Member(N4, 7);
   private final OneServer leader = new OneServer(RaftConfig.DEFAULT, THREE).lead("n2", "n3");
 
-  private void ask(long number, Goal goal, long basis) {
+  private void ask(long number, TargetMembership goal, long basis) {
     leader.receive("admin", new ChangeMembers(number, goal, basis));
   }
 
@@ -53,7 +53,7 @@ class MembershipChangeTest {
 
   @Test
   void aNewServerIsALearnerUntilItHasCaughtUp() {
-    ask(1, new Goal.Voting(FOURTH), 0);
+    ask(1, new TargetMembership.Voting(FOURTH), 0);
     leader.acknowledge("n2");
     leader.fire("heartbeat");
     leader.acknowledge("n2", "n3");
@@ -74,7 +74,7 @@ class MembershipChangeTest {
 
   @Test
   void aChangeOfAnOutdatedConfigurationIsNotMade() {
-    ask(1, new Goal.Gone(N3), 5);
+    ask(1, new TargetMembership.Gone(N3), 5);
     leader.acknowledge("n2");
 
     assertThat(leader.takeSentTo("admin")).containsExactly(new MembersChanged(1));
@@ -83,8 +83,8 @@ class MembershipChangeTest {
 
   @Test
   void aLateRequestDoesNotReplaceANewerOne() {
-    ask(2, new Goal.Gone(N3), 0);
-    ask(1, new Goal.Gone(N2), 0);
+    ask(2, new TargetMembership.Gone(N3), 0);
+    ask(1, new TargetMembership.Gone(N2), 0);
     leader.acknowledge("n2", "n3");
 
     assertThat(configurations()).containsExactly(voters(1, 2));
@@ -92,7 +92,7 @@ class MembershipChangeTest {
 
   @Test
   void aVoterAlreadyReceivesTheLog() {
-    ask(1, new Goal.Learning(Member.initial(N2)), 0);
+    ask(1, new TargetMembership.Learning(Member.initial(N2)), 0);
     leader.acknowledge("n2");
 
     assertThat(leader.takeSentTo("admin")).containsExactly(new OrderDone(1));
@@ -101,7 +101,7 @@ class MembershipChangeTest {
   @Test
   void theLastVoterStays() {
     OneServer alone = new OneServer(RaftConfig.DEFAULT, voters(1)).lead();
-    alone.receive("admin", new ChangeMembers(1, new Goal.Gone(N1), 0));
+    alone.receive("admin", new ChangeMembers(1, new TargetMembership.Gone(N1), 0));
 
     assertThat(alone.takeSentTo("admin"))
         .containsExactly(new OrderRefused(1, "n1 is the last voter"));
@@ -109,7 +109,7 @@ class MembershipChangeTest {
 
   @Test
   void aLearnerThatIsSlowInEveryRoundIsRefused() {
-    ask(1, new Goal.Voting(FOURTH), 0);
+    ask(1, new TargetMembership.Voting(FOURTH), 0);
     leader.acknowledge("n2");
     List<RaftMessage> answers = new ArrayList<>();
     for (int round = 1; round <= 12; round++) {
@@ -125,7 +125,7 @@ class MembershipChangeTest {
   }
 
   private void removeN3() {
-    ask(1, new Goal.Gone(N3), 0);
+    ask(1, new TargetMembership.Gone(N3), 0);
     leader.acknowledge("n2");
     leader.acknowledge("n2");
   }

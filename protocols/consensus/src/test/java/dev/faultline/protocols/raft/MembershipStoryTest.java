@@ -2,7 +2,7 @@ package dev.faultline.protocols.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.protocols.raft.RaftFact.BecameFollower;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.CaughtUp;
@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 
 /** Changes of the members: dissertation, chapter 4, and section 6 of the paper. */
 class MembershipStoryTest {
-  private static final Ask ADD = new Ask.Add(false);
-  private static final Ask REMOVE = new Ask.Remove();
-  private static final Ask MEMBERS = new Ask.Members();
+  private static final AdminRequest ADD = new AdminRequest.Add(false);
+  private static final AdminRequest REMOVE = new AdminRequest.Remove();
+  private static final AdminRequest MEMBERS = new AdminRequest.Members();
 
   private static List<String> configurations(RaftStory story, String server) {
     return story.facts(server, Configured.class).stream()
@@ -75,7 +75,7 @@ class MembershipStoryTest {
     RaftStory story = RaftStory.of(1).spares(1).clients(1).electionOrder("n1", "n2");
     story.at(3_000, "c1", new Put("k", "v")).begin().runUntil(300);
     story.order(500, ADD, "n2").runFor(500);
-    story.order(500, new Ask.Transfer(), "n2").await("n2", BecameLeader.class);
+    story.order(500, new AdminRequest.Transfer(), "n2").await("n2", BecameLeader.class);
     story.runFor(100);
     story.cut(900, "n1", "n2").order(500, REMOVE, "n1").runFor(900);
     assertThat(story.facts("n1", Removed.class)).isEmpty();
@@ -142,7 +142,7 @@ class MembershipStoryTest {
     RaftStory story = RaftStory.of(3).electionOrder("n1").begin().runUntil(300);
     story.wipe("n3").runFor(300);
     assertThat(story.view("n3").lastIndex()).isZero();
-    story.order(900, new Ask.Replace(Optional.of(NodeId.of("n3"))), "n3").runFor(800);
+    story.order(900, new AdminRequest.Replace(Optional.of(NodeId.of("n3"))), "n3").runFor(800);
     Configuration last =
         story
             .facts("n3", Configured.class)
@@ -160,7 +160,10 @@ class MembershipStoryTest {
         RaftStory.of(3).spares(2).entriesPerAppend(1).electionOrder("n3", "n2").begin();
     story.runUntil(300).crash("n1");
     story.order(500, ADD, "n4").runFor(300).order(500, ADD, "n5").runFor(300);
-    story.wipe("n2").runFor(2).order(500, new Ask.Replace(Optional.of(NodeId.of("n2"))), "n2");
+    story
+        .wipe("n2")
+        .runFor(2)
+        .order(500, new AdminRequest.Replace(Optional.of(NodeId.of("n2"))), "n2");
     story.await("n2", Configured.class);
     assertThat(story.facts("n2", Configured.class).getLast().configuration().servers())
         .isEqualTo(named("n1", "n2", "n3"));
@@ -280,7 +283,7 @@ class MembershipStoryTest {
       story.at(700, "c5", new Put("k", "v")).at(750, "c5", new Put("k", "w"));
       story.begin().runUntil(300);
       story.cut(900, "n1 c1 c2 c3 c4 n4", "n2 n3 c5 c6").runUntil(330);
-      return story.order(100, new Ask.Add(true), "n4").runUntil(1_800);
+      return story.order(100, new AdminRequest.Add(true), "n4").runUntil(1_800);
     }
 
     @Test

@@ -62,19 +62,22 @@ class RaftAdministratorTest {
   static List<Arguments> validCommands() {
     Member fourth = new Member(N4, 7);
     return List.of(
-        arguments(new Order.Add(N4, false), List.of(new Goal.Voting(fourth))),
-        arguments(new Order.Add(N4, true), List.of(new Goal.Learning(fourth))),
-        arguments(new Order.Add(N3, false), List.of(new Goal.Voting(Member.initial(N3)))),
-        arguments(new Order.Remove(N3), List.of(new Goal.Gone(N3))),
-        arguments(new Order.Replace(N2, N4), List.of(new Goal.Voting(fourth), new Goal.Gone(N2))),
+        arguments(new Order.Add(N4, false), List.of(new TargetMembership.Voting(fourth))),
+        arguments(new Order.Add(N4, true), List.of(new TargetMembership.Learning(fourth))),
+        arguments(
+            new Order.Add(N3, false), List.of(new TargetMembership.Voting(Member.initial(N3)))),
+        arguments(new Order.Remove(N3), List.of(new TargetMembership.Gone(N3))),
+        arguments(
+            new Order.Replace(N2, N4),
+            List.of(new TargetMembership.Voting(fourth), new TargetMembership.Gone(N2))),
         arguments(
             new Order.Members(List.of(N2, N4)),
-            List.of(new Goal.VotersOnly(List.of(Member.initial(N2), fourth)))));
+            List.of(new TargetMembership.VotersOnly(List.of(Member.initial(N2), fourth)))));
   }
 
   @ParameterizedTest
   @MethodSource("validCommands")
-  void aCommandBecomesGoalsThatNameTheDisksOfNewServers(Order order, List<Goal> goals) {
+  void aCommandBecomesGoalsThatNameTheDisksOfNewServers(Order order, List<TargetMembership> goals) {
     assertThat(execute(order, MEMBERS))
         .filteredOn(ChangeMembers.class::isInstance)
         .map(ChangeMembers.class::cast)
@@ -118,7 +121,7 @@ class RaftAdministratorTest {
 
     assertThat(context.takeSent())
         .map(Sent::message)
-        .endsWith(new AskMembers(3, false), new ChangeMembers(4, new Goal.Gone(N2), 6));
+        .endsWith(new AskMembers(3, false), new ChangeMembers(4, new TargetMembership.Gone(N2), 6));
     assertThat(outcomes).containsExactly(new OrderOutcome.Refused("why"));
   }
 

@@ -3,12 +3,12 @@ package dev.faultline.protocols.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.faultline.protocols.raft.RaftConduct.HeededRival;
-import dev.faultline.protocols.raft.RaftConduct.KeptOwnEntry;
-import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
-import dev.faultline.protocols.raft.RaftConduct.LeftUnanswered;
-import dev.faultline.protocols.raft.RaftConduct.ReadByLateLease;
-import dev.faultline.protocols.raft.RaftConduct.ReadsBegan;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.HeededRival;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.KeptOwnEntry;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftBehind;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftUnanswered;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.ReadByLateLease;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.ReadsBegan;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.Applied;

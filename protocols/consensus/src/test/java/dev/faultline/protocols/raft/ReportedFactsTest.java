@@ -7,7 +7,7 @@ import static dev.faultline.protocols.raft.OneServer.SESSION;
 import static dev.faultline.protocols.raft.OneServer.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.raft.RaftConduct.ReadsBegan;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.ReadsBegan;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.Applied;

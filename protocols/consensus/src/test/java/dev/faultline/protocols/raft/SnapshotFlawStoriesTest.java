@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.LinkEnd;
-import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftBehind;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.SnapshotInstalled;
 import dev.faultline.protocols.raft.RaftFact.SnapshotTaken;

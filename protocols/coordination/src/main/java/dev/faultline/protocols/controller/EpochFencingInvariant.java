@@ -1,6 +1,6 @@
 package dev.faultline.protocols.controller;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -27,10 +27,10 @@ final class EpochFencingInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case Obeyed obeyed -> Optional.of(new Claim("the fleet", "epoch " + obeyed.epoch()));
-      case TookControl(long epoch) -> Optional.of(new Claim("the fleet", "epoch " + epoch));
+      case Obeyed obeyed -> Optional.of(new FactAssertion("the fleet", "epoch " + obeyed.epoch()));
+      case TookControl(long epoch) -> Optional.of(new FactAssertion("the fleet", "epoch " + epoch));
       default -> Optional.empty();
     };
   }

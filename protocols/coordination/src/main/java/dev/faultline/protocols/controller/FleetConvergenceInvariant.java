@@ -1,6 +1,6 @@
 package dev.faultline.protocols.controller;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -36,8 +36,8 @@ final class FleetConvergenceInvariant extends DataTreeInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
-    return release(fact).map(release -> new Claim(SUBJECT, release));
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
+    return release(fact).map(release -> new FactAssertion(SUBJECT, release));
   }
 
   private static Optional<String> release(Fact fact) {

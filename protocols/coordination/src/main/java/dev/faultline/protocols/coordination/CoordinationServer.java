@@ -87,7 +87,7 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
     }
 
     @Override
-    public void fired(NodeId client, long session, Notice notice) {
+    public void fired(NodeId client, long session, WatchNotification notice) {
       if (tracksLeases) {
         context.send(client, new Notify(session, notice));
       }

@@ -5,7 +5,7 @@ import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.coordination.Ensemble;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
@@ -27,7 +27,7 @@ record DiscoveryDeployment(
    * lookup takes one round trip to the leader, and one from the leader to a majority.
    */
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     if (!config.caches() || run.clients().isEmpty()) {
       return List.of();
     }
@@ -41,7 +41,7 @@ record DiscoveryDeployment(
     return config.ttlOnSlowClockNanos() > lookup.toNanos()
         ? List.of()
         : List.of(
-            new Misfit(
+            new ConfigProblem(
                 "ttl",
                 Durations.format(config.ttl())
                     + " expires before the registry can answer; expected more than the time of a lookup, "

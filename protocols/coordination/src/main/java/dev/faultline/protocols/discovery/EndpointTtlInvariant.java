@@ -1,6 +1,6 @@
 package dev.faultline.protocols.discovery;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -42,7 +42,7 @@ final class EndpointTtlInvariant extends DataTreeInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     Optional<String> value =
         switch (fact) {
           case EntryDeleted deleted when deleted.owner() != 0 ->
@@ -50,7 +50,7 @@ final class EndpointTtlInvariant extends DataTreeInvariant {
           case Resolved resolved -> Optional.of("with " + resolved.instances());
           default -> Optional.empty();
         };
-    return value.map(said -> new Claim("the endpoints", said));
+    return value.map(said -> new FactAssertion("the endpoints", said));
   }
 
   @Override

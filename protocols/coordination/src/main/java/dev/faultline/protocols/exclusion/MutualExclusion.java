@@ -1,6 +1,6 @@
 package dev.faultline.protocols.exclusion;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
@@ -42,7 +42,7 @@ public final class MutualExclusion extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case Locked locked -> by(locked.lock(), locked.tenure());
       case ValueRead read -> by(read.lock(), read.tenure());
@@ -51,9 +51,9 @@ public final class MutualExclusion extends NamedInvariant {
     };
   }
 
-  private static Optional<Claim> by(String lock, Tenure tenure) {
+  private static Optional<FactAssertion> by(String lock, LockAttemptId tenure) {
     return Optional.of(
-        new Claim(lock, "tenure " + tenure.number() + " of " + tenure.session().client()));
+        new FactAssertion(lock, "tenure " + tenure.number() + " of " + tenure.session().client()));
   }
 
   @Override
@@ -84,7 +84,7 @@ public final class MutualExclusion extends NamedInvariant {
             client, stored.lock(), stored.value(), lost.value(), lost.tenure().session().client()));
   }
 
-  private static boolean readBy(Sighting read, Tenure tenure) {
+  private static boolean readBy(Sighting read, LockAttemptId tenure) {
     return ((ValueRead) read.fact()).tenure().equals(tenure);
   }
 }

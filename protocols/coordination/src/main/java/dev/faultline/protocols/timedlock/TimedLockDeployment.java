@@ -13,8 +13,8 @@ import dev.faultline.protocols.logs.InnerNode;
 import dev.faultline.protocols.timedlock.TimedLockMessage.OfResource;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -154,7 +154,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     double share = run.replayed() ? 0 : LeaseOverrunEstimator.of(run, config.validity());
     if (share < LeaseOverrunEstimator.WARNING_THRESHOLD) {
       return List.of();
@@ -165,7 +165,7 @@ final class TimedLockDeployment implements DeclaredDeployment<TimedLockMessage> 
             + Durations.format(config.validity())
             + " or more (three quarters of the lease)";
     return List.of(
-        new Misfit(
+        new ConfigProblem(
             "lease",
             work
                 + (config.beginsLongWork()

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.timedlock;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.exclusion.Tenure;
+import dev.faultline.protocols.exclusion.LockAttemptId;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.time.Duration;
@@ -28,7 +28,8 @@ public enum TimedLockFlaw implements KnownFlaw<TimedLockRules> {
     public TimedLockRules rules() {
       return new TimedLockRules() {
         @Override
-        protected boolean isReleasedBy(Tenure releasing, Tenure owner, long ageNanos) {
+        protected boolean isReleasedBy(
+            LockAttemptId releasing, LockAttemptId owner, long ageNanos) {
           return true;
         }
       };
@@ -41,7 +42,8 @@ public enum TimedLockFlaw implements KnownFlaw<TimedLockRules> {
     public TimedLockRules rules() {
       return new TimedLockRules() {
         @Override
-        protected boolean isReleasedBy(Tenure releasing, Tenure owner, long ageNanos) {
+        protected boolean isReleasedBy(
+            LockAttemptId releasing, LockAttemptId owner, long ageNanos) {
           return ageNanos == 0;
         }
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kit;
 
 import dev.faultline.check.CheckerBackedInvariant;
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.MultiInvariantChecker;
 import dev.faultline.check.NamedInvariant;
@@ -37,7 +37,8 @@ public final class CheckedProperty {
   private boolean mayBeIdle;
   private boolean rootCause;
   private boolean required;
-  private BiFunction<Fact, NodeId, Optional<Claim>> claims = (fact, node) -> Optional.empty();
+  private BiFunction<Fact, NodeId, Optional<FactAssertion>> claims =
+      (fact, node) -> Optional.empty();
   private Supplier<Optional<PropertyStatus>> status = Optional::empty;
   @IgnoredInStateHash private long evaluations;
   private LongSupplier count = () -> evaluations;
@@ -79,7 +80,7 @@ public final class CheckedProperty {
   }
 
   /** Sets what each fact says in an explanation; see {@link Invariant#claim}. */
-  public CheckedProperty claims(BiFunction<Fact, NodeId, Optional<Claim>> ofFact) {
+  public CheckedProperty claims(BiFunction<Fact, NodeId, Optional<FactAssertion>> ofFact) {
     claims = ofFact;
     return this;
   }
@@ -235,7 +236,7 @@ public final class CheckedProperty {
     }
 
     @Override
-    public Optional<Claim> claim(Fact fact, NodeId node) {
+    public Optional<FactAssertion> claim(Fact fact, NodeId node) {
       return claims.apply(fact, node);
     }
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.kit;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -26,9 +26,9 @@ final class MonotonicValueInvariant<F extends Fact> extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return observes().getFirst().isInstance(fact)
-        ? Optional.of(new Claim(node.name(), Long.toString(number.applyAsLong(fact))))
+        ? Optional.of(new FactAssertion(node.name(), Long.toString(number.applyAsLong(fact))))
         : Optional.empty();
   }
 

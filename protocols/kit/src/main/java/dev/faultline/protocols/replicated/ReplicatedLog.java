@@ -1,7 +1,7 @@
 package dev.faultline.protocols.replicated;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SameRule;
+import dev.faultline.check.InvariantWithIdleOverride;
 import dev.faultline.disk.NamedDisk;
 import dev.faultline.node.Context;
 import dev.faultline.simulation.Deployment;
@@ -30,6 +30,8 @@ public interface ReplicatedLog<M> extends Deployment<M> {
    * to check, so a short run that takes no snapshot is not undecided.
    */
   default List<Invariant> rulesInside() {
-    return invariants().stream().<Invariant>map(rule -> new SameRule(rule, true)).toList();
+    return invariants().stream()
+        .<Invariant>map(rule -> new InvariantWithIdleOverride(rule, true))
+        .toList();
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.replicated;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -41,8 +41,8 @@ public abstract class TakesEffectOnce implements Invariant {
    *
    * @param place the position as text, such as {@code "entry 15"}
    */
-  protected static Claim effect(Session session, long sequence, String place) {
-    return new Claim("command " + sequence + " of " + session.client(), place);
+  protected static FactAssertion effect(Session session, long sequence, String place) {
+    return new FactAssertion("command " + sequence + " of " + session.client(), place);
   }
 
   /** Records that a server executed the command at a log index. */

@@ -12,9 +12,9 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
+import dev.faultline.scenario.ValueRange;
 import dev.faultline.values.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,8 +148,8 @@ public final class MaelstromCampaignPlugin implements ScenarioGeneratorPlugin {
     return String.join(", ", parts);
   }
 
-  private static boolean varies(Optional<? extends Possible<?>> values) {
-    return !(values.orElse(null) instanceof Possible.OneOf<?> listed
+  private static boolean varies(Optional<? extends ValueRange<?>> values) {
+    return !(values.orElse(null) instanceof ValueRange.OneOf<?> listed
         && listed.values().size() == 1);
   }
 

@@ -7,7 +7,6 @@ import dev.faultline.campaign.swarm.PinnedScenarioSections;
 import dev.faultline.campaign.swarm.ScenarioGenerator;
 import dev.faultline.campaign.swarm.SimulatedEnvironmentGenerator;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
@@ -15,6 +14,7 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.JepsenPartitions;
 import dev.faultline.fault.LeaderTargetFinder;
 import dev.faultline.fault.LinkEnd;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.maelstrom.services.BuiltInService;
 import dev.faultline.random.SeededRandom;
@@ -23,7 +23,7 @@ import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.fault.FaultDescriptors;
-import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -44,7 +44,7 @@ final class MaelstromFaultGenerator {
   private static final double MAX_DELAY_MILLIS = 2_500;
 
   private final PinnedScenarioSections pinned;
-  private final Scene scene;
+  private final FaultGenerationContext scene;
   private final List<FaultKind> kinds;
   private final long end;
   private final List<Fault> faults;
@@ -192,7 +192,7 @@ final class MaelstromFaultGenerator {
         new Fault.Once(
             new FaultAction(
                 "drawn-" + effect.kind().word() + "-" + (faults.size() + 1),
-                new Anchor.At(Duration.ofMillis(millis)),
+                new StartCondition.At(Duration.ofMillis(millis)),
                 Optional.of(Duration.ofMillis(length)).filter(any -> effect.isLasting()),
                 effect)));
   }

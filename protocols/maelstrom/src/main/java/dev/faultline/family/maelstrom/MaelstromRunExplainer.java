@@ -10,7 +10,7 @@ import dev.faultline.maelstrom.workload.MalformedReply;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.HistoryAnomalyExplainer;
 import dev.faultline.reports.story.NodeLogExcerpt;
@@ -31,25 +31,25 @@ public final class MaelstromRunExplainer implements RunExplainerPlugin {
   private static final int MESSAGES_BEFORE_FAILURE = 6;
 
   @Override
-  public Optional<Story> explain(Account account) {
+  public Optional<Story> explain(ExplanationInput account) {
     return violation(account).flatMap(violation -> explain(account, violation));
   }
 
   @Override
-  public Optional<List<NodeLogExcerpt>> logs(Account account, Story story) {
+  public Optional<List<NodeLogExcerpt>> logs(ExplanationInput account, Story story) {
     return violation(account)
         .filter(violation -> story.opening() == Story.Opening.OPERATIONS)
         .map(violation -> NodeLogExcerpt.aroundEvents(account, story));
   }
 
-  private static Optional<Violation> violation(Account account) {
+  private static Optional<Violation> violation(ExplanationInput account) {
     return account
         .service()
         .filter(MaelstromWorkload.class::isInstance)
         .flatMap(workload -> account.violation());
   }
 
-  private static Optional<Story> explain(Account account, Violation violation) {
+  private static Optional<Story> explain(ExplanationInput account, Violation violation) {
     if (violation.isOfNodeFailure()) {
       return account
           .recording()
@@ -69,7 +69,8 @@ public final class MaelstromRunExplainer implements RunExplainerPlugin {
         : Optional.empty();
   }
 
-  private static Story explainOperations(Account account, HistoryAnomalyExplainer conflict) {
+  private static Story explainOperations(
+      ExplanationInput account, HistoryAnomalyExplainer conflict) {
     MessageLog log = new MessageLog(account.recording());
     MessageSentences sentences = new MessageSentences(account, log);
     List<Operation> operations = conflict.included();
@@ -86,7 +87,7 @@ public final class MaelstromRunExplainer implements RunExplainerPlugin {
   }
 
   private static void describe(
-      Account account,
+      ExplanationInput account,
       HistoryAnomalyExplainer conflict,
       Operation operation,
       OperationMessages messages,
@@ -124,7 +125,7 @@ public final class MaelstromRunExplainer implements RunExplainerPlugin {
 
   /** Shows the last messages of the node that is at fault, up to the event in which that shows. */
   private static Story explainFailure(
-      Account account, Violation violation, NodeId node, Step last) {
+      ExplanationInput account, Violation violation, NodeId node, Step last) {
     MessageLog log = new MessageLog(account.recording());
     List<Sending> before =
         log.between(0, last.time())

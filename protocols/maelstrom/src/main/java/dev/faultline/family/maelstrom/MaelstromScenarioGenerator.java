@@ -15,11 +15,11 @@ import dev.faultline.scenario.Check;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.NetworkSection;
-import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.ValueRange;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Rate;
@@ -152,7 +152,7 @@ record MaelstromScenarioGenerator(
   }
 
   private Duration duration(Optional<Rate> rate) {
-    Optional<Possible<Duration>> stated = pinned.fuzz().duration();
+    Optional<ValueRange<Duration>> stated = pinned.fuzz().duration();
     if (stated.isPresent()) {
       return ValueRangeSampler.draw(stated.get(), random.at("duration"));
     }
@@ -215,7 +215,7 @@ record MaelstromScenarioGenerator(
         written.work());
   }
 
-  private <T> T stated(Optional<Possible<T>> values, String name, T otherwise) {
+  private <T> T stated(Optional<ValueRange<T>> values, String name, T otherwise) {
     return values.map(each -> ValueRangeSampler.draw(each, random.at(name))).orElse(otherwise);
   }
 

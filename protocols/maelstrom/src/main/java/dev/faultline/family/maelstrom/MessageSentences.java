@@ -3,8 +3,8 @@ package dev.faultline.family.maelstrom;
 import dev.faultline.maelstrom.services.StaleAnswer;
 import dev.faultline.recording.Happening.Sending;
 import dev.faultline.recording.Happening.Step;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.ContentFormatter;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.ExplanationSentenceSelector;
 import dev.faultline.reports.story.NodeListFormatter;
@@ -41,7 +41,7 @@ final class MessageSentences {
   private record Sentence(
       long time, long event, String text, Priority priority, List<Sending> about) {}
 
-  private final Account account;
+  private final ExplanationInput account;
   private final MessageLog log;
   private final ExplanationSentenceSelector selector = new ExplanationSentenceSelector();
   private final ContentFormatter formatter = new ContentFormatter(value -> false);
@@ -49,7 +49,7 @@ final class MessageSentences {
   private final Map<Long, StaleAnswer> staleByEvent = new HashMap<>();
   private final Map<Long, List<Sending>> drawnByEvent = new HashMap<>();
 
-  MessageSentences(Account account, MessageLog log) {
+  MessageSentences(ExplanationInput account, MessageLog log) {
     this.account = account;
     this.log = log;
     account

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.campaign.shrink.Step;
 import dev.faultline.campaign.swarm.CampaignPlanDescriber;
@@ -168,8 +168,10 @@ class MaelstromCampaignTest {
         .map(each -> new SeedRunner(cluster.protocols()).run(each).outcome());
   }
 
-  private static Minimal shrink(FakeCluster cluster, Scenario failing) {
-    return new Shrinker(cluster.protocols(), "test", Effort.USUAL).shrink(failing).orElseThrow();
+  private static ShrinkResult shrink(FakeCluster cluster, Scenario failing) {
+    return new Shrinker(cluster.protocols(), "test", ShrinkLimits.USUAL)
+        .shrink(failing)
+        .orElseThrow();
   }
 
   @Test
@@ -179,7 +181,7 @@ class MaelstromCampaignTest {
             .filter(each -> !FORWARDS_ONCE.run(each).violations().isEmpty())
             .findFirst()
             .orElseThrow();
-    Minimal minimal = shrink(FORWARDS_ONCE, failing);
+    ShrinkResult minimal = shrink(FORWARDS_ONCE, failing);
     Scenario small = minimal.scenario();
 
     assertThat(small.operations()).hasSize(1);

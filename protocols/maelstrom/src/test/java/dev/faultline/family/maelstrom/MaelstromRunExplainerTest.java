@@ -8,8 +8,8 @@ import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.process.EndCause;
 import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.maelstrom.testing.FakeNode;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.NodeLogExcerpt;
 import dev.faultline.reports.story.Story;
 import java.time.Duration;
@@ -64,14 +64,15 @@ class MaelstromRunExplainerTest {
     };
   }
 
-  private static Account record(Consumer<FakeNode> program, String yaml, String... overrides) {
+  private static ExplanationInput record(
+      Consumer<FakeNode> program, String yaml, String... overrides) {
     FakeCluster cluster = new FakeCluster(program);
     return new Execution(cluster.load(yaml, overrides), cluster.protocols(), false)
         .record(Progress.NONE)
         .account();
   }
 
-  private static List<String> steps(Account account) {
+  private static List<String> steps(ExplanationInput account) {
     List<String> steps =
         ExplanationBuilder.of(account).steps().stream().map(Story.Step::text).toList();
     assertThat(steps).noneMatch(step -> step.matches(".*(timer|wake-up|set-up|sends nothing).*"));
@@ -80,7 +81,7 @@ class MaelstromRunExplainerTest {
 
   @Test
   void aLostUpdateShowsBothWritesAndTheLinesAroundThem() {
-    Account account =
+    ExplanationInput account =
         record(
             counter("lin-kv"),
             COUNTER
@@ -105,7 +106,7 @@ class MaelstromRunExplainerTest {
 
   @Test
   void aStaleReadIsCalledLegal() {
-    Account account =
+    ExplanationInput account =
         IntStream.rangeClosed(1, 20)
             .mapToObj(seed -> record(counter("seq-kv"), ONE_ADD, "seed=" + seed))
             .filter(run -> run.violation().isPresent())
@@ -122,7 +123,7 @@ class MaelstromRunExplainerTest {
 
   @Test
   void aMessageThatIsSentAfterTheReplyAndLostIsShown() {
-    Account account =
+    ExplanationInput account =
         record(
             node -> {
               node.answer("read", in -> Json.body("read_ok").put("value", 0));
@@ -146,7 +147,7 @@ class MaelstromRunExplainerTest {
 
   @Test
   void aCrashFollowsTheLastMessagesOfItsNode() {
-    Account account =
+    ExplanationInput account =
         record(
             node ->
                 node.on(
@@ -167,7 +168,7 @@ class MaelstromRunExplainerTest {
 
   @Test
   void aMalformedReplyFollowsItsRequest() {
-    Account account =
+    ExplanationInput account =
         record(
             node -> {
               counter("lin-kv").accept(node);
@@ -180,7 +181,7 @@ class MaelstromRunExplainerTest {
 
   @Test
   void aPartitionThatMissesTheCallsOfAServiceSaysWhy() {
-    Account account =
+    ExplanationInput account =
         record(counter("lin-kv"), ONE_ADD + "\nfaults: [{ at: 50ms, partition: { isolate: n1 } }]");
 
     assertThat(account.result().idleFaults().getFirst().why())

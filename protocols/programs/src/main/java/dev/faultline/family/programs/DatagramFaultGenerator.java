@@ -9,7 +9,7 @@ import dev.faultline.program.wire.UdpPacket;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -32,7 +32,8 @@ final class DatagramFaultGenerator {
 
   private DatagramFaultGenerator() {}
 
-  static Optional<Fault> draw(Scene scene, FaultPeriod period, SeededRandom random) {
+  static Optional<Fault> draw(
+      FaultGenerationContext scene, FaultPeriod period, SeededRandom random) {
     if (random.at("calm").chance(0.25)) {
       return Optional.empty();
     }
@@ -54,7 +55,7 @@ final class DatagramFaultGenerator {
                 noise(scene, random.at("effect")))));
   }
 
-  private static Effect noise(Scene scene, SeededRandom random) {
+  private static Effect noise(FaultGenerationContext scene, SeededRandom random) {
     int kinds = random.at("kinds").between(1, LOSS | DUPLICATION | REORDERING);
     List<Share> shares = List.of(new Share(0.05), new Share(0.2), new Share(0.5));
     Duration jitter = Duration.ofMillis(random.at("jitter").pick(List.of(5, 50, 500)));

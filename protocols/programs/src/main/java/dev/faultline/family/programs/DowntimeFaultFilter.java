@@ -11,19 +11,19 @@ import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.FaultDescriptors;
-import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;
 
 /** Keeps generated faults within the {@link DowntimeLimits}. */
-record DowntimeFaultFilter(DowntimeLimits limits, Scene scene) {
+record DowntimeFaultFilter(DowntimeLimits limits, FaultGenerationContext scene) {
 
   /** The share of crashes, kills and stops that go to a client, if clients may be stopped. */
   private static final double CLIENT_PROBABILITY = 0.15;
 
-  DowntimeFaultFilter(ProgramConfig config, Scene scene) {
+  DowntimeFaultFilter(ProgramConfig config, FaultGenerationContext scene) {
     this(new DowntimeLimits(config, scene.servers()), scene);
   }
 

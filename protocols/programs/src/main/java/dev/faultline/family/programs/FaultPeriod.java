@@ -1,8 +1,8 @@
 package dev.faultline.family.programs;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.scenario.Fault;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,6 +33,6 @@ record FaultPeriod(Duration from, Duration length) {
 
   Fault once(String id, double start, Duration duration, Effect effect) {
     return new Fault.Once(
-        new FaultAction(id, new Anchor.At(at(start)), Optional.of(duration), effect));
+        new FaultAction(id, new StartCondition.At(at(start)), Optional.of(duration), effect));
   }
 }

@@ -9,7 +9,7 @@ import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.FaultDescriptors;
-import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.trace.CallSite.Call;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ record FaultPlan(
     List<FaultKind> kinds,
     List<Fault> faults) {
 
-  Scene scene() {
+  FaultGenerationContext scene() {
     return general.parameters().scene();
   }
 

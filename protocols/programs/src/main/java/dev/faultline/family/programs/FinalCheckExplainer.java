@@ -3,7 +3,7 @@ package dev.faultline.family.programs;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
 import dev.faultline.recording.OutputSanitizer;
-import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.ExplanationSentenceSelector;
 import dev.faultline.reports.story.RelevantFaultSelector;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Explains a failed final check by the operations that its message names, and the faults since the
  * first of them. The last events before the check's failure are only its own queries.
  */
-record FinalCheckExplainer(Account account, Violation violation) {
+record FinalCheckExplainer(ExplanationInput account, Violation violation) {
 
   Story story() {
     ExplanationSentenceSelector builder = new ExplanationSentenceSelector();

@@ -4,8 +4,8 @@ import dev.faultline.check.Violation;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.OutputSanitizer;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DiagramNodeOrder;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.ExplanationSentenceSelector;
 import dev.faultline.reports.story.NodeEventDescriber;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * since its previous incarnation. A causal chain would mislead: all threads of a process share one
  * timer, so the event that set it last need not concern the thread that wakes up.
  */
-record ProgramFailureExplainer(Account account, Violation violation) {
+record ProgramFailureExplainer(ExplanationInput account, Violation violation) {
   private static final int MAX_INPUTS = 3;
 
   Story story() {

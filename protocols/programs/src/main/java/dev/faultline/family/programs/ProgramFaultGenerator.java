@@ -1,18 +1,18 @@
 package dev.faultline.family.programs;
 
-import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LeaderTargetFinder;
+import dev.faultline.fault.StartCondition.DiskPoint;
 import dev.faultline.fault.Target;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.FaultDescriptors;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.scenario.fault.FaultParameterSource;
-import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -107,7 +107,7 @@ record ProgramFaultGenerator(
   private Fault restarts(String id, Effect effect, FaultPeriod window, SeededRandom random) {
     double down = random.at("for").logUniform(0.02, 1.0 / (MAX_RESTARTS + 2));
     double from = random.at("from").uniform() * (1 - (MAX_RESTARTS + 2) * down);
-    Scene scene = parameters.scene();
+    FaultGenerationContext scene = parameters.scene();
     FaultRule.Schedule schedule;
     Optional<Duration> until =
         Optional.of(window.at(from).plus(window.share(down).multipliedBy(MAX_RESTARTS)));

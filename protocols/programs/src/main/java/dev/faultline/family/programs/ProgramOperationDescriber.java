@@ -4,9 +4,9 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.CausalChainWalker;
 import dev.faultline.reports.story.ClientValueFinder;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.ExplanationSentenceSelector;
 import dev.faultline.trace.ByteStreamSegment;
@@ -30,7 +30,7 @@ final class ProgramOperationDescriber {
   /** The operations of an explanation share this many sentences about their exchanges. */
   private static final int MAX_EXCHANGES = 14;
 
-  private final Account account;
+  private final ExplanationInput account;
   private final Recording recording;
   private final ExplanationSentenceSelector builder;
   private final long until;
@@ -44,7 +44,7 @@ final class ProgramOperationDescriber {
    * @param operations how many operations it will describe
    */
   ProgramOperationDescriber(
-      Account account, ExplanationSentenceSelector builder, long until, int operations) {
+      ExplanationInput account, ExplanationSentenceSelector builder, long until, int operations) {
     this.account = account;
     this.recording = account.recording();
     this.builder = builder;

@@ -3,8 +3,8 @@ package dev.faultline.family.programs;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
 import dev.faultline.program.config.FinalCheckConfig;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DiagramNodeOrder;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.ExplanationSentenceSelector;
 import dev.faultline.reports.story.HistoryAnomalyExplainer;
@@ -23,11 +23,11 @@ import java.util.TreeSet;
 public final class ProgramRunExplainer implements RunExplainerPlugin {
 
   @Override
-  public Optional<Story> explain(Account account) {
+  public Optional<Story> explain(ExplanationInput account) {
     return account.violation().flatMap(violation -> explain(account, violation));
   }
 
-  private static Optional<Story> explain(Account account, Violation violation) {
+  private static Optional<Story> explain(ExplanationInput account, Violation violation) {
     if (violation.check().equals(FinalCheckConfig.NAME)) {
       return Optional.of(new FinalCheckExplainer(account, violation).story());
     }
@@ -42,7 +42,7 @@ public final class ProgramRunExplainer implements RunExplainerPlugin {
 
   /** Adds to an outage the statements and requests that went wrong in it, or were repeated. */
   @Override
-  public Story extend(Account account, Story story) {
+  public Story extend(ExplanationInput account, Story story) {
     if (story.opening() != Story.Opening.OUTAGE || !account.hasOpaqueTraffic()) {
       return story;
     }
@@ -60,7 +60,7 @@ public final class ProgramRunExplainer implements RunExplainerPlugin {
     return story.with(builder.steps(room), Picture.of(account, events, List.of()));
   }
 
-  private static Story explainConflict(Account account, HistoryAnomalyExplainer conflict) {
+  private static Story explainConflict(ExplanationInput account, HistoryAnomalyExplainer conflict) {
     ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
     ProgramOperationDescriber sentences =
         new ProgramOperationDescriber(account, builder, conflict.to(), conflict.included().size());

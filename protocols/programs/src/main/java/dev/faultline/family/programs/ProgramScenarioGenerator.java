@@ -20,12 +20,12 @@ import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.NetworkSection;
-import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioDraft;
+import dev.faultline.scenario.ValueRange;
 import dev.faultline.scenario.budget.FaultIntervalFinder;
-import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.values.Rate;
 import dev.faultline.values.Share;
@@ -49,12 +49,12 @@ record ProgramScenarioGenerator(
     SeededRandom random) {
 
   /** The length of a run after the programs have started. */
-  private static final Possible<Duration> DURATION =
-      new Possible.Between<>(Duration.ofSeconds(12), Duration.ofSeconds(30));
+  private static final ValueRange<Duration> DURATION =
+      new ValueRange.Between<>(Duration.ofSeconds(12), Duration.ofSeconds(30));
 
   /** Has room for several outages, one graceful shutdown of 20 s, or two of 10 s. */
-  private static final Possible<Duration> DEDICATED_DURATION =
-      new Possible.Between<>(Duration.ofSeconds(28), Duration.ofSeconds(30));
+  private static final ValueRange<Duration> DEDICATED_DURATION =
+      new ValueRange.Between<>(Duration.ofSeconds(28), Duration.ofSeconds(30));
 
   /** A long run outlasts timeouts of tens of seconds. It has no more operations than another. */
   private static final int LONG_RUN_FACTOR = 3;
@@ -125,7 +125,7 @@ record ProgramScenarioGenerator(
   private void fill(ScenarioDraft draft) {
     FuzzSection fuzz = pinned.fuzz();
     UnpinnedSectionGenerator sections = new UnpinnedSectionGenerator(pinned, random, draft);
-    Possible<Duration> usual =
+    ValueRange<Duration> usual =
         purpose(draft.seed) == SeedPurpose.MIXED ? DURATION : DEDICATED_DURATION;
     sections.duration(() ->
         ValueRangeSampler.draw(fuzz.duration().orElse(usual), random.at("duration"))
@@ -250,7 +250,7 @@ record ProgramScenarioGenerator(
         new FaultPlan(general, atSites, sites, times, kinds, new ArrayList<>(draft.faults)));
   }
 
-  private EpisodeScheduler times(ScenarioDraft draft, Scene scene) {
+  private EpisodeScheduler times(ScenarioDraft draft, FaultGenerationContext scene) {
     boolean isLimited = new DowntimeFaultFilter(settings, scene).isLimited();
     return new EpisodeScheduler(
         EpisodeScheduler.wholeOf(draft.duration, settings.startsWithin()),
@@ -262,7 +262,7 @@ record ProgramScenarioGenerator(
   }
 
   private List<Fault> faults(ScenarioDraft draft, FuzzSection fuzz) {
-    Scene scene = ScenarioGenerator.scene(draft, protocols.deploy(draft.system));
+    FaultGenerationContext scene = ScenarioGenerator.scene(draft, protocols.deploy(draft.system));
     SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, FAULTS);
     ProgramEpisodeGenerator episodes = episodes(draft, new SiteEnumerator(reached, draft.seed));
     List<Fault> dedicated = episodes.drawOnly(purpose(draft.seed), random.at("dedicated"));

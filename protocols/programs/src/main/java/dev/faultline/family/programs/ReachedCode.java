@@ -1,6 +1,6 @@
 package dev.faultline.family.programs;
 
-import dev.faultline.campaign.run.Census;
+import dev.faultline.campaign.run.FactCounts;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.random.SeededRandom;
@@ -144,7 +144,9 @@ record ReachedCode(
         .forEach((block, time) -> moreFeatures.merge(block, hits(run, time), Hits::mergedWith));
     Stream.concat(
             run.census().facts().keySet().stream(),
-            run.census().signs().stream().filter(Census.Sign::happened).map(Census.Sign::name))
+            run.census().signs().stream()
+                .filter(FactCounts.Sign::happened)
+                .map(FactCounts.Sign::name))
         .distinct()
         .forEach(name -> moreFeatures.merge(name, hits(run, 0), Hits::mergedWith));
     return new ReachedCode(runs + 1, moreSites, moreLater, moreCalls, moreFeatures);

@@ -2,7 +2,7 @@ package dev.faultline.program.config;
 
 import dev.faultline.fault.LeaderTargetFinder;
 import dev.faultline.fault.Target;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -28,9 +28,9 @@ public final class ConfigWarnings {
 
   private ConfigWarnings() {}
 
-  public static List<Misfit> of(ProcessSpecBuilder specs, RunSettings run) {
+  public static List<ConfigProblem> of(ProcessSpecBuilder specs, RunSettings run) {
     ProgramConfig config = specs.config();
-    List<Misfit> warnings = new ArrayList<>();
+    List<ConfigProblem> warnings = new ArrayList<>();
     config
         .sections()
         .forEach((prefix, launch) ->
@@ -45,7 +45,7 @@ public final class ConfigWarnings {
         .ifPresent(upgraded -> warnings.addAll(UpgradeWarnings.of(config, upgraded)));
     if (!run.disk().checksums()) {
       warnings.add(
-          new Misfit(
+          new ConfigProblem(
               "disk.checksums",
               "has no effect, because programs always read damaged bytes as they are",
               false));
@@ -53,7 +53,7 @@ public final class ConfigWarnings {
     if (!config.facts().containsKey(ProgramConfig.LEADER)
         && PlannedFaults.of(run).effects().anyMatch(LeaderTargetFinder::areIn)) {
       warnings.add(
-          new Misfit(
+          new ConfigProblem(
               "facts.leader",
               "is missing, so faults cannot tell the leader from its followers",
               false));
@@ -62,12 +62,12 @@ public final class ConfigWarnings {
   }
 
   /** Warns of options from outside the scenario without which its failures may not replay. */
-  public static Optional<Misfit> ofWorkerOptions(List<String> options) {
+  public static Optional<ConfigProblem> ofWorkerOptions(List<String> options) {
     return options.stream()
         .filter(JvmOptions::changesBehaviour)
         .findFirst()
         .map(option ->
-            new Misfit(
+            new ConfigProblem(
                 "jvmOptions",
                 "is the place for "
                     + option
@@ -79,14 +79,14 @@ public final class ConfigWarnings {
     return properties.keySet().stream().filter(READ_ONCE.asMatchPredicate());
   }
 
-  private static Misfit ignoredByJdk(String setting) {
-    return new Misfit(
+  private static ConfigProblem ignoredByJdk(String setting) {
+    return new ConfigProblem(
         setting,
         "the program sees this property, but the JDK may not, because it reads most of its own properties once for all nodes",
         false);
   }
 
-  private static List<Misfit> ofRealServers(DowntimeLimits limits, RunSettings run) {
+  private static List<ConfigProblem> ofRealServers(DowntimeLimits limits, RunSettings run) {
     return limits.servers().stream()
         .filter(server ->
             PlannedFaults.of(run)
@@ -95,7 +95,7 @@ public final class ConfigWarnings {
                     !(target instanceof Target.Reporter)
                         && limits.candidates(target, run.clients()).contains(server)))
         .map(server ->
-            new Misfit(
+            new ConfigProblem(
                 "roles."
                     + limits.config().roleOf(server).orElseThrow()
                     + "."
@@ -107,7 +107,7 @@ public final class ConfigWarnings {
         .toList();
   }
 
-  private static List<Misfit> ofProtectedNodes(DowntimeLimits limits, RunSettings run) {
+  private static List<ConfigProblem> ofProtectedNodes(DowntimeLimits limits, RunSettings run) {
     ProgramConfig config = limits.config();
     SortedMap<String, List<String>> bySection = new TreeMap<>();
     for (NodeId node : limits.protectedTargets(run)) {
@@ -120,7 +120,7 @@ public final class ConfigWarnings {
     }
     return bySection.entrySet().stream()
         .map(section ->
-            new Misfit(
+            new ConfigProblem(
                 section.getKey() + ".maxDown",
                 "is 0, but applies only to generated faults; the stated ones can stop or damage "
                     + String.join(", ", section.getValue()),

@@ -1,6 +1,6 @@
 package dev.faultline.program.config;
 
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,8 +9,8 @@ import java.util.Optional;
 final class UpgradeWarnings {
   private UpgradeWarnings() {}
 
-  static List<Misfit> of(ProgramConfig before, ProgramConfig after) {
-    List<Misfit> warnings = new ArrayList<>();
+  static List<ConfigProblem> of(ProgramConfig before, ProgramConfig after) {
+    List<ConfigProblem> warnings = new ArrayList<>();
     after
         .startups()
         .forEach((prefix, startup) -> {
@@ -43,11 +43,11 @@ final class UpgradeWarnings {
     return warnings;
   }
 
-  private static Misfit ignoredLimit(String prefix) {
+  private static ConfigProblem ignoredLimit(String prefix) {
     return warning(prefix + "maxDown", "campaigns keep to the limit of the first version");
   }
 
-  private static Misfit warning(String setting, String problem) {
-    return new Misfit("system.upgrade." + setting, problem, false);
+  private static ConfigProblem warning(String setting, String problem) {
+    return new ConfigProblem("system.upgrade." + setting, problem, false);
   }
 }

@@ -25,11 +25,11 @@ import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.AssertionFactSource;
 import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.FinalChecker;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
@@ -207,7 +207,7 @@ public record ProgramDeployment(
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     return Stream.concat(
             ConfigWarnings.of(specs, run).stream(),
             ConfigWarnings.ofWorkerOptions(PatchedJdk.environmentOptions()).stream())

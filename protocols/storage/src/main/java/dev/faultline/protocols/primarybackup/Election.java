@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Election {
   private final ServerContext node;
-  private final BiConsumer<Roster, SortedMap<NodeId, Position>> won;
+  private final BiConsumer<GroupConfiguration, SortedMap<NodeId, Position>> won;
 
   /** When each monitor last reported a failed primary that this server could replace. */
   private final SortedMap<NodeId, Long> vacancies = new TreeMap<>();
@@ -37,7 +37,7 @@ final class Election {
    * Creates an election. If this server wins, {@code won} receives the epoch's first roster and the
    * log end of each server that was compared.
    */
-  Election(ServerContext node, BiConsumer<Roster, SortedMap<NodeId, Position>> won) {
+  Election(ServerContext node, BiConsumer<GroupConfiguration, SortedMap<NodeId, Position>> won) {
     this.node = node;
     this.won = won;
     backOffUntil = node.now();
@@ -120,12 +120,12 @@ final class Election {
   private final class Candidacy {
     private final Bid bid;
     private final Optional<NodeId> handedOverBy;
-    private final SortedMap<NodeId, Roster> grants = new TreeMap<>();
+    private final SortedMap<NodeId, GroupConfiguration> grants = new TreeMap<>();
     private final SortedMap<NodeId, Position> logEnds = new TreeMap<>();
     private long deadline = node.now() + node.config().promotionTimeout().toNanos();
 
     /** The newest roster that a majority of monitors returned; null until the epoch is durable. */
-    private @Nullable Roster roster;
+    private @Nullable GroupConfiguration roster;
 
     Candidacy(Bid bid, Optional<NodeId> handedOverBy) {
       this.bid = bid;
@@ -153,15 +153,16 @@ final class Election {
       }
     }
 
-    private Stream<NodeId> missing(Roster latest) {
+    private Stream<NodeId> missing(GroupConfiguration latest) {
       return latest.inSync().stream().filter(server -> !logEnds.containsKey(server));
     }
 
-    void granted(NodeId monitor, Roster known) {
+    void granted(NodeId monitor, GroupConfiguration known) {
       if (grants.putIfAbsent(monitor, known) != null || grants.size() != node.monitorMajority()) {
         return;
       }
-      Roster latest = grants.values().stream().reduce(known, Roster::orNewer);
+      GroupConfiguration latest =
+          grants.values().stream().reduce(known, GroupConfiguration::orNewer);
       node.log().advanceEpoch(bid.epoch());
       node.log().whenDurable(() -> onEpochDurable(latest));
     }
@@ -170,7 +171,7 @@ final class Election {
      * Fences the in-sync servers, or hands the epoch to one of them if this server may not take
      * over. In both cases the epoch must be durable first, or a restart could reuse it.
      */
-    private void onEpochDurable(Roster latest) {
+    private void onEpochDurable(GroupConfiguration latest) {
       if (!equals(candidacy)) {
         return;
       }
@@ -181,7 +182,7 @@ final class Election {
       }
     }
 
-    private void fence(Roster latest) {
+    private void fence(GroupConfiguration latest) {
       roster = latest;
       deadline = node.now() + node.config().failureTimeout().toNanos();
       logEnds.put(node.self(), node.log().end());
@@ -197,7 +198,7 @@ final class Election {
     }
 
     /** Ends the election once all in-sync servers, except a suspected primary, have responded. */
-    private void concludeIfComplete(Roster latest) {
+    private void concludeIfComplete(GroupConfiguration latest) {
       if (missing(latest)
           .allMatch(server ->
               server.equals(latest.primary()) && !handedOverBy.equals(Optional.of(server)))) {
@@ -205,7 +206,7 @@ final class Election {
       }
     }
 
-    private void conclude(Roster latest) {
+    private void conclude(GroupConfiguration latest) {
       Map.Entry<NodeId, Position> best = Map.entry(node.self(), node.log().end());
       for (Map.Entry<NodeId, Position> other : logEnds.entrySet()) {
         if (node.rules().givesWay(best.getValue(), other.getValue())) {
@@ -214,7 +215,8 @@ final class Election {
       }
       if (best.getKey().equals(node.self())) {
         withdraw();
-        won.accept(new Roster(bid.epoch(), 0, node.self(), firstInSync(latest)), logEnds);
+        won.accept(
+            new GroupConfiguration(bid.epoch(), 0, node.self(), firstInSync(latest)), logEnds);
       } else {
         yieldTo(best.getKey());
       }
@@ -224,7 +226,7 @@ final class Election {
      * Returns the first in-sync set. An unresponsive server may hold a required copy of a
      * semi-synchronous write, so it stays in the set until enough other backups have that write.
      */
-    private List<NodeId> firstInSync(Roster latest) {
+    private List<NodeId> firstInSync(GroupConfiguration latest) {
       List<NodeId> left =
           node.shrinkInSync(latest.inSync(), server -> !logEnds.containsKey(server));
       return node.config().mode() == Mode.SEMI_SYNCHRONOUS && left.size() > 1

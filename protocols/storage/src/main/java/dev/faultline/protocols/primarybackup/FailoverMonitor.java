@@ -31,7 +31,7 @@ final class FailoverMonitor implements Role<PrimaryBackupMessage> {
   private final List<GroupMonitor> groupMonitors;
 
   /** The durable state for one group: the highest granted epoch and the latest roster. */
-  record Kept(int group, long granted, Roster roster) {}
+  record Kept(int group, long granted, GroupConfiguration roster) {}
 
   record View(List<Kept> groups) {
     View {
@@ -81,11 +81,11 @@ final class FailoverMonitor implements Role<PrimaryBackupMessage> {
 
     GroupMonitor(int group) {
       List<NodeId> members = setup.layout().members(group);
-      kept = new Kept(group, 0, new Roster(0, 0, members.getFirst(), members));
+      kept = new Kept(group, 0, new GroupConfiguration(0, 0, members.getFirst(), members));
     }
 
     void onHeartbeat(NodeId primary, Heartbeat heartbeat) {
-      Roster roster = heartbeat.roster();
+      GroupConfiguration roster = heartbeat.roster();
       if (setup.rules().isFenced(roster.epoch(), kept.granted())) {
         context.send(primary, new Superseded(kept.granted()));
         return;
@@ -132,7 +132,7 @@ final class FailoverMonitor implements Role<PrimaryBackupMessage> {
       }
     }
 
-    private void persist(long granted, Roster roster) {
+    private void persist(long granted, GroupConfiguration roster) {
       Kept next = new Kept(kept.group(), granted, roster);
       if (next.equals(kept)) {
         return;

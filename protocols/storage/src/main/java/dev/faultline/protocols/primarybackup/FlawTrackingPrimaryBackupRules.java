@@ -12,7 +12,7 @@ public final class FlawTrackingPrimaryBackupRules extends PrimaryBackupRules {
   }
 
   @Override
-  protected boolean mayTakeOver(NodeId server, Roster roster) {
+  protected boolean mayTakeOver(NodeId server, GroupConfiguration roster) {
     return variants.compare(
         "mayTakeOver",
         super.mayTakeOver(server, roster),

@@ -54,7 +54,7 @@ final class Primary {
   private record ExecutedWrite(
       WriteId id, Position position, boolean fresh, Optional<Stored> change) {}
 
-  Primary(ServerContext node, Roster roster, SortedMap<NodeId, Position> ends) {
+  Primary(ServerContext node, GroupConfiguration roster, SortedMap<NodeId, Position> ends) {
     this.node = node;
     epoch = roster.epoch();
     consulted = List.copyOf(ends.keySet());

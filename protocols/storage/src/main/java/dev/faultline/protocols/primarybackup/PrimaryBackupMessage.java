@@ -55,19 +55,19 @@ public sealed interface PrimaryBackupMessage {
   record Confirm(long epoch, long round, Position end) implements ToReplica {}
 
   /** The primary's heartbeat, with the roster to store and the send time on the primary's clock. */
-  record Heartbeat(Roster roster, long sent) implements ToMonitor {}
+  record Heartbeat(GroupConfiguration roster, long sent) implements ToMonitor {}
 
   /** Acknowledges a heartbeat: the monitor has persisted its roster. */
   record Noted(long epoch, long version, long sent) implements ToReplica {}
 
   /** The monitor suspects the primary, and would grant an epoch above {@code granted}. */
-  record Vacant(long granted, Roster roster) implements ToReplica {}
+  record Vacant(long granted, GroupConfiguration roster) implements ToReplica {}
 
   /** A candidate requests an epoch; the primaries of epochs up to {@code released} have stopped. */
   record Bid(long epoch, long released) implements ToMonitor {}
 
   /** The monitor promises to reject rosters of earlier epochs, and returns its latest roster. */
-  record Grant(long epoch, Roster roster) implements ToReplica {}
+  record Grant(long epoch, GroupConfiguration roster) implements ToReplica {}
 
   /** A candidate was granted an epoch; the receiver must reject earlier ones. */
   record Fence(long epoch) implements ToReplica {}

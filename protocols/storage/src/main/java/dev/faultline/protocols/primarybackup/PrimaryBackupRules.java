@@ -9,7 +9,7 @@ public class PrimaryBackupRules {
    * Returns whether a server may be promoted. It must be in sync, because only in-sync servers have
    * every write that a synchronous primary acknowledged (PacificA).
    */
-  protected boolean mayTakeOver(NodeId server, Roster roster) {
+  protected boolean mayTakeOver(NodeId server, GroupConfiguration roster) {
     return roster.inSync().contains(server);
   }
 
@@ -51,7 +51,7 @@ public class PrimaryBackupRules {
    * responded. A semi-synchronous primary and any one backup can acknowledge writes that no other
    * server has, so the candidate must fence that primary or all of its backups.
    */
-  protected boolean hasHeardEnough(Mode mode, Roster roster, List<NodeId> silent) {
+  protected boolean hasHeardEnough(Mode mode, GroupConfiguration roster, List<NodeId> silent) {
     return mode != Mode.SEMI_SYNCHRONOUS
         || !silent.contains(roster.primary())
         || silent.size() == 1;
@@ -63,7 +63,7 @@ public class PrimaryBackupRules {
    * acknowledge a write by themselves, and each acknowledged write is on one of the other servers.
    */
   protected boolean hasHeardEnough(
-      Mode mode, Roster roster, List<NodeId> silent, int awaitedBackups) {
+      Mode mode, GroupConfiguration roster, List<NodeId> silent, int awaitedBackups) {
     return hasHeardEnough(mode, roster, silent)
         || (awaitedBackups > 1 && silent.size() <= awaitedBackups);
   }

@@ -23,7 +23,7 @@ final class PrimaryLease {
   /** The monitors that have acknowledged the proposed roster. */
   private final Set<NodeId> proposalAcks = new TreeSet<>();
 
-  private Roster proposed;
+  private GroupConfiguration proposed;
   private List<NodeId> inSync = List.of();
   private long leaseEnds;
 
@@ -31,7 +31,7 @@ final class PrimaryLease {
   private Set<NodeId> inSyncSet = Set.of();
   private Set<NodeId> proposedSet;
 
-  PrimaryLease(ServerContext node, Roster first) {
+  PrimaryLease(ServerContext node, GroupConfiguration first) {
     this.node = node;
     proposed = first;
     proposedSet = new HashSet<>(first.inSync());

@@ -169,7 +169,7 @@ final class Replica implements Role<PrimaryBackupMessage> {
     }
   }
 
-  private void becomePrimary(Roster roster, SortedMap<NodeId, Position> ends) {
+  private void becomePrimary(GroupConfiguration roster, SortedMap<NodeId, Position> ends) {
     primary = new Primary(node, roster, ends);
     primary.tick();
     heartbeat.restart(firstDelay());

@@ -24,7 +24,7 @@ class ElectionTest {
     candidate.start();
     context.takeSent();
 
-    candidate.receive(monitor, new Grant(1, new Roster(0, 1, inSync, List.of(inSync))));
+    candidate.receive(monitor, new Grant(1, new GroupConfiguration(0, 1, inSync, List.of(inSync))));
     assertThat(context.takeSent()).isEmpty();
 
     context.fakeDisk().completeSyncs();

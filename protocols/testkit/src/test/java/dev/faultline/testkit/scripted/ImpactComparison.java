@@ -1,7 +1,7 @@
 package dev.faultline.testkit.scripted;
 
 import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.testkit.scripted.Findings.Figure;
 import dev.faultline.testkit.scripted.Findings.Grade;
 import dev.faultline.testkit.scripted.Incident.Symptom;
@@ -119,9 +119,10 @@ final class ImpactComparison {
   }
 
   private void compareRecovery(int index, List<Integer> group, FaultImpact impact) {
-    TimeTo recover = impact.recover();
+    TimeSinceFault recover = impact.recover();
     boolean mayShow = group.stream().anyMatch(this::mayShow);
-    if (recover.kind() == TimeTo.Kind.NO_DIP || recover.kind() == TimeTo.Kind.UNTOLD) {
+    if (recover.kind() == TimeSinceFault.Kind.NO_DIP
+        || recover.kind() == TimeSinceFault.Kind.UNTOLD) {
       if (mustShow(index) && !isHidden(index, group)) {
         findings.mismatch(Figure.RECOVER, Grade.MISSED, "incident " + index + ": " + recover);
       } else if (mayShow(index)) {
@@ -132,7 +133,7 @@ final class ImpactComparison {
       return;
     }
     long end =
-        recover.kind() == TimeTo.Kind.NEVER
+        recover.kind() == TimeSinceFault.Kind.NEVER
             ? script.duration()
             : incident(index).start() + recover.nanos();
     String actual = "incident " + index + ": " + recover.kind() + " at " + end / 1e9;
@@ -140,7 +141,7 @@ final class ImpactComparison {
       findings.mismatch(Figure.RECOVER, Grade.FALSE, actual);
       return;
     }
-    boolean isLowerBound = recover.kind() == TimeTo.Kind.CUT_SHORT;
+    boolean isLowerBound = recover.kind() == TimeSinceFault.Kind.CUT_SHORT;
     boolean isAlone = group.size() == 1;
     Interval expected =
         new Interval(

@@ -1,9 +1,9 @@
 package dev.faultline.testkit.scripted;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.history.Outcome;
 import dev.faultline.network.Domain;
@@ -22,7 +22,7 @@ import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.Retention;
@@ -67,7 +67,7 @@ record ScriptedSystem(Script script) implements Deployment<ScriptedSystem.Inject
             .with(network())
             .with(workload())
             .withFaults(faults(), List.of())
-            .with(script.hasRecovery() ? Healing.ALL : Healing.NONE)
+            .with(script.hasRecovery() ? HealingPolicy.ALL : HealingPolicy.NONE)
             .with(history)
             .with(Sections.NONE.with(slo));
     return new Simulation(this, settings, Options.DEFAULT).run();
@@ -149,7 +149,7 @@ record ScriptedSystem(Script script) implements Deployment<ScriptedSystem.Inject
           .map(active ->
               new FaultAction(
                   id,
-                  new Anchor.At(Duration.ofNanos(active.from())),
+                  new StartCondition.At(Duration.ofNanos(active.from())),
                   Optional.of(Duration.ofNanos(active.length()))
                       .filter(length -> active.to() < script.duration()),
                   stop))

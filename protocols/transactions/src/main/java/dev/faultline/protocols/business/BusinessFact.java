@@ -1,7 +1,7 @@
 package dev.faultline.protocols.business;
 
-import dev.faultline.protocols.business.Books.Entry;
-import dev.faultline.protocols.business.Books.Shift;
+import dev.faultline.protocols.business.StepLedger.Entry;
+import dev.faultline.protocols.business.StepLedger.Shift;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.DeadLetterFact;
 import dev.faultline.trace.Fact;
@@ -245,7 +245,7 @@ public sealed interface BusinessFact extends Fact {
                   entry.id(),
                   entry.step(),
                   entry.shift(),
-                  entry.state() == Books.State.DUPLICATE));
+                  entry.state() == StepLedger.State.DUPLICATE));
       case RECONCILED, UNRECONCILED ->
           Optional.of(
               new Reconciled(
@@ -253,7 +253,7 @@ public sealed interface BusinessFact extends Fact {
                   entry.id(),
                   entry.step(),
                   entry.shift(),
-                  entry.state() == Books.State.RECONCILED));
+                  entry.state() == StepLedger.State.RECONCILED));
       case SETTLED -> Optional.empty();
     };
   }

@@ -46,7 +46,7 @@ public final class OrderGauges {
   }
 
   /** Reports the late and duplicate executions of a server that wait for reconciliation. */
-  public void tellUnmatched(Books books) {
+  public void tellUnmatched(StepLedger books) {
     tell(Gauge.UNMATCHED, books.toReconcile().size());
   }
 

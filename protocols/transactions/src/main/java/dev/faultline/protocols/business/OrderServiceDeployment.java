@@ -29,7 +29,7 @@ public abstract class OrderServiceDeployment<M> implements Deployment<M> {
 
   private final String name;
   private final NodeId first;
-  private final Places places;
+  private final ServicePlacement places;
   private final Duration clientRetry;
   private final DurationRange retry;
 
@@ -47,7 +47,7 @@ public abstract class OrderServiceDeployment<M> implements Deployment<M> {
       DurationRange retry) {
     this.name = name;
     this.first = servers.getFirst();
-    this.places = new Places(services, servers.subList(1, servers.size()));
+    this.places = new ServicePlacement(services, servers.subList(1, servers.size()));
     this.clientRetry = clientRetry;
     this.retry = retry;
   }
@@ -57,7 +57,7 @@ public abstract class OrderServiceDeployment<M> implements Deployment<M> {
     return first;
   }
 
-  protected final Places places() {
+  protected final ServicePlacement places() {
     return places;
   }
 

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.business;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.business.Books.Entry;
-import dev.faultline.protocols.business.Books.Shift;
-import dev.faultline.protocols.business.Books.State;
+import dev.faultline.protocols.business.StepLedger.Entry;
+import dev.faultline.protocols.business.StepLedger.Shift;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.client.TimerQueue;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReconciliationJob {
   private final Context<?> context;
-  private final Books books;
+  private final StepLedger books;
   private final Consumer<Entry> write;
   private final Runnable onRefund;
   private final long start;
@@ -26,7 +26,8 @@ final class ReconciliationJob {
   /** Null until a step has to be reconciled. */
   private @Nullable TimerQueue<Step> jobs;
 
-  ReconciliationJob(Context<?> context, Books books, Consumer<Entry> write, Runnable onRefund) {
+  ReconciliationJob(
+      Context<?> context, StepLedger books, Consumer<Entry> write, Runnable onRefund) {
     this.context = context;
     this.books = books;
     this.write = write;

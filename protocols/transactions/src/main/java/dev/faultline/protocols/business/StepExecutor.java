@@ -1,9 +1,9 @@
 package dev.faultline.protocols.business;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.business.Books.Entry;
-import dev.faultline.protocols.business.Books.Shift;
-import dev.faultline.protocols.business.Books.State;
+import dev.faultline.protocols.business.StepLedger.Entry;
+import dev.faultline.protocols.business.StepLedger.Shift;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.Share;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StepExecutor {
   private final Context<?> context;
-  private final Books books;
+  private final StepLedger books;
   private final StepRules rules;
   private final Collection<Countermeasure> countermeasures;
   private final Consumer<Entry> write;
@@ -59,7 +59,7 @@ public final class StepExecutor {
 
   public StepExecutor(
       Context<?> context,
-      Books books,
+      StepLedger books,
       StepRules rules,
       Collection<Countermeasure> countermeasures,
       Consumer<Entry> write) {
@@ -72,7 +72,7 @@ public final class StepExecutor {
    */
   public StepExecutor(
       Context<?> context,
-      Books books,
+      StepLedger books,
       StepRules rules,
       Collection<Countermeasure> countermeasures,
       Consumer<Entry> write,

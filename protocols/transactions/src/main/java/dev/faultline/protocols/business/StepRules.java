@@ -1,6 +1,6 @@
 package dev.faultline.protocols.business;
 
-import dev.faultline.protocols.business.Books.State;
+import dev.faultline.protocols.business.StepLedger.State;
 import java.util.Collection;
 import java.util.Optional;
 

@@ -31,8 +31,8 @@ public interface WorkflowConfig {
 
   Duration clientRetry();
 
-  default Business business() {
-    return new Business(services(), steps(), initialBalance());
+  default WorkflowDefinition business() {
+    return new WorkflowDefinition(services(), steps(), initialBalance());
   }
 
   /** Returns the default backoff for a network with this round-trip time. */

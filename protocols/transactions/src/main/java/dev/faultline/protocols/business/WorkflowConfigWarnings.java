@@ -2,8 +2,8 @@ package dev.faultline.protocols.business;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.Share;
@@ -29,7 +29,7 @@ public final class WorkflowConfigWarnings {
 
   private WorkflowConfigWarnings() {}
 
-  public static List<InactiveSetting> inactiveInSaga(Business business) {
+  public static List<InactiveSetting> inactiveInSaga(WorkflowDefinition business) {
     List<Step> steps = business.steps();
     Plan plan = new Plan(steps, business.services());
     Stream<InactiveSetting> limits =
@@ -51,7 +51,8 @@ public final class WorkflowConfigWarnings {
         .toList();
   }
 
-  private static Stream<InactiveSetting> inactiveForLateEffects(Business business, Plan plan) {
+  private static Stream<InactiveSetting> inactiveForLateEffects(
+      WorkflowDefinition business, Plan plan) {
     Predicate<Step> canBeGivenUp =
         step -> step.duration().isPresent() && (step.undo().isPresent() || plan.isPivot(step));
     return Stream.of(
@@ -76,20 +77,21 @@ public final class WorkflowConfigWarnings {
   }
 
   /** Services that react to events get no retried requests. */
-  public static List<InactiveSetting> inactiveInChoreography(Business business) {
+  public static List<InactiveSetting> inactiveInChoreography(WorkflowDefinition business) {
     return Stream.concat(inactiveInSaga(business).stream(), onlyInOrchestration(business)).toList();
   }
 
   /** An atomic commit protocol rolls back; it neither compensates nor has a pivot. */
-  public static List<InactiveSetting> inactiveInTransaction(Business business) {
+  public static List<InactiveSetting> inactiveInTransaction(WorkflowDefinition business) {
     return inactiveOutsideSagas(business, "undo", "pivot", "undoFails");
   }
 
-  public static List<InactiveSetting> inactiveAtOnce(Business business) {
+  public static List<InactiveSetting> inactiveAtOnce(WorkflowDefinition business) {
     return inactiveOutsideSagas(business, "after", "pivot", "undoFails");
   }
 
-  private static List<InactiveSetting> inactiveOutsideSagas(Business business, String... keys) {
+  private static List<InactiveSetting> inactiveOutsideSagas(
+      WorkflowDefinition business, String... keys) {
     Stream<InactiveSetting> ofSagas =
         Stream.concat(Stream.of(keys), Stream.of("cancellable", "statusQuery", "reconcileEvery"))
             .flatMap(key -> eachStep(business, key, SAGA, step -> false));
@@ -98,22 +100,22 @@ public final class WorkflowConfigWarnings {
         .toList();
   }
 
-  private static Stream<InactiveSetting> onlyInOrchestration(Business business) {
+  private static Stream<InactiveSetting> onlyInOrchestration(WorkflowDefinition business) {
     return eachStep(business, "idempotencyKey", "protocol: saga", step -> false);
   }
 
-  private static Stream<InactiveSetting> inactiveAnywhere(Business business) {
+  private static Stream<InactiveSetting> inactiveAnywhere(WorkflowDefinition business) {
     return Stream.concat(
         InactiveSetting.unless(takes(business), TAKING, "initialBalance"),
         eachStep(business, "of", "the key take in the same step", step -> step.take().isPresent()));
   }
 
-  private static boolean takes(Business business) {
+  private static boolean takes(WorkflowDefinition business) {
     return business.steps().stream().anyMatch(step -> step.take().isPresent());
   }
 
   private static Stream<InactiveSetting> eachStep(
-      Business business, String key, String needs, Predicate<Step> met) {
+      WorkflowDefinition business, String key, String needs, Predicate<Step> met) {
     List<Step> steps = business.steps();
     return IntStream.range(0, steps.size())
         .boxed()
@@ -122,9 +124,9 @@ public final class WorkflowConfigWarnings {
   }
 
   /** Warns of each step whose median duration reaches its timeout. */
-  public static List<Misfit> ofSlowSteps(
+  public static List<ConfigProblem> ofSlowSteps(
       Plan plan, Duration defaultTimeout, String defaultSetting) {
-    List<Misfit> misfits = new ArrayList<>();
+    List<ConfigProblem> misfits = new ArrayList<>();
     for (Step step : plan.steps()) {
       Duration limit = plan.limit(step, defaultTimeout);
       if (!plan.isBehindPivot(step)
@@ -137,14 +139,14 @@ public final class WorkflowConfigWarnings {
                 + "' times out after "
                 + Durations.format(limit);
         String path = "steps[" + plan.steps().indexOf(step) + "].duration";
-        misfits.add(new Misfit(path, problem + "; raise " + setting, /* refused= */ false));
+        misfits.add(new ConfigProblem(path, problem + "; raise " + setting, /* refused= */ false));
       }
     }
     return misfits;
   }
 
   /** Warns if the expected orders for the most popular key exceed the initial balance. */
-  public static List<Misfit> ofOpening(Business business, RunSettings run) {
+  public static List<ConfigProblem> ofOpening(WorkflowDefinition business, RunSettings run) {
     if (run.workload().isEmpty() || !run.operations().isEmpty()) {
       return List.of();
     }
@@ -163,14 +165,14 @@ public final class WorkflowConfigWarnings {
         .toList();
   }
 
-  private static Optional<Misfit> shortage(Step step, double orders, long initialBalance) {
+  private static Optional<ConfigProblem> shortage(Step step, double orders, long initialBalance) {
     Amount take = step.take().orElseThrow();
     long needed = Math.round(orders * (double) take.count());
     String owner = step.of().orElse(Owner.ITEM).name().toLowerCase(Locale.ROOT);
     return needed <= initialBalance
         ? Optional.empty()
         : Optional.of(
-            new Misfit(
+            new ConfigProblem(
                 "initialBalance",
                 "the default initial balance of "
                     + initialBalance
@@ -186,7 +188,8 @@ public final class WorkflowConfigWarnings {
                 /* refused= */ false));
   }
 
-  private static double operations(WorkloadSettings load, Business business, RunSettings run) {
+  private static double operations(
+      WorkloadSettings load, WorkflowDefinition business, RunSettings run) {
     double nanos = (double) run.duration().toNanos();
     if (load.rate().isPresent()) {
       return nanos / load.rate().get().meanNanos();
@@ -221,7 +224,8 @@ public final class WorkflowConfigWarnings {
   }
 
   /** Estimates the time between two orders of a closed-loop client, erring on the long side. */
-  private static Duration cycle(WorkloadSettings load, Business business, RunSettings run) {
+  private static Duration cycle(
+      WorkloadSettings load, WorkflowDefinition business, RunSettings run) {
     // In a choreographed saga, a step takes two hops through the broker, each with a sync.
     Duration hop =
         median(run.network().link().latency())

@@ -9,8 +9,8 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticProvider;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.ServerTraits;
@@ -114,7 +114,7 @@ public abstract class WorkflowDeployment<M, C extends WorkflowConfig>
   }
 
   @Override
-  public final List<Misfit> misfits(RunSettings run) {
+  public final List<ConfigProblem> misfits(RunSettings run) {
     return run.replayed()
         ? List.of()
         : WorkflowConfigWarnings.ofSlowSteps(plan, config.timeout(), "timeout");

@@ -5,8 +5,8 @@ import dev.faultline.diagnostic.DiagnosticTypes;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import java.util.List;
 
@@ -33,7 +33,7 @@ public abstract class WorkflowProtocol<C extends Record & WorkflowConfig>
   }
 
   @Override
-  public final List<Misfit> unsuitableDefaults(C config, RunSettings run) {
+  public final List<ConfigProblem> unsuitableDefaults(C config, RunSettings run) {
     return WorkflowConfigWarnings.ofOpening(config.business(), run);
   }
 }

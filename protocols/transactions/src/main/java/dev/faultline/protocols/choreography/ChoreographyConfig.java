@@ -10,16 +10,16 @@ import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
-import dev.faultline.values.Shared;
+import dev.faultline.values.ServiceSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The configuration of choreographed sagas. */
 public record ChoreographyConfig(
-    @Shared @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
-    @Shared @About("The steps of each order.") List<Step> steps,
-    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long initialBalance,
+    @ServiceSetting @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
+    @ServiceSetting @About("The steps of each order.") List<Step> steps,
+    @ServiceSetting @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long initialBalance,
     @About(WorkflowConfig.ABOUT_ISOLATION) List<Countermeasure> isolation,
     @About(
             "How long a step may take before the order is abandoned and compensated; above 0."

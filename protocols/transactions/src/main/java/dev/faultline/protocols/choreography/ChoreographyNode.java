@@ -2,8 +2,8 @@ package dev.faultline.protocols.choreography;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact.FoundDamage;
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.durable.DurableNode;
 import dev.faultline.values.NodeId;
 
@@ -18,7 +18,7 @@ public final class ChoreographyNode extends DurableNode<ChoreographyMessage> {
       NodeId broker,
       ChoreographyConfig config,
       Plan plan,
-      Places places,
+      ServicePlacement places,
       ChoreographyRules rules) {
     super(
         context,

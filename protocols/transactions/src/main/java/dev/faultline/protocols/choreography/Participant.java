@@ -1,17 +1,17 @@
 package dev.faultline.protocols.choreography;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.business.Books.Entry;
-import dev.faultline.protocols.business.Books.State;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.OrderGauges;
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.RetryBackoff;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepExecutor;
+import dev.faultline.protocols.business.StepLedger.Entry;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Answer;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Deliver;
 import dev.faultline.protocols.choreography.ChoreographyMessage.Delivered;
@@ -41,7 +41,7 @@ final class Participant implements Role<ChoreographyMessage> {
   private final NodeId broker;
   private final ChoreographyConfig config;
   private final Plan plan;
-  private final Places places;
+  private final ServicePlacement places;
   private final ChoreographyRules rules;
   private final SagaParticipantState service;
   private final ParticipantOutboxLog log;
@@ -77,7 +77,7 @@ final class Participant implements Role<ChoreographyMessage> {
       NodeId broker,
       ChoreographyConfig config,
       Plan plan,
-      Places places,
+      ServicePlacement places,
       ChoreographyRules rules) {
     this.context = context;
     this.broker = broker;

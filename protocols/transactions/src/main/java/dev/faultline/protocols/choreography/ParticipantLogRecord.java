@@ -1,7 +1,7 @@
 package dev.faultline.protocols.choreography;
 
-import dev.faultline.protocols.business.Books;
-import dev.faultline.protocols.business.Books.Entry;
+import dev.faultline.protocols.business.StepLedger;
+import dev.faultline.protocols.business.StepLedger.Entry;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -34,7 +34,7 @@ sealed interface ParticipantLogRecord {
   }
 
   /** The last record of a snapshot: the ledger, the low-water mark and the order counter. */
-  record Totals(List<Books.Change> books, Txid oldest, long count)
+  record Totals(List<StepLedger.Change> books, Txid oldest, long count)
       implements ParticipantLogRecord {}
 
   /** A client's request, with its result; the result is empty while the order is in progress. */

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.choreography;
 
-import dev.faultline.protocols.business.Books;
-import dev.faultline.protocols.business.Books.Entry;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.StepLedger;
+import dev.faultline.protocols.business.StepLedger.Entry;
 import dev.faultline.protocols.choreography.ParticipantLogRecord.ClientRequest;
 import dev.faultline.protocols.kit.ReplyCache;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /** The state of a participant, which its log records rebuild. */
 final class SagaParticipantState {
   private final Plan plan;
-  private final Books books;
+  private final StepLedger books;
   private final SortedMap<Txid, OrderState> orderStates = new TreeMap<>();
 
   /** The low-water mark: all earlier orders have ended and were dropped. */
@@ -35,7 +35,7 @@ final class SagaParticipantState {
 
   SagaParticipantState(Plan plan, long initialBalance) {
     this.plan = plan;
-    this.books = new Books(initialBalance);
+    this.books = new StepLedger(initialBalance);
   }
 
   void apply(ParticipantLogRecord change) {
@@ -90,7 +90,7 @@ final class SagaParticipantState {
     }
   }
 
-  Books books() {
+  StepLedger books() {
     return books;
   }
 

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.saga;
 
-import dev.faultline.protocols.business.Books.State;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.durable.StableLog;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.Collection;

@@ -7,10 +7,10 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.RetryBackoff;
 import dev.faultline.protocols.business.SagaGaugeTracker;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
 import dev.faultline.protocols.client.RequestRetrier;
@@ -63,7 +63,7 @@ final class Orchestrator implements Role<SagaMessage> {
   private final Context<SagaMessage> context;
   private final SagaConfig config;
   private final Plan plan;
-  private final Places places;
+  private final ServicePlacement places;
 
   /** The servers that run a step. */
   private final List<NodeId> servers;
@@ -100,7 +100,11 @@ final class Orchestrator implements Role<SagaMessage> {
   }
 
   Orchestrator(
-      Context<SagaMessage> context, SagaConfig config, Plan plan, Places places, SagaRules rules) {
+      Context<SagaMessage> context,
+      SagaConfig config,
+      Plan plan,
+      ServicePlacement places,
+      SagaRules rules) {
     this.context = context;
     this.config = config;
     this.plan = plan;

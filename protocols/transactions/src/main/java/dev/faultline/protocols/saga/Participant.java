@@ -1,15 +1,15 @@
 package dev.faultline.protocols.saga;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.business.Books;
-import dev.faultline.protocols.business.Books.Entry;
-import dev.faultline.protocols.business.Books.State;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepExecutor;
+import dev.faultline.protocols.business.StepLedger;
+import dev.faultline.protocols.business.StepLedger.Entry;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
 import dev.faultline.protocols.kit.DurableState;
@@ -41,8 +41,8 @@ final class Participant implements Role<SagaMessage> {
   private final Context<SagaMessage> context;
   private final NodeId orchestrator;
   private final Plan plan;
-  private final DurableState<Books.Change> wal;
-  private final Books books;
+  private final DurableState<StepLedger.Change> wal;
+  private final StepLedger books;
   private final StepExecutor executor;
   private final OrderGauges gauges;
 
@@ -63,7 +63,7 @@ final class Participant implements Role<SagaMessage> {
     this.context = context;
     this.orchestrator = orchestrator;
     this.plan = plan;
-    this.books = new Books(config.initialBalance());
+    this.books = new StepLedger(config.initialBalance());
     this.wal =
         new DurableState<>(
             context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);

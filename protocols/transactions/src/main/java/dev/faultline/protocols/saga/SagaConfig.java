@@ -1,9 +1,9 @@
 package dev.faultline.protocols.saga;
 
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.WorkflowConfig;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
@@ -11,16 +11,16 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
-import dev.faultline.values.Shared;
+import dev.faultline.values.ServiceSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The configuration of orchestrated sagas. */
 public record SagaConfig(
-    @Shared @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
-    @Shared @About("The steps of each order.") List<Step> steps,
-    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long initialBalance,
+    @ServiceSetting @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
+    @ServiceSetting @About("The steps of each order.") List<Step> steps,
+    @ServiceSetting @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long initialBalance,
     @About(WorkflowConfig.ABOUT_ISOLATION) List<Countermeasure> isolation,
     @About(
             "How long a step may take before the order is abandoned and compensated; above 0."
@@ -82,10 +82,10 @@ public record SagaConfig(
   /** Returns the defaults for a network with this round-trip time. */
   public static SagaConfig fitting(Duration roundTrip) {
     return new SagaConfig(
-        Business.SERVICES,
-        Business.STEPS,
-        Business.OPENING,
-        Business.ISOLATION,
+        WorkflowDefinition.SERVICES,
+        WorkflowDefinition.STEPS,
+        WorkflowDefinition.OPENING,
+        WorkflowDefinition.ISOLATION,
         Waits.fitting(Duration.ofSeconds(1), 8, roundTrip),
         WorkflowConfig.defaultRetry(roundTrip),
         /* attempts= */ 3,

@@ -7,8 +7,8 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.OrderGauges;
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
 import dev.faultline.protocols.client.RequestRetrier;
@@ -49,7 +49,7 @@ final class Coordinator implements Role<TccMessage> {
   private final Context<TccMessage> context;
   private final TccConfig config;
   private final Plan plan;
-  private final Places places;
+  private final ServicePlacement places;
   private final TccCoordinatorLog log;
   private final OrderGauges gauges;
   private final RequestRetrier<Call> calls;
@@ -80,7 +80,7 @@ final class Coordinator implements Role<TccMessage> {
    */
   private record Attempt(RequestId request, Order order, OrdersResult result) {}
 
-  Coordinator(Context<TccMessage> context, TccConfig config, Plan plan, Places places) {
+  Coordinator(Context<TccMessage> context, TccConfig config, Plan plan, ServicePlacement places) {
     this.context = context;
     this.config = config;
     this.plan = plan;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.tcc;
 
-import dev.faultline.protocols.business.Books.State;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.simulation.FlawedVariants;
 import java.util.Optional;
 

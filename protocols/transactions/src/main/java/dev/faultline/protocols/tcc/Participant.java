@@ -1,15 +1,15 @@
 package dev.faultline.protocols.tcc;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.business.Books;
-import dev.faultline.protocols.business.Books.Entry;
-import dev.faultline.protocols.business.Books.State;
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.BusinessFact;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.OrderGauges;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.StepExecutor;
+import dev.faultline.protocols.business.StepLedger;
+import dev.faultline.protocols.business.StepLedger.Entry;
+import dev.faultline.protocols.business.StepLedger.State;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.durable.LostWriteException;
 import dev.faultline.protocols.durable.Role;
@@ -37,8 +37,8 @@ final class Participant implements Role<TccMessage> {
   private final TccConfig config;
   private final Plan plan;
   private final TccRules rules;
-  private final DurableState<Books.Change> wal;
-  private final Books books;
+  private final DurableState<StepLedger.Change> wal;
+  private final StepLedger books;
   private final StepExecutor executor;
   private final OrderGauges gauges;
   private final TimerQueue<Txid> expiries;
@@ -64,11 +64,12 @@ final class Participant implements Role<TccMessage> {
     this.config = config;
     this.plan = plan;
     this.rules = rules;
-    this.books = new Books(config.initialBalance());
+    this.books = new StepLedger(config.initialBalance());
     this.wal =
         new DurableState<>(
             context.disk(), config.compactEvery().orElse(0), books::apply, books::snapshot);
-    this.executor = new StepExecutor(context, books, rules, Business.ISOLATION, this::write);
+    this.executor =
+        new StepExecutor(context, books, rules, WorkflowDefinition.ISOLATION, this::write);
     this.gauges = new OrderGauges(context);
     this.expiries = new TimerQueue<>(context, "reservations", this::expire);
   }

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.tcc;
 
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.WorkflowConfig;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.values.About;
@@ -10,20 +10,20 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
-import dev.faultline.values.Shared;
+import dev.faultline.values.ServiceSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The configuration of try-confirm-cancel. */
 public record TccConfig(
-    @Shared @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
-    @Shared
+    @ServiceSetting @About(WorkflowConfig.ABOUT_SERVICES) List<String> services,
+    @ServiceSetting
         @About(
             "The steps of each order, which are reserved in parallel and then confirmed or"
                 + " cancelled; after, pivot and undoFails have no effect here.")
         List<Step> steps,
-    @Shared @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long initialBalance,
+    @ServiceSetting @DefinesWork @About(WorkflowConfig.ABOUT_OPENING) long initialBalance,
     @About(
             "How long a service may take to reserve before the order is cancelled; above 0. On"
                 + " a slow network the default is eight round trips.")
@@ -60,9 +60,9 @@ public record TccConfig(
   /** Returns the defaults for a network with this round-trip time. */
   public static TccConfig fitting(Duration roundTrip) {
     return new TccConfig(
-        Business.SERVICES,
-        Business.AT_ONCE,
-        Business.OPENING,
+        WorkflowDefinition.SERVICES,
+        WorkflowDefinition.AT_ONCE,
+        WorkflowDefinition.OPENING,
         Waits.fitting(Duration.ofSeconds(1), 8, roundTrip),
         WorkflowConfig.defaultRetry(roundTrip),
         Waits.fitting(Duration.ofSeconds(2), 12, roundTrip),

@@ -2,8 +2,8 @@ package dev.faultline.protocols.tcc;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.business.BusinessFact.FoundDamage;
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.durable.DurableNode;
 import dev.faultline.values.NodeId;
 
@@ -18,7 +18,7 @@ public final class TccNode extends DurableNode<TccMessage> {
       NodeId coordinator,
       TccConfig config,
       Plan plan,
-      Places places,
+      ServicePlacement places,
       TccRules rules) {
     super(
         context,

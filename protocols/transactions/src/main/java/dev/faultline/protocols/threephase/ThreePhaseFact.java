@@ -1,7 +1,7 @@
 package dev.faultline.protocols.threephase;
 
 import dev.faultline.protocols.transactions.commitment.CommitmentFact;
-import dev.faultline.protocols.transactions.commitment.Stance;
+import dev.faultline.protocols.transactions.commitment.OutcomeFact;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Detection;
 import dev.faultline.trace.Fact;
@@ -10,7 +10,7 @@ import dev.faultline.values.NodeId;
 /** The facts of three-phase commit, in addition to {@link CommitmentFact}. */
 public sealed interface ThreePhaseFact extends Fact {
   /** A participant has durably pre-committed. */
-  record PreCommitted(Txid id) implements ThreePhaseFact, Stance {
+  record PreCommitted(Txid id) implements ThreePhaseFact, OutcomeFact {
     @Override
     public boolean commit() {
       return true;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Translates {@code bank} operations to items. A transfer with insufficient funds is refused. */
-public final class BankTransactionMapper implements Translation<BankOperation, BankResult> {
+public final class BankTransactionMapper implements TransactionMapper<BankOperation, BankResult> {
   @Override
   public List<Item> items(BankOperation operation) {
     return switch (operation) {
@@ -19,14 +19,14 @@ public final class BankTransactionMapper implements Translation<BankOperation, B
   }
 
   @Override
-  public BankResult result(BankOperation operation, Optional<List<Seen>> seen) {
+  public BankResult result(BankOperation operation, Optional<List<KeyWithValue>> seen) {
     return switch (operation) {
       case Transfer transfer -> new Transferred(seen.isPresent());
       case Audit(List<String> accounts) -> {
-        List<Seen> all = seen.orElseThrow();
+        List<KeyWithValue> all = seen.orElseThrow();
         yield new Balances(
             accounts.stream()
-                .map(account -> BankOperation.balance(Translation.at(account, all)))
+                .map(account -> BankOperation.balance(TransactionMapper.at(account, all)))
                 .toList());
       }
     };

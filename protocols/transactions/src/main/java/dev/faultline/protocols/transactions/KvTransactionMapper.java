@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Translates {@code txn} operations to items. They are never refused. */
-public final class KvTransactionMapper implements Translation<TxnOperation, Found> {
+public final class KvTransactionMapper implements TransactionMapper<TxnOperation, Found> {
   @Override
   public List<Item> items(TxnOperation operation) {
     List<Item> items = new ArrayList<>();
@@ -39,8 +39,8 @@ public final class KvTransactionMapper implements Translation<TxnOperation, Foun
   }
 
   @Override
-  public Found result(TxnOperation operation, Optional<List<Seen>> seen) {
-    List<Seen> all = seen.orElseThrow();
-    return new Found(reads(operation).stream().map(key -> Translation.at(key, all)).toList());
+  public Found result(TxnOperation operation, Optional<List<KeyWithValue>> seen) {
+    List<KeyWithValue> all = seen.orElseThrow();
+    return new Found(reads(operation).stream().map(key -> TransactionMapper.at(key, all)).toList());
   }
 }

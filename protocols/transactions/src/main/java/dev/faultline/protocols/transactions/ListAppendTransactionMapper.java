@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * Translates {@code list-append} operations to items. A list is stored as one text, in which a
  * comma precedes each percent-encoded element.
  */
-final class ListAppendTransactionMapper implements Translation<ListAppendOperation, ListsRead> {
+final class ListAppendTransactionMapper
+    implements TransactionMapper<ListAppendOperation, ListsRead> {
   private static final String SEPARATOR = ",";
 
   @Override
@@ -25,11 +26,11 @@ final class ListAppendTransactionMapper implements Translation<ListAppendOperati
   }
 
   @Override
-  public ListsRead result(ListAppendOperation operation, Optional<List<Seen>> seen) {
-    List<Seen> all = seen.orElseThrow();
+  public ListsRead result(ListAppendOperation operation, Optional<List<KeyWithValue>> seen) {
+    List<KeyWithValue> all = seen.orElseThrow();
     return new ListsRead(
         operation.read().stream()
-            .map(key -> elements(Translation.at(key, all).orElse("")))
+            .map(key -> elements(TransactionMapper.at(key, all).orElse("")))
             .toList());
   }
 

@@ -14,7 +14,8 @@ import java.util.Optional;
  * Translates an order to one transaction over its four services. The key suffixes place each
  * service on its own server. Each withdrawal has a matching deposit, so totals are conserved.
  */
-public final class OrderTransactionMapper implements Translation<OrdersOperation, OrdersResult> {
+public final class OrderTransactionMapper
+    implements TransactionMapper<OrdersOperation, OrdersResult> {
   @Override
   public List<Item> items(OrdersOperation operation) {
     return switch (operation) {
@@ -37,7 +38,7 @@ public final class OrderTransactionMapper implements Translation<OrdersOperation
    * no effect, so no order is ever set aside.
    */
   @Override
-  public OrdersResult result(OrdersOperation operation, Optional<List<Seen>> seen) {
+  public OrdersResult result(OrdersOperation operation, Optional<List<KeyWithValue>> seen) {
     return switch (operation) {
       case Order order when seen.isPresent() -> new Completed();
       case Order order -> new Refused("a service");

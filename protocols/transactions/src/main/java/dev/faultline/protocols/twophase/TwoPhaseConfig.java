@@ -1,7 +1,7 @@
 package dev.faultline.protocols.twophase;
 
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.client.Waits;
 import dev.faultline.protocols.kit.SharedSettings;
 import dev.faultline.protocols.raft.RaftConfig;
@@ -11,7 +11,7 @@ import dev.faultline.values.Alias;
 import dev.faultline.values.DefinesWork;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Require;
-import dev.faultline.values.Shared;
+import dev.faultline.values.ServiceSetting;
 import dev.faultline.values.UnknownKeyHint;
 import java.time.Duration;
 import java.util.Collections;
@@ -65,15 +65,15 @@ public record TwoPhaseConfig(
                 + " reads a snapshot and allows write skew; read-committed also allows lost updates"
                 + " and read skew.")
         Isolation isolation,
-    @Shared
+    @ServiceSetting
         @About(
             "The services of the steps, assigned round robin to the participants; those of saga if omitted.")
         Optional<List<String>> services,
-    @Shared
+    @ServiceSetting
         @About(
             "The steps of each order, for the service orders. They run in one transaction, which holds their locks until the decision; undo, pivot and undoFails have no effect here. Without services, steps and initialBalance, an order is one prepare request for the built-in shop.")
         Optional<List<Step>> steps,
-    @Shared
+    @ServiceSetting
         @DefinesWork
         @About("The initial balance of every resource of the steps; 100 if omitted.")
         Optional<Long> initialBalance,
@@ -137,14 +137,14 @@ public record TwoPhaseConfig(
   }
 
   /** Returns the scenario's own workflow; empty if it states no part of one. */
-  public Optional<Business> business() {
+  public Optional<WorkflowDefinition> business() {
     return services.isEmpty() && steps.isEmpty() && initialBalance.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Business(
-                services.orElse(Business.SERVICES),
-                steps.orElse(Business.STEPS),
-                initialBalance.orElse(Business.OPENING)));
+            new WorkflowDefinition(
+                services.orElse(WorkflowDefinition.SERVICES),
+                steps.orElse(WorkflowDefinition.STEPS),
+                initialBalance.orElse(WorkflowDefinition.OPENING)));
   }
 
   Duration effectiveStepTimeout() {

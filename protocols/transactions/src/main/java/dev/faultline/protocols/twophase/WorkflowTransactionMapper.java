@@ -1,17 +1,17 @@
 package dev.faultline.protocols.twophase;
 
 import dev.faultline.protocols.business.Amount;
-import dev.faultline.protocols.business.Business;
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.transactions.Item;
+import dev.faultline.protocols.transactions.KeyWithValue;
 import dev.faultline.protocols.transactions.OrderTransactionMapper;
-import dev.faultline.protocols.transactions.Seen;
-import dev.faultline.protocols.transactions.Translation;
+import dev.faultline.protocols.transactions.TransactionMapper;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,8 +27,12 @@ import java.util.TreeMap;
  * @param transactionTimeout how long a participant keeps a transaction that is not prepared
  */
 public record WorkflowTransactionMapper(
-    Business business, Plan plan, Places places, Duration stepTimeout, Duration transactionTimeout)
-    implements Translation<OrdersOperation, OrdersResult> {
+    WorkflowDefinition business,
+    Plan plan,
+    ServicePlacement places,
+    Duration stepTimeout,
+    Duration transactionTimeout)
+    implements TransactionMapper<OrdersOperation, OrdersResult> {
   private static final OrderTransactionMapper BUILT_IN = new OrderTransactionMapper();
 
   /**
@@ -50,7 +54,11 @@ public record WorkflowTransactionMapper(
                   .map(each -> plan.limit(each, step))
                   .reduce(config.timeout(), Duration::plus);
           return new WorkflowTransactionMapper(
-              business, plan, new Places(business.services(), participants), step, transaction);
+              business,
+              plan,
+              new ServicePlacement(business.services(), participants),
+              step,
+              transaction);
         });
   }
 
@@ -73,7 +81,7 @@ public record WorkflowTransactionMapper(
   }
 
   @Override
-  public OrdersResult result(OrdersOperation operation, Optional<List<Seen>> seen) {
+  public OrdersResult result(OrdersOperation operation, Optional<List<KeyWithValue>> seen) {
     return BUILT_IN.result(operation, seen);
   }
 

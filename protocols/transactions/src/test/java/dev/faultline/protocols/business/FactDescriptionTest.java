@@ -3,7 +3,6 @@ package dev.faultline.protocols.business;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
@@ -18,6 +17,7 @@ import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
+import dev.faultline.protocols.business.StepLedger.Shift;
 import dev.faultline.protocols.choreography.ChoreographyFact.Backlog;
 import dev.faultline.protocols.choreography.ChoreographyFact.Heard;
 import dev.faultline.protocols.choreography.Event;

@@ -158,12 +158,12 @@ class PlanTest {
   @Test
   @DisplayName("steps that are all done at once wait for nothing, and can all be undone")
   void atOnce() {
-    Plan plan = Plan.atOnce(Business.AT_ONCE, Business.SERVICES);
-    assertThat(plan.ready(List.of())).hasSameSizeAs(Business.AT_ONCE);
+    Plan plan = Plan.atOnce(WorkflowDefinition.AT_ONCE, WorkflowDefinition.SERVICES);
+    assertThat(plan.ready(List.of())).hasSameSizeAs(WorkflowDefinition.AT_ONCE);
     assertThat(plan.pivot()).isEmpty();
 
-    Plan saga = Plan.atOnce(Business.STEPS, Business.SERVICES);
-    assertThat(saga.ready(List.of())).hasSameSizeAs(Business.STEPS);
+    Plan saga = Plan.atOnce(WorkflowDefinition.STEPS, WorkflowDefinition.SERVICES);
+    assertThat(saga.ready(List.of())).hasSameSizeAs(WorkflowDefinition.STEPS);
     assertThat(saga.steps()).allMatch(step -> step.undo().isPresent());
     assertThat(saga.pivot()).isEmpty();
   }

@@ -14,7 +14,7 @@ class SagaGaugeTrackerTest {
 
   private final FakeContext<Object> context = new FakeContext<>("n1");
   private final SagaGaugeTracker tracker =
-      new SagaGaugeTracker(context, TestWorkflows.plan(Business.STEPS));
+      new SagaGaugeTracker(context, TestWorkflows.plan(WorkflowDefinition.STEPS));
 
   private List<String> changes(Runnable action) {
     context.facts().clear();

@@ -2,7 +2,7 @@ package dev.faultline.protocols.business;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.business.Books.State;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.testkit.ConfigOverrides;
@@ -23,7 +23,7 @@ class SlowStepExecutorTest {
   private static final Txid C = new Txid(1, 3);
 
   private final FakeContext<Object> context = new FakeContext<>("n2");
-  private final Books books = new Books(4);
+  private final StepLedger books = new StepLedger(4);
   private final List<State> written = new ArrayList<>();
   private int finished;
   private StepExecutor executor = newExecutor();
@@ -34,7 +34,7 @@ class SlowStepExecutorTest {
         context,
         books,
         new StepRules(),
-        Business.ISOLATION,
+        WorkflowDefinition.ISOLATION,
         entry -> {
           books.enter(entry);
           written.add(entry.state());
@@ -66,7 +66,7 @@ class SlowStepExecutorTest {
     pass(99);
     executor.carryOut(A, ORDER, charge);
     assertThat(written).isEmpty();
-    assertThat(executor.isInProgress(A, ORDER, Business.STEPS.getFirst())).isFalse();
+    assertThat(executor.isInProgress(A, ORDER, WorkflowDefinition.STEPS.getFirst())).isFalse();
     pass(1);
 
     assertThat(written).containsExactly(State.DONE);
@@ -112,7 +112,7 @@ class SlowStepExecutorTest {
 
   @Test
   void anInstantStepWithoutAKeyIsExecutedForEachRequest() {
-    charge = Business.STEPS.get(1);
+    charge = WorkflowDefinition.STEPS.get(1);
     set("idempotencyKey", false);
     attempt();
     attempt();

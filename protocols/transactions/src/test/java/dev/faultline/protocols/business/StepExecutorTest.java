@@ -2,7 +2,7 @@ package dev.faultline.protocols.business;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.business.Books.State;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.testkit.ConfigOverrides;
@@ -24,7 +24,7 @@ class StepExecutorTest {
   private static final Txid FIRST = new Txid(1, 1);
   private static final Txid SECOND = new Txid(1, 2);
 
-  private final Books books = new Books(1);
+  private final StepLedger books = new StepLedger(1);
 
   private StepExecutor executor(Countermeasure... measures) {
     return new StepExecutor(
@@ -32,7 +32,7 @@ class StepExecutorTest {
   }
 
   private Optional<State> state(Txid id) {
-    return books.entry(id, RESERVE.name()).map(Books.Entry::state);
+    return books.entry(id, RESERVE.name()).map(StepLedger.Entry::state);
   }
 
   @Test
@@ -80,7 +80,7 @@ class StepExecutorTest {
   }
 
   private long leftAfterUndoingTheFirstOfTwo(Countermeasure... measures) {
-    Books plenty = new Books(10);
+    StepLedger plenty = new StepLedger(10);
     StepExecutor executor =
         new StepExecutor(
             new FakeContext<>("n2"), plenty, new StepRules(), List.of(measures), plenty::enter);
@@ -199,6 +199,8 @@ class StepExecutorTest {
         FIRST, ORDER, ConfigOverrides.with(RESERVE, "undoFails", Optional.of(Share.ALL)), false);
     executor.undo(FIRST, ORDER, RESERVE, false);
 
-    assertThat(books.entries()).map(Books.Entry::state).containsExactly(State.DONE, State.STUCK);
+    assertThat(books.entries())
+        .map(StepLedger.Entry::state)
+        .containsExactly(State.DONE, State.STUCK);
   }
 }

@@ -16,7 +16,7 @@ public final class TestWorkflows {
 
   /** Returns the default steps with a value for one optional setting of one step. */
   public static List<Step> with(String step, String setting, Object value) {
-    return with(Business.STEPS, step, setting, value);
+    return with(WorkflowDefinition.STEPS, step, setting, value);
   }
 
   public static List<Step> with(List<Step> steps, String name, String setting, Object value) {
@@ -29,7 +29,7 @@ public final class TestWorkflows {
   }
 
   public static Plan plan(List<Step> steps) {
-    return new Plan(steps, Business.SERVICES);
+    return new Plan(steps, WorkflowDefinition.SERVICES);
   }
 
   public static Distribution millis(long millis) {

@@ -7,7 +7,6 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Problem;
-import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Reconciled;
@@ -15,6 +14,7 @@ import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
+import dev.faultline.protocols.business.StepLedger.Shift;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A charge takes 2 money from a customer, and a reservation 1 piece of an item. */
 class UncompensatedStepMetricCollectorTest {
-  private static final Plan PLAN = TestWorkflows.plan(Business.STEPS);
+  private static final Plan PLAN = TestWorkflows.plan(WorkflowDefinition.STEPS);
   private static final long RECOVERY = 1000;
   private static final Txid A = new Txid(1, 1);
   private static final Txid B = new Txid(1, 2);

@@ -38,11 +38,11 @@ class WorkflowDeploymentTest {
   }
 
   private static Deployment<?> saga(List<Step> steps) {
-    return TestWorkflows.deploy(new SagaProtocol(), steps, Business.OPENING);
+    return TestWorkflows.deploy(new SagaProtocol(), steps, WorkflowDefinition.OPENING);
   }
 
   private static Deployment<?> byEvents(List<Step> steps) {
-    return TestWorkflows.deploy(new ChoreographyProtocol(), steps, Business.OPENING);
+    return TestWorkflows.deploy(new ChoreographyProtocol(), steps, WorkflowDefinition.OPENING);
   }
 
   @Test
@@ -67,7 +67,7 @@ class WorkflowDeploymentTest {
 
   @Test
   void thereIsNoLeaderAndEveryServerIsNeeded() {
-    Deployment<?> system = saga(Business.STEPS);
+    Deployment<?> system = saga(WorkflowDefinition.STEPS);
 
     assertThat(system.mayLead(NodeId.of("n1"))).isFalse();
     assertThat(system.budget().stopped()).isZero();
@@ -76,7 +76,7 @@ class WorkflowDeploymentTest {
 
   @Test
   void onlyRemoteStepsBeforeThePivotHaveTimeoutsThatTheNetworkMustFit() {
-    List<Step> steps = Business.STEPS;
+    List<Step> steps = WorkflowDefinition.STEPS;
     for (String step : List.of("open", "charge", "ship", "close")) {
       steps = TestWorkflows.with(steps, step, "within", Duration.ofSeconds(3));
     }
@@ -92,7 +92,7 @@ class WorkflowDeploymentTest {
   @ParameterizedTest
   @CsvSource({"true, saga/completed", "false, saga/undone"})
   void anEndedOrderReachesOneCoverageGoal(boolean completed, String goal) {
-    assertThat(saga(Business.STEPS).sometimes())
+    assertThat(saga(WorkflowDefinition.STEPS).sometimes())
         .filteredOn(each ->
             each.observes().contains(Ended.class)
                 && each.happens(new Ended(new Txid(1, 1), completed), NodeId.of("n1")))
@@ -103,7 +103,7 @@ class WorkflowDeploymentTest {
   @Test
   void theRecoveryAllowsForTheWorkOfTwoOrdersAndQuiescenceAlsoForTheNextReconciliation() {
     List<Step> slow = TestWorkflows.with("charge", "duration", TestWorkflows.millis(300));
-    Recovery usual = byEvents(Business.STEPS).recovery();
+    Recovery usual = byEvents(WorkflowDefinition.STEPS).recovery();
     Recovery longer =
         byEvents(TestWorkflows.with(slow, "charge", "reconcileEvery", Duration.ofSeconds(7)))
             .recovery();
@@ -115,10 +115,10 @@ class WorkflowDeploymentTest {
 
   @Test
   void theRecoveryAllowsForExecutingAndCompensatingEachStep() {
-    Duration shorter = byEvents(Business.STEPS.subList(0, 4)).recovery().bound();
+    Duration shorter = byEvents(WorkflowDefinition.STEPS.subList(0, 4)).recovery().bound();
 
     // Twice a round trip of 2 ms, and 20 ms for its syncs.
-    assertThat(byEvents(Business.STEPS).recovery().bound().minus(shorter)).hasMillis(44);
+    assertThat(byEvents(WorkflowDefinition.STEPS).recovery().bound().minus(shorter)).hasMillis(44);
   }
 
   @Test
@@ -130,7 +130,7 @@ class WorkflowDeploymentTest {
             "charge",
             "undoFails",
             Share.ALL);
-    Recovery usual = saga(Business.STEPS).recovery();
+    Recovery usual = saga(WorkflowDefinition.STEPS).recovery();
 
     assertThat(saga(steps).recovery().bound().minus(usual.bound())).hasSeconds(2 * (5 - 1));
     assertThat(saga(steps).recovery().turn()).as("2 steps, 3 attempts, 400 ms").hasMillis(2_400);

@@ -2,7 +2,6 @@ package dev.faultline.protocols.business;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
@@ -15,6 +14,7 @@ import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
+import dev.faultline.protocols.business.StepLedger.Shift;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.saga.system.SagaProtocol;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
@@ -34,7 +34,8 @@ class WorkflowStateViewTest {
 
   private final StateDrawing drawing =
       new StateDrawing(
-          (StateView.Provider) TestWorkflows.deploy(new SagaProtocol(), Business.STEPS, 100));
+          (StateView.Provider)
+              TestWorkflows.deploy(new SagaProtocol(), WorkflowDefinition.STEPS, 100));
 
   /** Returns the changes that a fact causes, each as {@code step: status}. */
   private List<String> draw(Fact fact) {

@@ -2,9 +2,9 @@ package dev.faultline.protocols.choreography;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.BusinessFact.OfService;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.choreography.system.ChoreographyProtocol;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -51,7 +51,7 @@ final class ChoreographyStory extends SteppedSimulationFixture<ChoreographyStory
 
   /** All of it can be undone. */
   static ChoreographyConfig withoutPivot() {
-    return ConfigOverrides.with(ChoreographyConfig.DEFAULT, "steps", Business.AT_ONCE);
+    return ConfigOverrides.with(ChoreographyConfig.DEFAULT, "steps", WorkflowDefinition.AT_ONCE);
   }
 
   @Override

@@ -3,13 +3,13 @@ package dev.faultline.protocols.saga;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Declined;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.orders.OrdersResult.Completed;
@@ -106,7 +106,7 @@ class CrashTest {
   }
 
   private static List<Step> refusing(String name) {
-    List<Step> steps = new ArrayList<>(Business.STEPS);
+    List<Step> steps = new ArrayList<>(WorkflowDefinition.STEPS);
     steps.replaceAll(step ->
         step.name().equals(name)
             ? ConfigOverrides.with(step, "refuses", Optional.of(Share.ALL))

@@ -2,11 +2,11 @@ package dev.faultline.protocols.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.business.Books.State;
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.business.TestWorkflows;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.durable.StableLog;
 import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.saga.flawed.SagaFlaw;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rules decide correctly, and name a flaw only once it would have decided otherwise. */
 class FlawTrackingSagaRulesTest {
-  private static final Plan PLAN = TestWorkflows.plan(Business.STEPS);
+  private static final Plan PLAN = TestWorkflows.plan(WorkflowDefinition.STEPS);
 
   private final List<String> differing = new ArrayList<>();
   private final SagaRules rules =
@@ -49,7 +49,7 @@ class FlawTrackingSagaRulesTest {
   void eachFlawDiffersAtTheRuleThatItBreaks() {
     assertThat(rules.mayCarryOut(Optional.of(State.DONE))).isFalse();
     assertThat(rules.givesBack(Optional.empty())).isFalse();
-    assertThat(rules.takes(Countermeasure.RE_READ, Business.ISOLATION)).isTrue();
+    assertThat(rules.takes(Countermeasure.RE_READ, WorkflowDefinition.ISOLATION)).isTrue();
     assertThat(rules.toUndo(PLAN, List.of("open"))).containsExactly("open");
     assertThat(differing).containsExactly("T12", "T09", "T15", "T25");
   }

@@ -9,7 +9,7 @@ import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.Resumed;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
-import dev.faultline.protocols.business.Places;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.business.StepTimedOut;
 import dev.faultline.protocols.business.TestWorkflows;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
@@ -65,7 +65,7 @@ class OrchestratorTest {
             context.self(),
             config,
             TestWorkflows.plan(config.steps()),
-            new Places(config.services(), SERVERS),
+            new ServicePlacement(config.services(), SERVERS),
             new SagaRules());
     node.start();
     return after(0);

@@ -6,8 +6,8 @@ import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Count;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.TestWorkflows;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
@@ -42,7 +42,7 @@ class ParticipantTest {
 
   @BeforeEach
   void start() {
-    Places places = new Places(CONFIG.services(), List.of(context.self()));
+    ServicePlacement places = new ServicePlacement(CONFIG.services(), List.of(context.self()));
     Plan plan = new Plan(CONFIG.steps(), CONFIG.services());
     node = new SagaNode(context, ORCHESTRATOR, CONFIG, plan, places, new SagaRules());
     node.start();
@@ -90,7 +90,7 @@ class ParticipantTest {
             ORCHESTRATOR,
             CONFIG,
             TestWorkflows.plan(steps),
-            new Places(CONFIG.services(), List.of(context.self())),
+            new ServicePlacement(CONFIG.services(), List.of(context.self())),
             new SagaRules());
     node.start();
     context.fakeDisk().completeSyncs();

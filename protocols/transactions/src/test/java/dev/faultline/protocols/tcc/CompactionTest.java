@@ -2,8 +2,8 @@ package dev.faultline.protocols.tcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.tcc.TccMessage.Answer;
@@ -34,7 +34,7 @@ class CompactionTest {
             ConfigOverrides.with(TccConfig.DEFAULT, "compactEvery", Optional.of(3)),
             "initialBalance",
             (long) STOCK);
-    Places places = new Places(config.services(), List.of(participant.self()));
+    ServicePlacement places = new ServicePlacement(config.services(), List.of(participant.self()));
     Plan plan = Plan.atOnce(config.steps(), config.services());
     TccNode node = new TccNode(context, coordinator.self(), config, plan, places, new TccRules());
     nodes.put(context.self().name(), node);

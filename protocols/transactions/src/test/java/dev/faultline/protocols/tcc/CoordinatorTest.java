@@ -2,9 +2,9 @@ package dev.faultline.protocols.tcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.business.Business;
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.ServicePlacement;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersOperation.Resume;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -34,7 +34,7 @@ class CoordinatorTest {
   private static final NodeId SERVICE = NodeId.of("n2");
   private static final Order ORDER = new Order("k1", "k2");
   private static final TccConfig CONFIG =
-      ConfigOverrides.with(TccConfig.DEFAULT, "steps", Business.AT_ONCE.subList(0, 1));
+      ConfigOverrides.with(TccConfig.DEFAULT, "steps", WorkflowDefinition.AT_ONCE.subList(0, 1));
   private static final String STEP = "open";
 
   private final FakeContext<TccMessage> context = new FakeContext<>("n1");
@@ -43,7 +43,7 @@ class CoordinatorTest {
   /** A life begins, and its first sync is still under way. */
   private void begin() {
     context.fakeDisk().crash();
-    Places places = new Places(CONFIG.services(), List.of(SERVICE));
+    ServicePlacement places = new ServicePlacement(CONFIG.services(), List.of(SERVICE));
     Plan plan = Plan.atOnce(CONFIG.steps(), CONFIG.services());
     node = new TccNode(context, context.self(), CONFIG, plan, places, new TccRules());
     node.start();

@@ -2,9 +2,9 @@ package dev.faultline.protocols.tcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.BusinessFact.Gauge;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.orders.OrdersResult.Completed;
 import dev.faultline.protocols.orders.OrdersResult.Refused;
 import dev.faultline.testkit.ConfigOverrides;
@@ -40,7 +40,7 @@ class CrashTest {
   @Test
   @DisplayName("of an order that one service refuses, nothing is left")
   void cancelled() {
-    List<Step> steps = new ArrayList<>(Business.AT_ONCE);
+    List<Step> steps = new ArrayList<>(WorkflowDefinition.AT_ONCE);
     steps.set(3, ConfigOverrides.with(steps.get(3), "refuses", Optional.of(Share.ALL)));
     assertThat(answers(ConfigOverrides.with(TccConfig.DEFAULT, "steps", steps), 0))
         .containsExactly(new Refused("ship"));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Count;
 import dev.faultline.protocols.business.BusinessFact.Undone;
-import dev.faultline.protocols.business.Places;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.ServicePlacement;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.tcc.TccMessage.Cancel;
 import dev.faultline.protocols.tcc.TccMessage.Cancelled;
@@ -40,7 +40,7 @@ class ParticipantTest {
   @BeforeEach
   void start() {
     context.fakeDisk().crash();
-    Places places = new Places(CONFIG.services(), List.of(context.self()));
+    ServicePlacement places = new ServicePlacement(CONFIG.services(), List.of(context.self()));
     Plan plan = Plan.atOnce(CONFIG.steps(), CONFIG.services());
     node = new TccNode(context, COORDINATOR, CONFIG, plan, places, new TccRules());
     node.start();

@@ -118,7 +118,7 @@ class TransactionServicesTest {
     Order order = new Order("ann", "x");
     Shards shards = new Shards(Stream.of("n2", "n3", "n4", "n5").map(NodeId::of).toList());
 
-    assertThat(Translation.of("orders", "any")).isInstanceOf(OrderTransactionMapper.class);
+    assertThat(TransactionMapper.of("orders", "any")).isInstanceOf(OrderTransactionMapper.class);
     assertThat(shards.split(shop.items(order))).hasSize(4);
     assertThat(shop.items(order)).map(Item::money).containsExactly(2L, -2L, -1L, 1L);
     assertThat(shop.items(new Resume("ann"))).containsExactly(new Item.Read("ann/money/2"));

@@ -7,7 +7,7 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.twophase.system.TwoPhaseProtocol;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
@@ -54,7 +54,7 @@ class CommitTimesTest {
             .replaying(
                 List.of(),
                 List.of(new PlannedOperation(Duration.ofMillis(10), NodeId.of("c1"), update)))
-            .with(Healing.NONE);
+            .with(HealingPolicy.NONE);
     new Simulation(
             new TwoPhaseProtocol().deploy(TwoPhaseConfig.DEFAULT, servers, Optional.empty()),
             settings,

@@ -2,8 +2,8 @@ package dev.faultline.protocols.twophase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.TestWorkflows;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
@@ -77,7 +77,7 @@ class ParticipantStepsTest {
 
   @Test
   void aPreparedTransactionKeepsItsLocksBeyondTheTransactionTimeout() {
-    Business.STEPS.forEach(step -> execute(ID, step.name(), 100));
+    WorkflowDefinition.STEPS.forEach(step -> execute(ID, step.name(), 100));
     assertThat(prepare()).singleElement().isInstanceOf(Yes.class);
 
     assertThat(execute(ID, "open", 2 * workflow.transactionTimeout().toMillis()))

@@ -2,9 +2,9 @@ package dev.faultline.protocols.twophase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepTimedOut;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ExecuteStep;
@@ -29,7 +29,8 @@ class WorkflowStepDispatcherTest implements WorkflowStepDispatcher.Listener {
   private final FakeContext<TwoPhaseMessage> context = new FakeContext<>("n1");
   private final WorkflowTransactionMapper workflow =
       WorkflowTransactionMapper.of(
-              ConfigOverrides.with(TwoPhaseConfig.DEFAULT, "steps", Optional.of(Business.STEPS)),
+              ConfigOverrides.with(
+                  TwoPhaseConfig.DEFAULT, "steps", Optional.of(WorkflowDefinition.STEPS)),
               SERVERS)
           .orElseThrow();
   private final WorkflowStepDispatcher dispatcher =
@@ -58,7 +59,7 @@ class WorkflowStepDispatcherTest implements WorkflowStepDispatcher.Listener {
 
   @Test
   void eachStepIsRequestedOnceAfterItsPredecessorDespiteDuplicateResponses() {
-    for (Step step : Business.STEPS) {
+    for (Step step : WorkflowDefinition.STEPS) {
       assertThat(requestedWithin(500)).containsExactly(step.name());
       dispatcher.onEnded(new StepEnded(ID, step.name(), false));
       dispatcher.onEnded(new StepEnded(ID, step.name(), false));

@@ -2,11 +2,11 @@ package dev.faultline.campaign.fuzz;
 
 import dev.faultline.campaign.SampledRun;
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.execution.Canary;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.ProgressAggregator;
+import dev.faultline.execution.SecondJvmCheck;
 import dev.faultline.execution.Verification;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -36,7 +36,7 @@ public final class CampaignDeterminismChecker {
    * Creates a determinism check that starts a second JVM with the given command-line arguments.
    *
    * @param fingerprintArguments make the second JVM print the fingerprint of each scenario file
-   *     that follows them; see {@link Canary#start}
+   *     that follows them; see {@link SecondJvmCheck#start}
    * @param twinArguments make the second JVM repeat the scenario file that follows them; see {@link
    *     Verification}
    * @param resultText formats the result of a run as the second JVM prints it
@@ -66,7 +66,7 @@ public final class CampaignDeterminismChecker {
     private final List<SampledRun> sample;
     private final List<String> files = new ArrayList<>();
     private @Nullable Path folder;
-    private @Nullable Canary canary;
+    private @Nullable SecondJvmCheck canary;
     private @Nullable Exception startFailure;
 
     private Pending(List<SampledRun> sample) {
@@ -79,7 +79,7 @@ public final class CampaignDeterminismChecker {
           Files.writeString(
               file, new ScenarioWriter(protocols).print(run.scenario(), Optional.empty()));
         }
-        canary = Canary.start(fingerprintArguments, files, protocols.secrets());
+        canary = SecondJvmCheck.start(fingerprintArguments, files, protocols.secrets());
       } catch (IOException | RuntimeException e) {
         // Reported by finish, after the campaign has stored its failures.
         startFailure = e;
@@ -103,7 +103,7 @@ public final class CampaignDeterminismChecker {
       ProgressAggregator shares = new ProgressAggregator(progress, 3);
       List<String> here = new ArrayList<>();
       for (SampledRun run : sample) {
-        here.add(Canary.fingerprint(execution(run.scenario())));
+        here.add(SecondJvmCheck.fingerprint(execution(run.scenario())));
         shares.of(0).at((double) here.size() / sample.size());
       }
       // This JVM is warm, and would otherwise only wait for the other.

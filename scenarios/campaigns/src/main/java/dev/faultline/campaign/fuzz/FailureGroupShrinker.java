@@ -7,8 +7,8 @@ import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.ProgressMonitor;
 import dev.faultline.campaign.WatchdogFuture;
 import dev.faultline.campaign.shrink.CpuTimeClock;
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.ProgressAggregator;
@@ -40,18 +40,18 @@ final class FailureGroupShrinker {
   private static final Duration MIN_TIME = Duration.ofSeconds(1);
 
   private interface Work {
-    Optional<Minimal> shrink(SimulationStartListener simulationListener, Progress progress);
+    Optional<ShrinkResult> shrink(SimulationStartListener simulationListener, Progress progress);
   }
 
   private final FuzzListener listener;
   private final Shrinker shrinker;
-  private final Effort effortPerFailure;
+  private final ShrinkLimits effortPerFailure;
   private final ShrinkCpuBudget budget;
   private final CancellableTasks tasks;
   private final List<Hang> hangs = new ArrayList<>();
 
   /** The smallest failing scenario so far, by the index of its failure group. */
-  private final SortedMap<Integer, Minimal> minimals = new TreeMap<>();
+  private final SortedMap<Integer, ShrinkResult> minimals = new TreeMap<>();
 
   private final Set<Integer> givenUp = new TreeSet<>();
 
@@ -138,8 +138,8 @@ final class FailureGroupShrinker {
     Duration time = budget.among(unfinished.size());
     List<Work> work = new ArrayList<>();
     for (int group : unfinished) {
-      Minimal cut = Objects.requireNonNull(minimals.get(group));
-      Shrinker rest = shrinker.with(new Effort(effortPerFailure.runs() - cut.runs(), time));
+      ShrinkResult cut = Objects.requireNonNull(minimals.get(group));
+      Shrinker rest = shrinker.with(new ShrinkLimits(effortPerFailure.runs() - cut.runs(), time));
       work.add((simulationListener, progress) ->
           Optional.of(rest.withListener(simulationListener).further(cut, progress)));
     }
@@ -147,7 +147,7 @@ final class FailureGroupShrinker {
   }
 
   private void run(List<Integer> numbers, List<Work> work, List<FailureGroup> groups) {
-    List<WatchdogFuture.End<Optional<Minimal>>> ends;
+    List<WatchdogFuture.End<Optional<ShrinkResult>>> ends;
     try (ProgressMonitor.Task bar = listener.startTask("shrinking")) {
       ProgressAggregator shares = new ProgressAggregator(bar, work.size());
       ends =
@@ -162,7 +162,7 @@ final class FailureGroupShrinker {
     }
   }
 
-  private Function<SimulationStartListener, Optional<Minimal>> timed(
+  private Function<SimulationStartListener, Optional<ShrinkResult>> timed(
       Work work, Progress progress, FailureGroup group) {
     LongSupplier clock = CpuTimeClock.clockFor(group.smallest().scenario());
     return simulationListener -> {
@@ -176,20 +176,21 @@ final class FailureGroupShrinker {
   }
 
   /** Records a task's outcome. If the task did not complete, the group keeps its last result. */
-  private void recordOutcome(int group, String name, WatchdogFuture.End<Optional<Minimal>> end) {
+  private void recordOutcome(
+      int group, String name, WatchdogFuture.End<Optional<ShrinkResult>> end) {
     switch (end) {
-      case WatchdogFuture.End.Done<Optional<Minimal>>(Optional<Minimal> minimal) ->
+      case WatchdogFuture.End.Done<Optional<ShrinkResult>>(Optional<ShrinkResult> minimal) ->
           minimal.ifPresent(smaller -> minimals.put(group, smaller));
-      case WatchdogFuture.End.Threw<Optional<Minimal>>(Throwable thrown) ->
+      case WatchdogFuture.End.Threw<Optional<ShrinkResult>>(Throwable thrown) ->
           giveUp(group, name, thrown.toString());
-      case WatchdogFuture.End.Skipped<Optional<Minimal>> skipped ->
+      case WatchdogFuture.End.Skipped<Optional<ShrinkResult>> skipped ->
           giveUp(
               group,
               name,
               listener.isCancelled()
                   ? "interrupted"
                   : "all workers are stuck on shrinking other failures");
-      case WatchdogFuture.End.Stuck<Optional<Minimal>>(Hang hang) -> {
+      case WatchdogFuture.End.Stuck<Optional<ShrinkResult>>(Hang hang) -> {
         hangs.add(hang);
         giveUp(group, name, "in a smaller scenario, " + hang.describe());
       }

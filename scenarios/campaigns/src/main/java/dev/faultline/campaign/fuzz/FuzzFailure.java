@@ -1,7 +1,7 @@
 package dev.faultline.campaign.fuzz;
 
 import dev.faultline.campaign.FailureGroup;
-import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
@@ -11,14 +11,14 @@ import java.util.Optional;
  *
  * @param minimal its shrunk scenario; empty if it was not shrunk
  */
-public record FuzzFailure(FailureGroup group, Optional<Minimal> minimal) {
+public record FuzzFailure(FailureGroup group, Optional<ShrinkResult> minimal) {
   /** Returns the smallest scenario that is known to fail. */
   public Scenario scenario() {
-    return minimal.map(Minimal::scenario).orElse(group.smallest().scenario());
+    return minimal.map(ShrinkResult::scenario).orElse(group.smallest().scenario());
   }
 
   /** Returns the result of {@link #scenario}. */
   public RunResult result() {
-    return minimal.map(Minimal::result).orElse(group.smallest().result());
+    return minimal.map(ShrinkResult::result).orElse(group.smallest().result());
   }
 }

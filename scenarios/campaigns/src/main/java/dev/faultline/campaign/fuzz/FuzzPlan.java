@@ -3,7 +3,7 @@ package dev.faultline.campaign.fuzz;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.search.Search;
-import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.swarm.CampaignPlanDescriber;
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.scenario.Protocols;
@@ -45,7 +45,7 @@ public record FuzzPlan(
    * @param effort the run limit and the CPU time limit for each failure
    * @param budget the CPU time for all failures, which several campaigns may share
    */
-  public record Shrinking(String version, Effort effort, ShrinkCpuBudget budget) {}
+  public record Shrinking(String version, ShrinkLimits effort, ShrinkCpuBudget budget) {}
 
   public FuzzPlan {
     corpus = List.copyOf(corpus);

@@ -3,8 +3,8 @@ package dev.faultline.campaign.likelihood;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationStartListener;
-import dev.faultline.random.Chance;
 import dev.faultline.random.EventFork;
+import dev.faultline.random.RandomnessOverrides;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
@@ -97,7 +97,8 @@ record FailingRun(
 
   /** Returns the scenario with additional forks. */
   Scenario forked(List<EventFork> forks) {
-    Chance chance = scenario.randomness().orElse(Chance.PLAIN).withForks(forks);
+    RandomnessOverrides chance =
+        scenario.randomness().orElse(RandomnessOverrides.PLAIN).withForks(forks);
     return scenario.edited(draft -> draft.randomness = Optional.of(chance));
   }
 

@@ -6,9 +6,9 @@ import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.DiagnosticPolicy;
 import dev.faultline.execution.SimulationStartListener;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.random.EventFork;
 import dev.faultline.reports.page.Likelihood.PassingRun;
 import dev.faultline.reports.page.Likelihood.Row;
@@ -19,7 +19,7 @@ import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SloSectionPruner;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
@@ -207,7 +207,7 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
   private static Scenario endingAt(Scenario scenario, Duration end) {
     return scenario.edited(draft -> {
       draft.duration = end;
-      draft.recovery = Healing.NONE;
+      draft.recovery = HealingPolicy.NONE;
       draft.measure = Optional.empty();
       draft.operations =
           scenario.operations().stream().filter(each -> each.at().compareTo(end) < 0).toList();
@@ -219,7 +219,7 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
 
   private static boolean beginsBefore(Fault fault, Duration end) {
     return !(fault instanceof Fault.Once(FaultAction action)
-        && action.anchor() instanceof Anchor.At(Duration time)
+        && action.anchor() instanceof StartCondition.At(Duration time)
         && time.compareTo(end) >= 0);
   }
 

@@ -15,7 +15,7 @@ import org.apiguardian.api.API;
  * @param census how often each kind of fact was reported, and which coverage goals were reached
  */
 @API(status = API.Status.STABLE)
-public record SeedRun(Scenario scenario, RunResult result, Census census) {
+public record SeedRun(Scenario scenario, RunResult result, FactCounts census) {
   /** The seed of the run. */
   public long seed() {
     return result.seed();

@@ -51,7 +51,7 @@ public final class SeedRunner {
   /** Like {@link #run(Scenario, FactObserver...)}, with options such as a tape. */
   public SeedRun run(Scenario scenario, Options options, FactObserver... observers) {
     SimulationFactory setup = new SimulationFactory(scenario, protocols, listener);
-    Census census = new Census(setup.prepared().deployment().sometimes());
+    FactCounts census = new FactCounts(setup.prepared().deployment().sometimes());
     List<FactObserver> all = new ArrayList<>(List.of(observers));
     all.addFirst(census);
     if (scenario.system().hasExternalProcesses()) {

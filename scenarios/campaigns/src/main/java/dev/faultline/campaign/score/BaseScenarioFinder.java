@@ -39,26 +39,27 @@ public final class BaseScenarioFinder {
    *
    * @throws ScenarioException if the library has two such scenarios for one flaw
    */
-  public Bases of(String protocol) {
+  public BaseScenarios of(String protocol) {
     SortedMap<String, Scenario> profiles = new TreeMap<>();
     for (Path file : library.values()) {
       loadProfile(file, protocol)
           .ifPresent(profile -> add(profile.system().flaw().orElseThrow(), profile, profiles));
     }
-    return new Bases(
+    return new BaseScenarios(
         plain(protocol), profiles, scenario -> FaultBudgetCheck.permits(scenario, protocols));
   }
 
   /** Returns the library scenario that a user would fuzz first, or else one with all defaults. */
-  public Ordinary ordinary(String protocol) {
+  public DefaultCampaignBase ordinary(String protocol) {
 
     return ORDINARY.stream()
         .map(scenario -> protocol + "/" + scenario)
         .filter(library::containsKey)
         .findFirst()
         .map(name ->
-            new Ordinary(name, loader.load(Objects.requireNonNull(library.get(name)), List.of())))
-        .orElseGet(() -> new Ordinary("SCENARIO", plain(protocol)));
+            new DefaultCampaignBase(
+                name, loader.load(Objects.requireNonNull(library.get(name)), List.of())))
+        .orElseGet(() -> new DefaultCampaignBase("SCENARIO", plain(protocol)));
   }
 
   private Scenario plain(String protocol) {

@@ -26,12 +26,12 @@ final class DefaultFuzzScoreJson {
     score.tallies().forEach(tally -> flaw(tally, flaws.addObject()));
   }
 
-  private static void flaw(DefaultTally tally, ObjectNode flaw) {
+  private static void flaw(DefaultCampaignResults tally, ObjectNode flaw) {
     flaw.put("flaw", tally.flaw().id());
     flaw.put("median", tally.hunts().seedsAt(0.5));
     flaw.put("medianCpuSeconds", seconds(tally.cpuNanos()));
     ArrayNode campaigns = flaw.putArray("hunts");
-    for (Encounter encounter : tally.encounters()) {
+    for (DefaultCampaignResult encounter : tally.encounters()) {
       ObjectNode campaign = campaigns.addObject();
       ScoreJson.write(encounter.hunt(), campaign)
           .put("differing", encounter.differing())

@@ -77,8 +77,8 @@ final class DefaultFuzzScoreTable {
     text.line("");
   }
 
-  private void flaw(DefaultTally flaw) {
-    Tally hunts = flaw.hunts();
+  private void flaw(DefaultCampaignResults flaw) {
+    StrategyResults hunts = flaw.hunts();
     OptionalLong cpu = flaw.cpuNanos();
     double matters = flaw.differs(score.correct().total());
     text.row(
@@ -124,8 +124,8 @@ final class DefaultFuzzScoreTable {
             + " in at least one.**");
     text.row("flaw", "median", "least", "most", "missed", "found by");
     text.row("---", "--:", "--:", "--:", "--:", "---");
-    for (DefaultTally tally : score.tallies()) {
-      Tally hunts = tally.byHistory();
+    for (DefaultCampaignResults tally : score.tallies()) {
+      StrategyResults hunts = tally.byHistory();
       text.row(
           tally.flaw().id(),
           seeds(hunts.seedsAt(0.5), limit),
@@ -137,7 +137,7 @@ final class DefaultFuzzScoreTable {
     text.line("");
   }
 
-  private static String missed(Tally hunts) {
+  private static String missed(StrategyResults hunts) {
     return hunts.isCaught() ? "" : Integer.toString(hunts.hunts().size() - hunts.caught());
   }
 

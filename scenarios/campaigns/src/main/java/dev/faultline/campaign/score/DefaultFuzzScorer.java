@@ -72,7 +72,7 @@ public final class DefaultFuzzScorer {
     Runnable step = progress.inSteps(plan.campaigns() * (batches + plan.flaws().size()));
     try (CampaignThreadPool pool = new CampaignThreadPool(plan.jobs())) {
       List<FlawlessBaselineRuns> done = pool.runAll(batches(), interruption, step);
-      List<Encounter> encounters =
+      List<DefaultCampaignResult> encounters =
           done.size() < plan.campaigns() * batches
               ? List.of()
               : pool.runAll(encounters(baselines(done, batches)), interruption, step);
@@ -110,8 +110,8 @@ public final class DefaultFuzzScorer {
     return baselines;
   }
 
-  private List<Supplier<Encounter>> encounters(List<FlawlessBaselineRuns> baselines) {
-    List<Supplier<Encounter>> encounters = new ArrayList<>();
+  private List<Supplier<DefaultCampaignResult>> encounters(List<FlawlessBaselineRuns> baselines) {
+    List<Supplier<DefaultCampaignResult>> encounters = new ArrayList<>();
     for (Flaw flaw : plan.flaws()) {
       for (int campaign = 0; campaign < plan.campaigns(); campaign++) {
         long first = plan.firstSeed(campaign);
@@ -122,18 +122,18 @@ public final class DefaultFuzzScorer {
     return encounters;
   }
 
-  private Encounter encounter(Flaw flaw, long first, List<Long> differing) {
+  private DefaultCampaignResult encounter(Flaw flaw, long first, List<Long> differing) {
     Scenario flawed = plan.with(flaw);
     if (differing.isEmpty()) {
-      return new Encounter(
+      return new DefaultCampaignResult(
           missed(plan.seeds()), 0, 0, 0, OptionalLong.empty(), byHistory(flawed, first, differing));
     }
     Strategy strategy = over(differing, seed -> swarm.apply(flawed, seed));
-    Hunt hunt = campaigns.hunt(strategy, 0, differing.size());
+    FlawSearchResult hunt = campaigns.hunt(strategy, 0, differing.size());
     int more = Math.max(0, Math.min(MIN_AFFECTED_RUNS, differing.size()) - hunt.seeds());
     long failed = more > 0 ? campaigns.counts(strategy, hunt.seeds(), more).failed() : 0;
-    Hunt inCampaign = amongAllSeeds(hunt, differing, first, plan.seeds());
-    return new Encounter(
+    FlawSearchResult inCampaign = amongAllSeeds(hunt, differing, first, plan.seeds());
+    return new DefaultCampaignResult(
         inCampaign,
         differing.size(),
         hunt.seeds() + more,
@@ -153,7 +153,7 @@ public final class DefaultFuzzScorer {
    *
    * @param candidates the seeds that the flaw changes, from the first that fails under all checks
    */
-  private Optional<Hunt> byHistory(Scenario flawed, long first, List<Long> candidates) {
+  private Optional<FlawSearchResult> byHistory(Scenario flawed, long first, List<Long> candidates) {
     if (plan.historySeeds() == 0) {
       return Optional.empty();
     }
@@ -174,9 +174,10 @@ public final class DefaultFuzzScorer {
   }
 
   /** Converts the result of such a search into that of the campaign, which skips no seed. */
-  private static Hunt amongAllSeeds(Hunt hunt, List<Long> seeds, long first, int limit) {
+  private static FlawSearchResult amongAllSeeds(
+      FlawSearchResult hunt, List<Long> seeds, long first, int limit) {
     int needed = hunt.isCaught() ? Math.toIntExact(seeds.get(hunt.seeds() - 1) - first + 1) : limit;
-    return new Hunt(needed, hunt.caught(), hunt.events(), hunt.wallNanos());
+    return new FlawSearchResult(needed, hunt.caught(), hunt.events(), hunt.wallNanos());
   }
 
   /** Returns a copy without the protocol's invariants. */
@@ -186,8 +187,8 @@ public final class DefaultFuzzScorer {
     return scenario.edited(draft -> draft.checks = checks);
   }
 
-  private static Hunt missed(int seeds) {
-    return new Hunt(seeds, Optional.empty(), 0, 0);
+  private static FlawSearchResult missed(int seeds) {
+    return new FlawSearchResult(seeds, Optional.empty(), 0, 0);
   }
 
   /**
@@ -204,11 +205,12 @@ public final class DefaultFuzzScorer {
   }
 
   /** Groups results by flaw. They must be in the order of the tasks of {@link #encounters}. */
-  private List<DefaultTally> tallies(List<Encounter> encounters) {
-    List<DefaultTally> tallies = new ArrayList<>();
+  private List<DefaultCampaignResults> tallies(List<DefaultCampaignResult> encounters) {
+    List<DefaultCampaignResults> tallies = new ArrayList<>();
     for (Flaw flaw : plan.flaws().subList(0, encounters.size() / plan.campaigns())) {
       int from = tallies.size() * plan.campaigns();
-      tallies.add(new DefaultTally(flaw, encounters.subList(from, from + plan.campaigns())));
+      tallies.add(
+          new DefaultCampaignResults(flaw, encounters.subList(from, from + plan.campaigns())));
     }
     return tallies;
   }

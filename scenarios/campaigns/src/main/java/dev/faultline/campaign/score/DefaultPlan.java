@@ -22,7 +22,7 @@ import java.util.Optional;
 public record DefaultPlan(
     Protocol<?> protocol,
     List<Flaw> flaws,
-    Ordinary ordinary,
+    DefaultCampaignBase ordinary,
     int campaigns,
     int seeds,
     long baseSeed,

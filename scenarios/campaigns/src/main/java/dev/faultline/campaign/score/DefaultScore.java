@@ -15,7 +15,10 @@ import java.util.function.Predicate;
  * @param alarms the failures of the correct protocol, which are false alarms
  */
 public record DefaultScore(
-    DefaultPlan plan, List<DefaultTally> tallies, SeedCounts correct, List<SeedRun> alarms) {
+    DefaultPlan plan,
+    List<DefaultCampaignResults> tallies,
+    SeedCounts correct,
+    List<SeedRun> alarms) {
   public DefaultScore {
     tallies = List.copyOf(tallies);
     alarms = List.copyOf(alarms);
@@ -59,6 +62,7 @@ public record DefaultScore(
 
   /** Like {@link #medianSeeds}, for CPU time; empty if most flaws were missed. */
   OptionalLong medianCpuNanos() {
-    return DefaultTally.median(tallies.stream().map(DefaultTally::cpuNanos).toList());
+    return DefaultCampaignResults.median(
+        tallies.stream().map(DefaultCampaignResults::cpuNanos).toList());
   }
 }

@@ -61,19 +61,19 @@ public final class FlawDetectionScorer {
    * @param progress is notified after each task; tasks differ in length
    */
   public Score score(Progress progress) {
-    List<Supplier<Patrol>> patrols = patrols();
+    List<Supplier<ControlRunResult>> patrols = patrols();
     int hunts = plan.flaws().size() * plan.searches().size() * plan.campaigns();
     Runnable step =
         progress.inSteps(hunts + patrols.size() + plan.flaws().size() * plan.campaigns());
     try (CampaignThreadPool pool = new CampaignThreadPool(plan.jobs())) {
-      List<Tally> tallies = tallies(pool.runAll(hunts(), interruption, step));
-      List<Patrol> done = pool.runAll(patrols, interruption, step);
+      List<StrategyResults> tallies = tallies(pool.runAll(hunts(), interruption, step));
+      List<ControlRunResult> done = pool.runAll(patrols, interruption, step);
       return new Score(plan, tallies, merged(done), shrunk(tallies, pool, step));
     }
   }
 
-  private List<Supplier<Hunt>> hunts() {
-    List<Supplier<Hunt>> hunts = new ArrayList<>();
+  private List<Supplier<FlawSearchResult>> hunts() {
+    List<Supplier<FlawSearchResult>> hunts = new ArrayList<>();
     for (Flaw flaw : plan.flaws()) {
       Scenario flawed = plan.bases().against(flaw);
       for (Search search : plan.searches()) {
@@ -87,20 +87,21 @@ public final class FlawDetectionScorer {
   }
 
   /** Groups results by flaw and strategy. They must be in the order of {@link #hunts}. */
-  private List<Tally> tallies(List<Hunt> hunts) {
-    List<Tally> tallies = new ArrayList<>();
+  private List<StrategyResults> tallies(List<FlawSearchResult> hunts) {
+    List<StrategyResults> tallies = new ArrayList<>();
     int done = hunts.size() / (plan.searches().size() * plan.campaigns());
     for (Flaw flaw : plan.flaws().subList(0, done)) {
       for (Search search : plan.searches()) {
         int from = tallies.size() * plan.campaigns();
-        tallies.add(new Tally(flaw, search, hunts.subList(from, from + plan.campaigns())));
+        tallies.add(
+            new StrategyResults(flaw, search, hunts.subList(from, from + plan.campaigns())));
       }
     }
     return tallies;
   }
 
-  private List<Supplier<Patrol>> patrols() {
-    List<Supplier<Patrol>> patrols = new ArrayList<>();
+  private List<Supplier<ControlRunResult>> patrols() {
+    List<Supplier<ControlRunResult>> patrols = new ArrayList<>();
     for (Search search : plan.searches()) {
       patrols.addAll(patrols(search, Optional.empty(), plan.bases().plain(), plan.plainSeeds()));
       for (Scenario profile : plan.profiles()) {
@@ -116,9 +117,9 @@ public final class FlawDetectionScorer {
    * into campaigns of the same length as those that search for flaws, so that a strategy learns
    * equally much in both.
    */
-  private List<Supplier<Patrol>> patrols(
+  private List<Supplier<ControlRunResult>> patrols(
       Search search, Optional<String> profile, Scenario base, int all) {
-    List<Supplier<Patrol>> patrols = new ArrayList<>();
+    List<Supplier<ControlRunResult>> patrols = new ArrayList<>();
     long firstOfAll = profile.isPresent() ? plan.baseSeed() : plan.firstPlainSeed();
     for (int done = 0; done < all; done += plan.seeds()) {
       long first = firstOfAll + done;
@@ -129,9 +130,9 @@ public final class FlawDetectionScorer {
   }
 
   /** Merges adjacent results that have the same search strategy and base scenario. */
-  private static List<Patrol> merged(List<Patrol> patrols) {
-    List<Patrol> merged = new ArrayList<>();
-    for (Patrol patrol : patrols) {
+  private static List<ControlRunResult> merged(List<ControlRunResult> patrols) {
+    List<ControlRunResult> merged = new ArrayList<>();
+    for (ControlRunResult patrol : patrols) {
       boolean continues =
           !merged.isEmpty()
               && merged.getLast().search() == patrol.search()
@@ -146,11 +147,11 @@ public final class FlawDetectionScorer {
   }
 
   /** Shrinks the failures that the first strategy found, in campaign order. */
-  private SortedMap<String, List<Shrunk>> shrunk(
-      List<Tally> tallies, CampaignThreadPool pool, Runnable step) {
+  private SortedMap<String, List<ShrunkFailureSize>> shrunk(
+      List<StrategyResults> tallies, CampaignThreadPool pool, Runnable step) {
     List<String> flaws = new ArrayList<>();
-    List<Supplier<Optional<Shrunk>>> work = new ArrayList<>();
-    for (Tally tally : tallies) {
+    List<Supplier<Optional<ShrunkFailureSize>>> work = new ArrayList<>();
+    for (StrategyResults tally : tallies) {
       if (tally.search() == plan.searches().get(0) && tally.caught() > 0) {
         for (Scenario failing : failuresOfMostFrequentCheck(tally)) {
           flaws.add(tally.flaw().id());
@@ -158,30 +159,31 @@ public final class FlawDetectionScorer {
         }
       }
     }
-    List<Optional<Shrunk>> all = pool.runAll(work, interruption, step);
-    SortedMap<String, List<Shrunk>> shrunk = new TreeMap<>();
+    List<Optional<ShrunkFailureSize>> all = pool.runAll(work, interruption, step);
+    SortedMap<String, List<ShrunkFailureSize>> shrunk = new TreeMap<>();
     for (int i = 0; i < all.size(); i++) {
-      List<Shrunk> ofFlaw = shrunk.computeIfAbsent(flaws.get(i), flaw -> new ArrayList<>());
+      List<ShrunkFailureSize> ofFlaw =
+          shrunk.computeIfAbsent(flaws.get(i), flaw -> new ArrayList<>());
       all.get(i).ifPresent(ofFlaw::add);
     }
     return shrunk;
   }
 
-  private Optional<Shrunk> shrunk(Scenario failing) {
+  private Optional<ShrunkFailureSize> shrunk(Scenario failing) {
     long began = System.nanoTime();
     OptionalInt steps = shrink.apply(failing);
     return steps.isPresent()
-        ? Optional.of(new Shrunk(steps.getAsInt(), System.nanoTime() - began))
+        ? Optional.of(new ShrunkFailureSize(steps.getAsInt(), System.nanoTime() - began))
         : Optional.empty();
   }
 
   /** Returns the failing scenarios that violated the check which detected the flaw most often. */
-  private static List<Scenario> failuresOfMostFrequentCheck(Tally tally) {
+  private static List<Scenario> failuresOfMostFrequentCheck(StrategyResults tally) {
     String check = tally.checks().getFirst().getKey();
     return tally.hunts().stream()
         .flatMap(hunt -> hunt.caught().stream())
         .filter(caught -> caught.check().equals(check))
-        .map(Hunt.Caught::scenario)
+        .map(FlawSearchResult.Caught::scenario)
         .toList();
   }
 }

@@ -28,7 +28,7 @@ public record Ratio(double value, double low, double high) {
    * @param random the results of random search, by flaw
    * @param other those of the other strategy, for the same flaws and as many campaigns
    */
-  static Ratio of(List<Tally> random, List<Tally> other) {
+  static Ratio of(List<StrategyResults> random, List<StrategyResults> other) {
     int campaigns = random.get(0).hunts().size();
     KeyedRandom draws = new KeyedRandom(NAME);
     double[] resampled = new double[RESAMPLES];
@@ -45,7 +45,8 @@ public record Ratio(double value, double low, double high) {
         resampled[(int) (RESAMPLES * 0.975)]);
   }
 
-  private static double ratio(List<Tally> random, List<Tally> other, int[] campaigns) {
+  private static double ratio(
+      List<StrategyResults> random, List<StrategyResults> other, int[] campaigns) {
     double logarithms = 0;
     for (int i = 0; i < random.size(); i++) {
       double one = seeds(random.get(i), campaigns);
@@ -55,7 +56,7 @@ public record Ratio(double value, double low, double high) {
     return StrictMath.exp(logarithms / random.size());
   }
 
-  private static double seeds(Tally tally, int[] campaigns) {
+  private static double seeds(StrategyResults tally, int[] campaigns) {
     long seeds = 0;
     for (int campaign : campaigns) {
       seeds += tally.hunts().get(campaign).seeds();

@@ -19,9 +19,9 @@ import java.util.SortedMap;
  */
 public record Score(
     ScorePlan plan,
-    List<Tally> tallies,
-    List<Patrol> patrols,
-    SortedMap<String, List<Shrunk>> shrunk) {
+    List<StrategyResults> tallies,
+    List<ControlRunResult> patrols,
+    SortedMap<String, List<ShrunkFailureSize>> shrunk) {
   public Score {
     tallies = List.copyOf(tallies);
     patrols = List.copyOf(patrols);
@@ -38,24 +38,25 @@ public record Score(
   }
 
   /** Returns the median of a flaw's shrunk failures in the given order; empty if there are none. */
-  Optional<Shrunk> medianShrunk(Flaw flaw, Comparator<Shrunk> order) {
-    List<Shrunk> sorted = shrunk.getOrDefault(flaw.id(), List.of()).stream().sorted(order).toList();
+  Optional<ShrunkFailureSize> medianShrunk(Flaw flaw, Comparator<ShrunkFailureSize> order) {
+    List<ShrunkFailureSize> sorted =
+        shrunk.getOrDefault(flaw.id(), List.of()).stream().sorted(order).toList();
     return sorted.isEmpty() ? Optional.empty() : Optional.of(sorted.get((sorted.size() - 1) / 2));
   }
 
   /** Returns the results of one search strategy, one entry per flaw. */
-  public List<Tally> of(Search search) {
+  public List<StrategyResults> of(Search search) {
     return tallies.stream().filter(tally -> tally.search() == search).toList();
   }
 
   /** Returns a strategy's speedup over random search for all flaws, if random search ran. */
   public Optional<Ratio> overall(Search search) {
-    List<Tally> random = of(Search.RANDOM);
+    List<StrategyResults> random = of(Search.RANDOM);
     return random.isEmpty() ? Optional.empty() : Optional.of(Ratio.of(random, of(search)));
   }
 
   /** Returns a strategy's speedup over random search for one flaw, if random search ran. */
-  public Optional<Ratio> ratio(Tally tally) {
+  public Optional<Ratio> ratio(StrategyResults tally) {
     return of(Search.RANDOM).stream()
         .filter(random -> random.flaw().equals(tally.flaw()))
         .findFirst()

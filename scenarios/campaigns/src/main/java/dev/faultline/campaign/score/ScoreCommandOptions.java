@@ -1,7 +1,7 @@
 package dev.faultline.campaign.score;
 
 import dev.faultline.campaign.search.Search;
-import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -57,7 +57,7 @@ public record ScoreCommandOptions(
       return failing -> OptionalInt.empty();
     }
     Shrinker shrinker =
-        new Shrinker(protocols, version, Effort.USUAL.within(Duration.ofMinutes(1)))
+        new Shrinker(protocols, version, ShrinkLimits.USUAL.within(Duration.ofMinutes(1)))
             .until(cancelled);
     return failing ->
         shrinker.shrink(failing).stream()
@@ -68,7 +68,7 @@ public record ScoreCommandOptions(
   }
 
   /** Returns the plan for measuring what {@code fuzz} finds with default settings. */
-  public DefaultPlan defaultPlan(Protocol<?> scored, Ordinary ordinary) {
+  public DefaultPlan defaultPlan(Protocol<?> scored, DefaultCampaignBase ordinary) {
     int most = seeds != null ? seeds : brief ? SHORT_DEFAULT_SEEDS : MAX_SEEDS;
     int byHistory = historySeeds != null ? historySeeds : brief ? 0 : Math.min(most, HISTORY_SEEDS);
     requireAtLeast(0, "--history-seeds", byHistory);
@@ -92,7 +92,7 @@ public record ScoreCommandOptions(
    *
    * @throws ScenarioException if a number is out of range or a flaw is unknown
    */
-  public ScorePlan plan(Protocol<?> scored, Bases bases) {
+  public ScorePlan plan(Protocol<?> scored, BaseScenarios bases) {
     int most = seeds != null ? seeds : MAX_SEEDS;
     requireAtLeast(1, "--seeds", most);
     requireAtLeast(1, "--jobs", jobs);
@@ -116,7 +116,7 @@ public record ScoreCommandOptions(
    * Selects the flaws to search for under special conditions. A brief score takes only the flaws
    * that have their own base scenario, unless the user named search strategies.
    */
-  private List<Flaw> selectFlaws(Protocol<?> scored, Bases bases) {
+  private List<Flaw> selectFlaws(Protocol<?> scored, BaseScenarios bases) {
     if (defaultOnly) {
       return List.of();
     }

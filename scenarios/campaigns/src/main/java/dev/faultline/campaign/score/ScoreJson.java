@@ -56,7 +56,7 @@ public final class ScoreJson {
   }
 
   private void flaws(ArrayNode flaws) {
-    for (Tally tally : score.tallies()) {
+    for (StrategyResults tally : score.tallies()) {
       ObjectNode flaw = flaws.addObject();
       flaw.put("flaw", tally.flaw().id());
       flaw.put("strategy", tally.search().toString());
@@ -72,8 +72,8 @@ public final class ScoreJson {
     }
   }
 
-  private static void shrunk(ArrayNode failures, List<Shrunk> shrunk) {
-    for (Shrunk failure : shrunk) {
+  private static void shrunk(ArrayNode failures, List<ShrunkFailureSize> shrunk) {
+    for (ShrunkFailureSize failure : shrunk) {
       failures
           .addObject()
           .put("significantSteps", failure.steps())
@@ -81,14 +81,14 @@ public final class ScoreJson {
     }
   }
 
-  private static void campaigns(ArrayNode campaigns, List<Hunt> hunts) {
+  private static void campaigns(ArrayNode campaigns, List<FlawSearchResult> hunts) {
     hunts.forEach(hunt -> write(hunt, campaigns.addObject()));
   }
 
-  static ObjectNode write(Hunt hunt, ObjectNode campaign) {
+  static ObjectNode write(FlawSearchResult hunt, ObjectNode campaign) {
     return campaign
         .put("seeds", hunt.seeds())
-        .put("check", hunt.caught().map(Hunt.Caught::check).orElse(null))
+        .put("check", hunt.caught().map(FlawSearchResult.Caught::check).orElse(null))
         .put("events", hunt.events())
         .put("wallMillis", hunt.wallNanos() / 1_000_000);
   }
@@ -114,7 +114,7 @@ public final class ScoreJson {
   }
 
   private void baseline(ArrayNode correct) {
-    for (Patrol patrol : score.patrols()) {
+    for (ControlRunResult patrol : score.patrols()) {
       ObjectNode node = correct.addObject();
       node.put("strategy", patrol.search().toString());
       node.put("profile", patrol.profile().orElse(null));

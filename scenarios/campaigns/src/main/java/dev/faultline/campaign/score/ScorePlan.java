@@ -22,7 +22,7 @@ import java.util.List;
 public record ScorePlan(
     String protocol,
     List<Flaw> flaws,
-    Bases bases,
+    BaseScenarios bases,
     List<Search> searches,
     int campaigns,
     int seeds,

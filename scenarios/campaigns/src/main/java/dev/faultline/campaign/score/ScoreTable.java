@@ -85,7 +85,7 @@ public final class ScoreTable {
     text.line("");
   }
 
-  private void flaw(Tally tally) {
+  private void flaw(StrategyResults tally) {
     int missed = tally.hunts().size() - tally.caught();
     text.row(
         tally.flaw().id(),
@@ -95,7 +95,7 @@ public final class ScoreTable {
         missed == 0 ? "" : Integer.toString(missed),
         time(tally.medianNanos()),
         score
-            .medianShrunk(tally.flaw(), Comparator.comparingLong(Shrunk::wallNanos))
+            .medianShrunk(tally.flaw(), Comparator.comparingLong(ShrunkFailureSize::wallNanos))
             .map(shrunk -> time(shrunk.wallNanos()))
             .orElse(""),
         steps(tally.flaw()),
@@ -117,11 +117,11 @@ public final class ScoreTable {
   private String steps(Flaw flaw) {
     int most =
         score.shrunk().getOrDefault(flaw.id(), List.of()).stream()
-            .mapToInt(Shrunk::steps)
+            .mapToInt(ShrunkFailureSize::steps)
             .max()
             .orElse(0);
     return score
-        .medianShrunk(flaw, Comparator.comparingInt(Shrunk::steps))
+        .medianShrunk(flaw, Comparator.comparingInt(ShrunkFailureSize::steps))
         .map(shrunk -> shrunk.steps() + ", " + most)
         .orElse("");
   }
@@ -164,12 +164,12 @@ public final class ScoreTable {
     return Stream.of(search.toString(), "against random");
   }
 
-  private void compared(Tally random, List<Search> others) {
+  private void compared(StrategyResults random, List<Search> others) {
     List<String> cells = new ArrayList<>();
     cells.add(random.flaw().id());
     cells.add(seeds(random.seedsAt(0.5)));
     for (Search other : others) {
-      Tally tally =
+      StrategyResults tally =
           score.of(other).stream()
               .filter(each -> each.flaw().equals(random.flaw()))
               .findFirst()
@@ -217,20 +217,20 @@ public final class ScoreTable {
                   + " section `fuzz`.",
               plan.seedsOfProfile()));
     }
-    for (Patrol patrol : score.patrols()) {
+    for (ControlRunResult patrol : score.patrols()) {
       patrol.alarms().forEach(alarm -> text.line("- " + alarm(patrol, alarm)));
     }
   }
 
-  private void baseline(Search search, String drawn, Predicate<Patrol> wanted) {
+  private void baseline(Search search, String drawn, Predicate<ControlRunResult> wanted) {
     score.patrols().stream()
         .filter(patrol -> patrol.search() == search)
         .filter(wanted)
-        .reduce(Patrol::and)
+        .reduce(ControlRunResult::and)
         .ifPresent(all -> baseline(all, drawn));
   }
 
-  private void baseline(Patrol patrol, String drawn) {
+  private void baseline(ControlRunResult patrol, String drawn) {
     SeedCounts counts = patrol.counts();
     long eventsPerSecond = patrol.events() * 1000 / Math.max(1, patrol.wallNanos() / 1_000_000);
     text.row(
@@ -243,7 +243,7 @@ public final class ScoreTable {
         String.format(Locale.ROOT, "%,d", eventsPerSecond));
   }
 
-  private static String alarm(Patrol patrol, FailureGroup alarm) {
+  private static String alarm(ControlRunResult patrol, FailureGroup alarm) {
     return String.format(
         Locale.ROOT,
         "false alarm under %s%s in %d seeds, such as %d: %s: %s",

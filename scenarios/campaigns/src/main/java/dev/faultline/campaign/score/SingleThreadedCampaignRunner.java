@@ -38,25 +38,26 @@ final class SingleThreadedCampaignRunner {
   }
 
   /** Runs seeds until one fails, or until the given number have passed. */
-  Hunt hunt(Strategy strategy, long first, int seeds) {
+  FlawSearchResult hunt(Strategy strategy, long first, int seeds) {
     CampaignResult result = run(strategy, new Seeds(first, seeds), OptionalLong.of(1));
     Optional<SeedRun> failed = result.groups().stream().findFirst().map(group -> group.smallest());
-    return new Hunt(
+    return new FlawSearchResult(
         Math.toIntExact(result.counts().total()),
         failed.map(SingleThreadedCampaignRunner::caught),
         result.events(),
         result.wallNanos());
   }
 
-  private static Hunt.Caught caught(SeedRun run) {
-    return new Hunt.Caught(
+  private static FlawSearchResult.Caught caught(SeedRun run) {
+    return new FlawSearchResult.Caught(
         run.violation().orElseThrow().check(), run.scenario(), run.result().events());
   }
 
   /** Runs all the given seeds with the correct protocol. */
-  Patrol patrol(Search search, Optional<String> profile, Strategy strategy, long first, int seeds) {
+  ControlRunResult patrol(
+      Search search, Optional<String> profile, Strategy strategy, long first, int seeds) {
     CampaignResult result = run(strategy, new Seeds(first, seeds), OptionalLong.empty());
-    return new Patrol(
+    return new ControlRunResult(
         search, profile, result.counts(), result.groups(), result.events(), result.wallNanos());
   }
 

@@ -1,8 +1,8 @@
 package dev.faultline.campaign.search;
 
 import dev.faultline.campaign.run.SeedRun;
-import dev.faultline.random.Chance;
 import dev.faultline.random.KeyedRandom;
+import dev.faultline.random.RandomnessOverrides;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Hash;
 import java.time.Duration;
@@ -32,8 +32,9 @@ record PctStrategy(LongFunction<Scenario> swarm) implements Strategy {
     long length = drawn.duration().toNanos();
     List<Duration> changes =
         Stream.generate(() -> Duration.ofNanos(random.nextLong(length))).limit(depth).toList();
-    Chance chance =
-        new Chance(List.of(), Optional.of(new Chance.Priorities(salt, changes)), List.of());
+    RandomnessOverrides chance =
+        new RandomnessOverrides(
+            List.of(), Optional.of(new RandomnessOverrides.Priorities(salt, changes)), List.of());
     return Trial.of(drawn.edited(draft -> draft.randomness = Optional.of(chance)));
   }
 

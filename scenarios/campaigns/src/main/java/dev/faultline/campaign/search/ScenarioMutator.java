@@ -1,8 +1,8 @@
 package dev.faultline.campaign.search;
 
-import dev.faultline.random.Chance;
-import dev.faultline.random.Chance.Salt;
 import dev.faultline.random.KeyedRandom;
+import dev.faultline.random.RandomnessOverrides;
+import dev.faultline.random.RandomnessOverrides.Salt;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -72,12 +72,12 @@ final class ScenarioMutator {
    * Reseeds the parent's random draws from a random time on, by adding a salt at that time. Later
    * salts are dropped, because the run that they led to no longer happens.
    */
-  private static Chance reseedFromRandomTime(Scenario parent, KeyedRandom random) {
-    Chance chance = parent.randomness().orElse(Chance.PLAIN);
+  private static RandomnessOverrides reseedFromRandomTime(Scenario parent, KeyedRandom random) {
+    RandomnessOverrides chance = parent.randomness().orElse(RandomnessOverrides.PLAIN);
     Duration from = Duration.ofNanos(random.nextLong(parent.duration().toNanos()));
     Stream<Salt> earlier = chance.salts().stream().filter(salt -> salt.from().compareTo(from) < 0);
     List<Salt> salts =
         Stream.concat(earlier, Stream.of(new Salt(from, random.nextLong()))).toList();
-    return new Chance(salts, chance.priorities(), List.of());
+    return new RandomnessOverrides(salts, chance.priorities(), List.of());
   }
 }

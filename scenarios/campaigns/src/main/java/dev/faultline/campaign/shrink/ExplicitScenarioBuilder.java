@@ -1,11 +1,11 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
+import dev.faultline.fault.StartCondition.DiskPoint;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.RunResult;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class ExplicitScenarioBuilder {
     if (failure.needsRecovery()) {
       return Stream.concat(withFixedTimes(focused, run.result()), Stream.of(focused, all));
     }
-    Scenario withoutRecovery = focused.edited(draft -> draft.recovery = Healing.NONE);
+    Scenario withoutRecovery = focused.edited(draft -> draft.recovery = HealingPolicy.NONE);
     Scenario cut = cut(withoutRecovery, run.shows());
     return Stream.concat(
         withFixedTimes(cut, run.result()), Stream.of(cut, withoutRecovery, focused, all));
@@ -73,7 +73,8 @@ final class ExplicitScenarioBuilder {
   }
 
   private static boolean isAfterSync(FaultAction action) {
-    return action.anchor() instanceof Anchor.OnDisk disk && disk.point() == DiskPoint.AFTER_SYNC;
+    return action.anchor() instanceof StartCondition.OnDisk disk
+        && disk.point() == DiskPoint.AFTER_SYNC;
   }
 
   /**

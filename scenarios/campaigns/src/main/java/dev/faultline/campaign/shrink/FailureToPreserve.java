@@ -1,9 +1,9 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.Shape;
+import dev.faultline.campaign.FailureSignature;
 import dev.faultline.check.Anomaly;
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.check.Standstill;
+import dev.faultline.check.StalledSystemState;
 import dev.faultline.check.Violation;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.PreparedRun;
@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param needsRecovery whether the failure is detected in the recovery phase
  */
 record FailureToPreserve(
-    String check, String shape, Optional<Standstill> standstill, boolean needsRecovery) {
+    String check, String shape, Optional<StalledSystemState> standstill, boolean needsRecovery) {
   /** The name of the check that requires clients to make progress after the faults end. */
   static final String LIVENESS = "liveness";
 
@@ -47,7 +47,7 @@ record FailureToPreserve(
             && !hasNamedAnomaly(violation)
             && !violation.isOfNodeFailure()
         ? ""
-        : Shape.of(violation).text();
+        : FailureSignature.of(violation).text();
   }
 
   /** Excludes {@code linearizable}, whose signature changes once the search can decide. */

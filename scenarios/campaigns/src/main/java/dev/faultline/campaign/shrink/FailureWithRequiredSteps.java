@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param end the limit that was reached before every delivered message was tested, if any
  */
-record FailureWithRequiredSteps(ScenarioWithResult sample, List<Step> steps, Minimal.End end) {
+record FailureWithRequiredSteps(ScenarioWithResult sample, List<Step> steps, ShrinkResult.End end) {
   /** The number of other seeds under which the scenario is tried. */
   private static final long SEEDS = 1_000;
 
@@ -23,7 +23,7 @@ record FailureWithRequiredSteps(ScenarioWithResult sample, List<Step> steps, Min
       ScenarioWithResult sample, ShrinkCandidateRunner runner) {
     ScenarioWithResult best = sample;
     MessageDeliveryPruner fewest = pruned(sample, Order.EARLIEST_FIRST, runner);
-    Minimal.End end = runner.end();
+    ShrinkResult.End end = runner.end();
     MessageDeliveryPruner backwards = pruned(sample, Order.LAST_FIRST, runner);
     if (backwards.steps().size() <= fewest.steps().size() && !runner.isExhausted()) {
       fewest = backwards;

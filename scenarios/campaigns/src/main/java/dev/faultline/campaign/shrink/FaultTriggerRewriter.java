@@ -1,9 +1,9 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.trace.EventKind;
@@ -40,7 +40,7 @@ record FaultTriggerRewriter(RunTrace trace) {
    * @return the unchanged fault if it has no fixed time, or no trigger is found
    */
   FaultAction rebound(FaultAction action, TriggerKind kind, long begin) {
-    if (!(action.anchor() instanceof Anchor.At(Duration time))) {
+    if (!(action.anchor() instanceof StartCondition.At(Duration time))) {
       return action;
     }
     if (kind == TriggerKind.SYNC) {
@@ -71,8 +71,9 @@ record FaultTriggerRewriter(RunTrace trace) {
             .filter(event -> event.kind() == EventKind.SYNC && event.node().equals(node))
             .filter(event -> event.time() >= begin && event.time() < time)
             .count();
-    Anchor anchor =
-        new Anchor.OnDisk(Anchor.DiskPoint.BEFORE_SYNC, Optional.of(node), (int) earlier + 1);
+    StartCondition anchor =
+        new StartCondition.OnDisk(
+            StartCondition.DiskPoint.BEFORE_SYNC, Optional.of(node), (int) earlier + 1);
     return ScenarioEditor.withAnchor(action, anchor);
   }
 
@@ -82,7 +83,7 @@ record FaultTriggerRewriter(RunTrace trace) {
         .reduce((first, second) -> second);
   }
 
-  private Anchor after(Reported fact, long begin, long time) {
+  private StartCondition after(Reported fact, long begin, long time) {
     String kind = fact.fact().getClass().getSimpleName();
     long earlier =
         trace.facts().stream()
@@ -92,7 +93,7 @@ record FaultTriggerRewriter(RunTrace trace) {
                     && other.node().equals(fact.node())
                     && other.fact().getClass() == fact.fact().getClass())
             .count();
-    return new Anchor.OnEvent(
+    return new StartCondition.OnEvent(
         new FactTrigger(kind),
         Optional.of(fact.node()),
         (int) earlier + 1,
@@ -104,14 +105,14 @@ record FaultTriggerRewriter(RunTrace trace) {
     if (random.nextBoolean()) {
       return action;
     }
-    Anchor anchor =
+    StartCondition anchor =
         switch (action.anchor()) {
-          case Anchor.At at -> at;
-          case Anchor.OnEvent fact ->
-              new Anchor.OnEvent(
+          case StartCondition.At at -> at;
+          case StartCondition.OnEvent fact ->
+              new StartCondition.OnEvent(
                   fact.event(), fact.node(), 1 + random.nextInt(fact.nth()), fact.offset());
-          case Anchor.OnDisk disk ->
-              new Anchor.OnDisk(disk.point(), disk.node(), 1 + random.nextInt(disk.nth()));
+          case StartCondition.OnDisk disk ->
+              new StartCondition.OnDisk(disk.point(), disk.node(), 1 + random.nextInt(disk.nth()));
         };
     return ScenarioEditor.withAnchor(action, anchor);
   }

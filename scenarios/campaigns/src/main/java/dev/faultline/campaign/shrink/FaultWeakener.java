@@ -1,12 +1,12 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.Lie;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.FaultDescriptors;
@@ -65,9 +65,9 @@ final class FaultWeakener {
   }
 
   private static FaultAction atFirst(FaultAction action, CallTrigger trigger) {
-    Anchor.OnEvent on = (Anchor.OnEvent) action.anchor();
+    StartCondition.OnEvent on = (StartCondition.OnEvent) action.anchor();
     return ScenarioEditor.withAnchor(
-        action, new Anchor.OnEvent(trigger, on.node(), 1, on.offset()));
+        action, new StartCondition.OnEvent(trigger, on.node(), 1, on.offset()));
   }
 
   /** Returns copies in which all faults that drop the same kind of message have become one. */

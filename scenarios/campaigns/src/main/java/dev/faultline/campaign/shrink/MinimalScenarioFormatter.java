@@ -33,7 +33,7 @@ public final class MinimalScenarioFormatter {
   }
 
   /** Returns the contents of the file, without a command to continue shrinking. */
-  public static String of(Minimal minimal, Protocols protocols, String command) {
+  public static String of(ShrinkResult minimal, Protocols protocols, String command) {
     return of(minimal, protocols, command, Optional.empty());
   }
 
@@ -45,13 +45,13 @@ public final class MinimalScenarioFormatter {
    * @param goOn the command that continues shrinking, if the search was cut short
    */
   public static String of(
-      Minimal minimal, Protocols protocols, String command, Optional<String> goOn) {
+      ShrinkResult minimal, Protocols protocols, String command, Optional<String> goOn) {
     return of(minimal, protocols, command, goOn, List.of());
   }
 
   /** Returns the contents of the file, with remarks, as on its settings, below the violation. */
   public static String of(
-      Minimal minimal,
+      ShrinkResult minimal,
       Protocols protocols,
       String command,
       Optional<String> goOn,
@@ -62,7 +62,7 @@ public final class MinimalScenarioFormatter {
   }
 
   private void write(
-      Minimal minimal, String command, Optional<String> goOn, List<String> settings) {
+      ShrinkResult minimal, String command, Optional<String> goOn, List<String> settings) {
     comment(minimal.violation().check() + " is broken: " + minimal.violation().headline(), 0);
     settings.forEach(line -> comment("  " + line, 4));
     unwrapped("Run it: " + command);
@@ -92,7 +92,7 @@ public final class MinimalScenarioFormatter {
     }
   }
 
-  private void steps(Minimal minimal) {
+  private void steps(ShrinkResult minimal) {
     List<Step> steps = minimal.steps();
     boolean isCoarse = ShrinkRestrictionsPlugin.isCoarse(minimal.scenario(), protocols);
     if (!isCoarse) {

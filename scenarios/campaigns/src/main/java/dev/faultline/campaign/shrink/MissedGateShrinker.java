@@ -1,6 +1,6 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.campaign.Shape;
+import dev.faultline.campaign.FailureSignature;
 import dev.faultline.metrics.CountThreshold;
 import dev.faultline.metrics.MetricLimit;
 import dev.faultline.metrics.MetricThreshold;
@@ -16,8 +16,8 @@ import java.util.Optional;
 record MissedGateShrinker(FailureToPreserve failure, ShrinkCandidateRunner runner) {
   ScenarioWithResult shrink(ScenarioWithResult failing) {
     // Without one fault, another may miss the gate for a different reason.
-    Shape signature = Shape.of(failing.violation());
-    runner.restrictRuns(run -> signature.isLike(Shape.of(run.violations().getFirst())));
+    FailureSignature signature = FailureSignature.of(failing.violation());
+    runner.restrictRuns(run -> signature.isLike(FailureSignature.of(run.violations().getFirst())));
     Scenario stated = failing.scenario().edited(draft -> draft.history = Optional.empty());
     return WorkloadShrinkPasses.apply(
             (sample, same) -> withFewerFaults(sample), stated, failure, runner)

@@ -1,9 +1,9 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Protocols;
@@ -93,7 +93,7 @@ record ReseededCandidateGenerator(SettingsShrinker settings) implements RandomCa
     FaultAction isolation =
         new FaultAction(
             "isolation-" + random.nextInt(Integer.MAX_VALUE),
-            new Anchor.At(Duration.ofNanos(lost.time())),
+            new StartCondition.At(Duration.ofNanos(lost.time())),
             Optional.of(Duration.ofNanos(1 + random.nextLong(left))),
             new Effect.Partition(new Cut.Isolate(new Target.Named(List.of(node)))));
     return ScenarioEditor.withActions(

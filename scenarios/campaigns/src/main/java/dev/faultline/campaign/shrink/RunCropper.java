@@ -1,7 +1,7 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
@@ -82,7 +82,8 @@ final class RunCropper {
   }
 
   private static Optional<FaultAction> shortened(FaultAction action, long from, long to) {
-    if (!(action.anchor() instanceof Anchor.At(Duration time)) || action.lasts().isEmpty()) {
+    if (!(action.anchor() instanceof StartCondition.At(Duration time))
+        || action.lasts().isEmpty()) {
       return Optional.of(action);
     }
     long start = time.toNanos();

@@ -1,9 +1,9 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.LinkEnd;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.simulation.Options;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.TraceEntry;
@@ -85,7 +85,8 @@ final class RunTrace implements Consumer<TraceEntry> {
       Effect effect =
           new Effect.MessageFault(
               fate, LinkEnd.of(from()), LinkEnd.of(to()), Optional.of(type()), 1);
-      return new FaultAction(id, new Anchor.At(Duration.ofNanos(time())), Optional.empty(), effect);
+      return new FaultAction(
+          id, new StartCondition.At(Duration.ofNanos(time())), Optional.empty(), effect);
     }
   }
 

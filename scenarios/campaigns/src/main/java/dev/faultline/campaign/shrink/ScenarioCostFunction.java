@@ -2,8 +2,8 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.fault.FaultDescriptors;
@@ -113,7 +113,7 @@ record ScenarioCostFunction(Scenario defaults) {
     return FAULT
         + FaultDescriptors.of(action.effect()).strangeness(action.effect())
         + SERVER * NodeRenamer.nodes(action.effect()).size()
-        + (action.anchor() instanceof Anchor.At ? 0 : SERVER);
+        + (action.anchor() instanceof StartCondition.At ? 0 : SERVER);
   }
 
   private static long letters(Scenario scenario) {

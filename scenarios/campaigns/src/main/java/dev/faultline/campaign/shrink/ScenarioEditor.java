@@ -1,9 +1,9 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
@@ -54,7 +54,7 @@ final class ScenarioEditor {
 
   /** Returns the earliest time at which a fault can start. */
   static Duration time(FaultAction action) {
-    return action.anchor() instanceof Anchor.At(Duration time)
+    return action.anchor() instanceof StartCondition.At(Duration time)
         ? time
         : CallTrigger.of(action.anchor()).map(CallTrigger::from).orElse(Duration.ZERO);
   }
@@ -70,7 +70,7 @@ final class ScenarioEditor {
   static List<Long> times(Scenario scenario) {
     return Stream.concat(
             actions(scenario).stream()
-                .filter(action -> action.anchor() instanceof Anchor.At)
+                .filter(action -> action.anchor() instanceof StartCondition.At)
                 .map(ScenarioEditor::time),
             scenario.operations().stream().map(PlannedOperation::at))
         .map(Duration::toNanos)
@@ -80,10 +80,10 @@ final class ScenarioEditor {
   }
 
   static FaultAction at(FaultAction action, Duration time) {
-    return withAnchor(action, new Anchor.At(time));
+    return withAnchor(action, new StartCondition.At(time));
   }
 
-  static FaultAction withAnchor(FaultAction action, Anchor anchor) {
+  static FaultAction withAnchor(FaultAction action, StartCondition anchor) {
     return new FaultAction(action.id(), anchor, action.lasts(), action.effect());
   }
 
@@ -119,7 +119,7 @@ final class ScenarioEditor {
     List<FaultAction> actions =
         actions(scenario).stream()
             .map(action ->
-                action.anchor() instanceof Anchor.At(Duration time)
+                action.anchor() instanceof StartCondition.At(Duration time)
                     ? at(action, moved(time, move))
                     : action)
             .toList();

@@ -7,7 +7,7 @@ import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
@@ -170,7 +170,7 @@ final class ServerCountShrinker {
     SortedMap<NodeId, NodeId> all = new TreeMap<>(names);
     smaller.nodes().stream().skip(names.size()).forEach(other -> all.put(other, other));
     IntStream.range(0, spares.size()).forEach(i -> all.put(spares.get(i), standingBy.get(i)));
-    Roster.numbered("c", scenario.workload().map(WorkloadSettings::clients).orElse(0))
+    ScenarioNodes.numbered("c", scenario.workload().map(WorkloadSettings::clients).orElse(0))
         .forEach(client -> all.put(client, client));
     List<FaultAction> actions =
         ScenarioEditor.actions(scenario).stream().flatMap(action -> renamed(action, all)).toList();

@@ -49,7 +49,7 @@ final class ShrinkCandidateRunner {
   private final FailureToPreserve failure;
   private final Predicate<Scenario> permitted;
   private final Predicate<Scenario> valid;
-  private final Effort effort;
+  private final ShrinkLimits effort;
   private final Progress progress;
   private final SimulationStartListener listener;
   private final BooleanSupplier interruption;
@@ -93,7 +93,7 @@ final class ShrinkCandidateRunner {
       FailureToPreserve failure,
       Predicate<Scenario> permitted,
       Predicate<Scenario> valid,
-      Effort effort,
+      ShrinkLimits effort,
       Progress progress,
       SimulationStartListener listener,
       BooleanSupplier interruption,
@@ -262,11 +262,11 @@ final class ShrinkCandidateRunner {
   }
 
   /** Returns which limit, if any, has ended the current phase of shrinking. */
-  Minimal.End end() {
+  ShrinkResult.End end() {
     if (!isExhausted()) {
-      return Minimal.End.SMALLEST;
+      return ShrinkResult.End.SMALLEST;
     }
-    return outOfTime ? Minimal.End.OUT_OF_TIME : Minimal.End.OUT_OF_RUNS;
+    return outOfTime ? ShrinkResult.End.OUT_OF_TIME : ShrinkResult.End.OUT_OF_RUNS;
   }
 
   /** Returns whether the failure is detected in the recovery phase. */

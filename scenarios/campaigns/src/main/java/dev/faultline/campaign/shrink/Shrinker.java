@@ -14,8 +14,8 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.ScheduleSupport;
 import dev.faultline.scenario.budget.MutatedScenarioBudgetCheck;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.Retention;
@@ -47,19 +47,19 @@ public final class Shrinker {
 
   private final Protocols protocols;
   private final String version;
-  private final Effort effort;
+  private final ShrinkLimits effort;
   private final SimulationStartListener listener;
   private final BooleanSupplier interruption;
 
   /** Creates a shrinker, which writes the program's {@code version} into minimal scenarios. */
-  public Shrinker(Protocols protocols, String version, Effort effort) {
+  public Shrinker(Protocols protocols, String version, ShrinkLimits effort) {
     this(protocols, version, effort, SimulationStartListener.NONE, () -> false);
   }
 
   private Shrinker(
       Protocols protocols,
       String version,
-      Effort effort,
+      ShrinkLimits effort,
       SimulationStartListener listener,
       BooleanSupplier interruption) {
     this.protocols = protocols;
@@ -74,7 +74,7 @@ public final class Shrinker {
     return new Shrinker(protocols, version, effort, other, interruption);
   }
 
-  public Shrinker with(Effort other) {
+  public Shrinker with(ShrinkLimits other) {
     return new Shrinker(protocols, version, other, listener, interruption);
   }
 
@@ -84,7 +84,7 @@ public final class Shrinker {
   }
 
   /** Shrinks a scenario; returns empty if it violates no check. */
-  public Optional<Minimal> shrink(Scenario scenario) {
+  public Optional<ShrinkResult> shrink(Scenario scenario) {
     return shrink(scenario, Progress.NONE);
   }
 
@@ -94,7 +94,7 @@ public final class Shrinker {
    *
    * @return empty if the scenario violates no check
    */
-  public Optional<Minimal> shrink(Scenario written, Progress progress) {
+  public Optional<ShrinkResult> shrink(Scenario written, Progress progress) {
     ScheduleSupport.refuseToVary(written, "shrink");
     Scenario scenario = written.withoutExploreSection();
     boolean underLoad = HeavyLoadFailureShrinker.appliesTo(scenario, protocols);
@@ -154,7 +154,7 @@ public final class Shrinker {
    *
    * @return a result with no more steps than before
    */
-  public Minimal further(Minimal cut, Progress progress) {
+  public ShrinkResult further(ShrinkResult cut, Progress progress) {
     ScenarioWithResult sample = new ScenarioWithResult(cut.scenario(), cut.result());
     FailureToPreserve failure = FailureToPreserve.of(cut.result()).orElseThrow();
     ShrinkCandidateRunner runner = runner(failure, cut.scenario(), cut.result(), progress);
@@ -220,7 +220,7 @@ public final class Shrinker {
         .findFirst();
   }
 
-  private Minimal shrink(
+  private ShrinkResult shrink(
       ScenarioWithResult failing,
       FailureToPreserve failure,
       ShrinkCandidateRunner runner,
@@ -247,7 +247,7 @@ public final class Shrinker {
             .map(start ->
                 ShrinkPipeline.of(start.scenario(), protocols, trial).shrink(start, runner))
             .orElse(failing);
-    Minimal.End searched = runner.end();
+    ShrinkResult.End searched = runner.end();
     runner.finish();
     return minimal(failing, runner.apply(finishing, smallest), searched, runner);
   }
@@ -283,7 +283,7 @@ public final class Shrinker {
 
   private List<String> misfitSettings(Scenario scenario) {
     PreparedRun run = scenario.prepareWithoutChecks(protocols);
-    return run.deployment().misfits(run.settings()).stream().map(Misfit::setting).toList();
+    return run.deployment().misfits(run.settings()).stream().map(ConfigProblem::setting).toList();
   }
 
   /**
@@ -293,22 +293,22 @@ public final class Shrinker {
    * @param searched why the search for smaller scenarios ended; if it hit no limit, the result
    *     instead reports why the search for unnecessary messages ended
    */
-  private Minimal minimal(
+  private ShrinkResult minimal(
       ScenarioWithResult failing,
       ScenarioWithResult smallest,
-      Minimal.End searched,
+      ShrinkResult.End searched,
       ShrinkCandidateRunner runner) {
     FailureWithRequiredSteps best =
         ShrinkRestrictionsPlugin.isCoarse(smallest.scenario(), protocols)
             ? FailureWithRequiredSteps.withoutMessages(smallest, runner)
             : FailureWithRequiredSteps.underBestSeed(smallest, runner);
-    Minimal.End end = searched == Minimal.End.SMALLEST ? best.end() : searched;
+    ShrinkResult.End end = searched == ShrinkResult.End.SMALLEST ? best.end() : searched;
     List<String> witness = new FailureWitnessBuilder(best.sample(), runner).words();
     Found found = new Found(best.sample().violation().check(), version, witness);
     Scenario marked = marked(best.sample().scenario(), found);
     ScenarioWithResult finished =
         new ScenarioWithResult(marked, runner.run(marked, Options.DEFAULT));
-    return new Minimal(
+    return new ShrinkResult(
         Size.of(failing, protocols),
         Size.of(finished, protocols),
         writable(finished),
@@ -347,7 +347,7 @@ public final class Shrinker {
    * Builds the result of shrinking for a scenario that keeps its load, and so has too many steps to
    * list.
    */
-  private Minimal withWholeLoad(
+  private ShrinkResult withWholeLoad(
       ScenarioWithResult failing,
       ScenarioWithResult smallest,
       ScenarioCleanupPass finishing,
@@ -358,7 +358,7 @@ public final class Shrinker {
             version,
             List.of(FailureWitnessBuilder.last(smallest.violation())));
     Scenario marked = marked(finishing.named(smallest.scenario()), found);
-    return new Minimal(
+    return new ShrinkResult(
         Size.of(failing, protocols),
         Size.of(smallest, protocols),
         writable(new ScenarioWithResult(marked, smallest.result())),

@@ -1,18 +1,18 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.shrink.RunTrace.Message;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.LinkEnd;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.service.Service;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
@@ -121,7 +121,7 @@ final class SmallScenarioGenerator implements RandomCandidateGenerator {
               draft.system.withServers(servers, List.of()).withServiceTime(Optional.empty());
           draft.seed = 1L + random.nextInt(SEEDS);
           draft.duration = activity.last().plus(TAIL);
-          draft.recovery = needsRecovery ? draft.recovery : Healing.NONE;
+          draft.recovery = needsRecovery ? draft.recovery : HealingPolicy.NONE;
         });
   }
 
@@ -154,9 +154,9 @@ final class SmallScenarioGenerator implements RandomCandidateGenerator {
       Vocabulary vocabulary,
       Activity activity,
       KeyedRandom random) {
-    Anchor anchor = anchor(servers, vocabulary, activity, random);
+    StartCondition anchor = anchor(servers, vocabulary, activity, random);
     Effect effect = effect(servers, vocabulary, random);
-    if (!(anchor instanceof Anchor.At) && random.nextBoolean()) {
+    if (!(anchor instanceof StartCondition.At) && random.nextBoolean()) {
       effect = effect.aimedAt(new Target.Reporter());
     }
     Optional<Duration> faultDuration =
@@ -191,7 +191,7 @@ final class SmallScenarioGenerator implements RandomCandidateGenerator {
     };
   }
 
-  private static Anchor anchor(
+  private static StartCondition anchor(
       List<NodeId> servers, Vocabulary vocabulary, Activity activity, KeyedRandom random) {
     Optional<NodeId> node =
         random.nextBoolean()
@@ -199,12 +199,12 @@ final class SmallScenarioGenerator implements RandomCandidateGenerator {
             : Optional.of(RandomShrinkChoices.of(servers, random));
     int nth = random.nextBoolean() ? 1 : 1 + random.nextInt(MAX_OCCURRENCES);
     return switch (random.nextInt(4)) {
-      case 0 -> new Anchor.At(activity.moment(random));
-      case 1 -> new Anchor.OnDisk(Anchor.DiskPoint.BEFORE_SYNC, node, nth);
+      case 0 -> new StartCondition.At(activity.moment(random));
+      case 1 -> new StartCondition.OnDisk(StartCondition.DiskPoint.BEFORE_SYNC, node, nth);
       default ->
           vocabulary.facts().isEmpty()
-              ? new Anchor.At(Duration.ZERO)
-              : new Anchor.OnEvent(
+              ? new StartCondition.At(Duration.ZERO)
+              : new StartCondition.OnEvent(
                   new FactTrigger(RandomShrinkChoices.of(vocabulary.facts(), random)),
                   node,
                   nth,

@@ -1,9 +1,9 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Effect.Fate;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.Durations;
 import java.time.Duration;
@@ -109,7 +109,7 @@ final class TimestampRoundingPass {
   }
 
   private static Stream<FaultAction> beginnings(FaultAction action) {
-    return action.anchor() instanceof Anchor.At(Duration time)
+    return action.anchor() instanceof StartCondition.At(Duration time)
         ? round(time).map(rounder -> ScenarioEditor.at(action, rounder))
         : Stream.of();
   }

@@ -1,11 +1,11 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.campaign.shrink.FaultTriggerRewriter.TriggerKind;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class VariationGenerator implements RandomCandidateGenerator {
     return candidate.edited(draft -> {
       draft.seed = 1L + random.nextInt(SEEDS);
       draft.duration = end;
-      draft.recovery = needsRecovery ? draft.recovery : Healing.NONE;
+      draft.recovery = needsRecovery ? draft.recovery : HealingPolicy.NONE;
     });
   }
 
@@ -99,7 +99,7 @@ final class VariationGenerator implements RandomCandidateGenerator {
     FaultAction rebound =
         random.nextBoolean() ? anchors.rebound(retargeted, kind, timeline.begin()) : retargeted;
     FaultAction triggered =
-        rebound.anchor() instanceof Anchor.At(Duration time)
+        rebound.anchor() instanceof StartCondition.At(Duration time)
             ? ScenarioEditor.at(rebound, timeline.moved(time))
             : FaultTriggerRewriter.atSomeOccurrence(rebound, random);
     return ScenarioEditor.lasting(triggered, action.lasts().map(timeline::scaled));

@@ -1,7 +1,7 @@
 package dev.faultline.campaign.shrink;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
@@ -105,7 +105,7 @@ final class WorkloadShrinkPasses {
   private static FaultAction compressed(FaultAction action, int by) {
     FaultAction brief =
         ScenarioEditor.lasting(action, action.lasts().map(length -> divideRoundingUp(length, by)));
-    return action.anchor() instanceof Anchor.At(Duration time)
+    return action.anchor() instanceof StartCondition.At(Duration time)
         ? ScenarioEditor.at(brief, divideRoundingUp(time, by))
         : brief;
   }

@@ -1,13 +1,13 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Lie;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /** Draws the traitors of a scenario and their lies, within the system's budget. */
 record ByzantineFaultGenerator(
-    Scene scene, ByzantineFaultSupport support, DefaultFuzzRanges usual) {
+    FaultGenerationContext scene, ByzantineFaultSupport support, DefaultFuzzRanges usual) {
   /** High, because traitors are what a system that supports them is built for. */
   private static final double PROBABILITY = 0.85;
 
@@ -61,7 +61,8 @@ record ByzantineFaultGenerator(
             .toList();
     Effect effect = new Effect.Traitor(new Target.Named(List.of(server)), lies);
     return new Fault.Once(
-        new FaultAction("traitor-" + server, new Anchor.At(start), Optional.empty(), effect));
+        new FaultAction(
+            "traitor-" + server, new StartCondition.At(start), Optional.empty(), effect));
   }
 
   private Lie lie(List<NodeId> others, SeededRandom random) {

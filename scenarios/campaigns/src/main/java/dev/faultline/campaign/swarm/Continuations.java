@@ -1,9 +1,9 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.execution.SimulationFactory;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultKind;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.FuzzSection.Kept;
@@ -11,7 +11,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioValidator;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.Interventions;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Prefix;
@@ -152,7 +152,7 @@ final class Continuations implements LongFunction<Scenario> {
   private FaultAction withEnd(FaultAction fault, Duration rest, SeededRandom random) {
     if (fault.lasts().isPresent()
         || fault.effect().kind().isAdminCommand()
-        || !(fault.anchor() instanceof Anchor.At(Duration begin))) {
+        || !(fault.anchor() instanceof StartCondition.At(Duration begin))) {
       return fault;
     }
     Duration end = start().plus(random.at(fault.id()).multipleOf(rest, EARLIEST_END, 1));
@@ -182,7 +182,7 @@ final class Continuations implements LongFunction<Scenario> {
   /** The generated load has keys of its own, and would never notice the loss of these values. */
   private Stream<PlannedOperation> readsOfPrefix(Duration rest, SeededRandom random) {
     List<NodeId> clients =
-        Roster.numbered("c", base.workload().map(WorkloadSettings::clients).orElse(0));
+        ScenarioNodes.numbered("c", base.workload().map(WorkloadSettings::clients).orElse(0));
     List<List<Record>> plan =
         protocols
             .service(base)

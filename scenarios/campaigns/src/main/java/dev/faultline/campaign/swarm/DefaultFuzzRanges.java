@@ -2,9 +2,9 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.GuardedRandomizableConfig;
-import dev.faultline.scenario.Possible;
-import dev.faultline.scenario.Possible.Between;
-import dev.faultline.scenario.Possible.OneOf;
+import dev.faultline.scenario.ValueRange;
+import dev.faultline.scenario.ValueRange.Between;
+import dev.faultline.scenario.ValueRange.OneOf;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
@@ -53,21 +53,21 @@ public record DefaultFuzzRanges(
   private static final int MESSAGES_PER_REQUEST = 15;
 
   /** The cluster sizes to draw from. */
-  static final Possible<Integer> NODES = new OneOf<>(List.of(1, 1, 2, 3, 3, 3, 3, 4, 4, 5, 5, 7));
+  static final ValueRange<Integer> NODES = new OneOf<>(List.of(1, 1, 2, 3, 3, 3, 3, 4, 4, 5, 5, 7));
 
   /** The numbers of spare servers to draw from, for a system that accepts admin commands. */
-  static final Possible<Integer> SPARES = new OneOf<>(List.of(0, 0, 1, 1, 2));
+  static final ValueRange<Integer> SPARES = new OneOf<>(List.of(0, 0, 1, 1, 2));
 
-  static final Possible<Integer> LINKS = new Between<>(0, 3);
+  static final ValueRange<Integer> LINKS = new Between<>(0, 3);
 
-  static final Possible<Share> LOSS = new Between<>(Share.NONE, new Share(0.3));
-  static final Possible<Share> DUPLICATE = new Between<>(Share.NONE, new Share(0.3));
-  static final Possible<Share> CORRUPT = new Between<>(Share.NONE, new Share(0.03));
-  static final Possible<Share> DAMAGE = new Between<>(Share.NONE, new Share(0.5));
-  static final Possible<Boolean> BURST = new OneOf<>(List.of(false, false, false, true));
-  static final Possible<Boolean> FIFO = new OneOf<>(List.of(false, false, false, true));
-  static final Possible<Boolean> HOLES = new OneOf<>(List.of(false, true));
-  static final Possible<Drift> DRIFT = new Between<>(Drift.NONE, Drift.parse("10%"));
+  static final ValueRange<Share> LOSS = new Between<>(Share.NONE, new Share(0.3));
+  static final ValueRange<Share> DUPLICATE = new Between<>(Share.NONE, new Share(0.3));
+  static final ValueRange<Share> CORRUPT = new Between<>(Share.NONE, new Share(0.03));
+  static final ValueRange<Share> DAMAGE = new Between<>(Share.NONE, new Share(0.5));
+  static final ValueRange<Boolean> BURST = new OneOf<>(List.of(false, false, false, true));
+  static final ValueRange<Boolean> FIFO = new OneOf<>(List.of(false, false, false, true));
+  static final ValueRange<Boolean> HOLES = new OneOf<>(List.of(false, true));
+  static final ValueRange<Drift> DRIFT = new Between<>(Drift.NONE, Drift.parse("10%"));
 
   public DefaultFuzzRanges(double timeScaleNanos) {
     this(timeScaleNanos, false, false, false, false);
@@ -137,7 +137,7 @@ public record DefaultFuzzRanges(
         targeting.profile().timeScale(), false, false, true, targeting.rotatesQuorums());
   }
 
-  Possible<Integer> clients() {
+  ValueRange<Integer> clients() {
     if (longOperations) {
       return new OneOf<>(List.of(1, 1, 2));
     }
@@ -147,7 +147,7 @@ public record DefaultFuzzRanges(
             : targeted ? List.of(3, 4, 6, 8) : List.of(1, 2, 2, 3, 3, 4, 6));
   }
 
-  Possible<Integer> keys() {
+  ValueRange<Integer> keys() {
     return new OneOf<>(
         highContention
             ? List.of(3, 4, 6, 8)
@@ -159,7 +159,7 @@ public record DefaultFuzzRanges(
     return SHORTEST_RUN * timeScaleNanos;
   }
 
-  Possible<Duration> duration() {
+  ValueRange<Duration> duration() {
     if (longOperations) {
       return new Between<>(times(9), times(20));
     }
@@ -177,7 +177,7 @@ public record DefaultFuzzRanges(
    *
    * @param clientTimeout the retry timeout of clients, if they retry
    */
-  Possible<Duration> serviceTime(Optional<Duration> clientTimeout) {
+  ValueRange<Duration> serviceTime(Optional<Duration> clientTimeout) {
     Duration most = times(0.01);
     return new Between<>(
         Duration.ZERO,
@@ -187,14 +187,14 @@ public record DefaultFuzzRanges(
             .orElse(most));
   }
 
-  Possible<Duration> latency() {
+  ValueRange<Duration> latency() {
     if (longOperations) {
       return new Between<>(times(0.0005), times(0.03));
     }
     return new Between<>(times(0.0005), times(highContention ? 0.004 : targeted ? 0.04 : 0.4));
   }
 
-  Possible<Duration> sync() {
+  ValueRange<Duration> sync() {
     if (longOperations) {
       return new Between<>(times(0.00001), times(0.03));
     }
@@ -202,11 +202,11 @@ public record DefaultFuzzRanges(
         times(targeted ? 0.001 : 0.00001), times(highContention ? 0.002 : targeted ? 0.05 : 0.1));
   }
 
-  Possible<Duration> offset() {
+  ValueRange<Duration> offset() {
     return new Between<>(Duration.ZERO, times(100));
   }
 
-  Possible<Rate> rate() {
+  ValueRange<Rate> rate() {
     if (longOperations) {
       return new Between<>(ratePerTimeScale(0.8), ratePerTimeScale(3));
     }
@@ -218,7 +218,7 @@ public record DefaultFuzzRanges(
         : new Between<>(ratePerTimeScale(targeted ? 5 : 3), ratePerTimeScale(targeted ? 40 : 150));
   }
 
-  Possible<Duration> timeout() {
+  ValueRange<Duration> timeout() {
     if (longOperations) {
       return new Between<>(times(4), times(30));
     }

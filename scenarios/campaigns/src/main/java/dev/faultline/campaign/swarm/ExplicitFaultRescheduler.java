@@ -1,6 +1,5 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
@@ -9,6 +8,7 @@ import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.RollingRestarts;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.QuorumOnlyRecoveryValidator;
@@ -209,7 +209,9 @@ final class ExplicitFaultRescheduler {
   private static Optional<Duration> start(Fault fault) {
     return switch (fault) {
       case Fault.Once(FaultAction action) ->
-          action.anchor() instanceof Anchor.At at ? Optional.of(at.time()) : Optional.empty();
+          action.anchor() instanceof StartCondition.At at
+              ? Optional.of(at.time())
+              : Optional.empty();
       case Fault.Repeated(FaultRule rule) -> Optional.of(rule.schedule().from());
     };
   }

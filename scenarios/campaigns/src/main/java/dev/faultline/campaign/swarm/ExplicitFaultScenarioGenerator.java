@@ -9,7 +9,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
@@ -212,7 +212,7 @@ final class ExplicitFaultScenarioGenerator {
   private boolean isAsToleratedAsWritten(Scenario scenario) {
     Scenario written = base.edited(draft -> draft.faults = statedIn(scenario));
     // Without a recovery phase, any number of servers may stay down.
-    if (scenario.recovery() != Healing.NONE && FaultBudgetCheck.permits(written, protocols)) {
+    if (scenario.recovery() != HealingPolicy.NONE && FaultBudgetCheck.permits(written, protocols)) {
       return FaultBudgetCheck.permits(scenario, protocols);
     }
     return FaultBudgetCheck.excess(scenario, protocols).isEmpty()

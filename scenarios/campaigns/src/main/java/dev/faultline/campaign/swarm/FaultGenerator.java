@@ -1,13 +1,13 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Schedule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
@@ -16,9 +16,9 @@ import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.fault.FaultDescriptors;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.scenario.fault.FaultParameterSource;
 import dev.faultline.scenario.fault.RandomPartitions;
-import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.Drift;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param load the rate of the workload, if it has one
  */
 public record FaultGenerator(
-    Scene scene,
+    FaultGenerationContext scene,
     Optional<Rate> load,
     SimulatedEnvironmentGenerator world,
     DefaultFuzzRanges usual) {
@@ -128,7 +128,8 @@ public record FaultGenerator(
         new FaultRule.AtRandom(rate, Duration.ZERO, Duration.ZERO, Optional.empty());
     Optional<DurationRange> timeout =
         Optional.of(DurationRange.of(usual.drawn(1, 3, random.at("timeout"))));
-    return Stream.of(new Ask.Add(random.at("learner").chance(0.1)), new Ask.Remove())
+    return Stream.of(
+            new AdminRequest.Add(random.at("learner").chance(0.1)), new AdminRequest.Remove())
         .map(ask -> new Effect.Order(ask, spare))
         .<Fault>map(effect ->
             new Fault.Repeated(
@@ -182,7 +183,7 @@ public record FaultGenerator(
   }
 
   private static Fault once(String id, Duration at, Optional<Duration> duration, Effect effect) {
-    return new Fault.Once(new FaultAction(id, new Anchor.At(at), duration, effect));
+    return new Fault.Once(new FaultAction(id, new StartCondition.At(at), duration, effect));
   }
 
   /** Schedules those effects whose kinds are allowed, each for longer than most timeouts. */
@@ -262,8 +263,8 @@ public record FaultGenerator(
     Duration leaves = randomTime(random.at("at"));
     Duration returns = leaves.plus(usual.drawn(0.1, 10, random.at("away")));
     Optional<Duration> commandTimeout = Optional.of(commandTimeout(random).max());
-    Effect add = new Effect.Order(new Ask.Add(false), member);
-    Effect remove = new Effect.Order(new Ask.Remove(), member);
+    Effect add = new Effect.Order(new AdminRequest.Add(false), member);
+    Effect remove = new Effect.Order(new AdminRequest.Remove(), member);
     return returns.compareTo(scene.duration()) < 0
         ? List.of(
             once("remove-" + (2 * number - 1), leaves, commandTimeout, remove),

@@ -5,8 +5,8 @@ import dev.faultline.network.BurstLoss;
 import dev.faultline.network.Placement.Site;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.scenario.fault.FaultParameterSource;
-import dev.faultline.scenario.fault.Scene;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +20,10 @@ import java.util.List;
  *     trigger can be its target
  */
 public record FaultParameterGenerator(
-    Scene scene, SimulatedEnvironmentGenerator world, DefaultFuzzRanges usual, boolean reported)
+    FaultGenerationContext scene,
+    SimulatedEnvironmentGenerator world,
+    DefaultFuzzRanges usual,
+    boolean reported)
     implements FaultParameterSource {
   private static final double GROUP_PROBABILITY = 0.5;
   private static final double CLIENT_PROBABILITY = 0.15;

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.fault.Anchor.DiskPoint;
 import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule.AtRandom;
@@ -10,9 +9,10 @@ import dev.faultline.fault.FaultRule.EventOccurred;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Schedule;
 import dev.faultline.fault.FaultRule.Trigger;
+import dev.faultline.fault.StartCondition.DiskPoint;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.fault.FaultDescriptors;
-import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
@@ -55,7 +55,7 @@ final class FaultScheduleGenerator {
   private static final Set<FaultKind> RESTARTING =
       Set.of(FaultKind.CRASH, FaultKind.KILL, FaultKind.STOP, FaultKind.UPGRADE);
 
-  private final Scene scene;
+  private final FaultGenerationContext scene;
   private final DefaultFuzzRanges usual;
   private final Duration from;
   private final SeededRandom random;
@@ -68,7 +68,7 @@ final class FaultScheduleGenerator {
    * @param load the rate of the workload, if it has one
    */
   FaultScheduleGenerator(
-      Scene scene,
+      FaultGenerationContext scene,
       Optional<Rate> load,
       DefaultFuzzRanges usual,
       Duration from,

@@ -1,6 +1,5 @@
 package dev.faultline.campaign.swarm;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
@@ -8,6 +7,7 @@ import dev.faultline.fault.FaultRule.AtRandom;
 import dev.faultline.fault.FaultRule.Each;
 import dev.faultline.fault.FaultRule.Every;
 import dev.faultline.fault.FaultRule.Schedule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.scenario.Fault;
 import java.time.Duration;
 
@@ -19,8 +19,13 @@ final class FaultTimes {
   static Fault shifted(Fault fault, Duration by) {
     return switch (fault) {
       case Fault.Once(
-              FaultAction(String id, Anchor.At(Duration time), var faultDuration, Effect effect)) ->
-          new Fault.Once(new FaultAction(id, new Anchor.At(time.plus(by)), faultDuration, effect));
+              FaultAction(
+                  String id,
+                  StartCondition.At(Duration time),
+                  var faultDuration,
+                  Effect effect)) ->
+          new Fault.Once(
+              new FaultAction(id, new StartCondition.At(time.plus(by)), faultDuration, effect));
       case Fault.Once triggered -> triggered;
       case Fault.Repeated(
               FaultRule(String id, Schedule schedule, var faultDuration, Effect effect)) ->

@@ -16,7 +16,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioDraft;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.values.BuiltInCode;
 import java.util.List;
 import java.util.Optional;
@@ -131,7 +131,7 @@ public record PinnedScenarioSections(
       draft.found = Optional.empty();
       draft.fuzz = Optional.empty();
       draft.expect = new Expectation.Pass();
-      draft.recovery = beyondBudget ? Healing.NONE : base.recovery();
+      draft.recovery = beyondBudget ? HealingPolicy.NONE : base.recovery();
       draft.checks = checks(gate -> !beyondBudget && appliesAsWritten(gate, seed));
     });
   }
@@ -169,7 +169,8 @@ public record PinnedScenarioSections(
     Stream<Check> demanded =
         demandedModels().stream()
             .filter(available.models()::contains)
-            .filter(model -> model != ConsistencyModel.EVENTUAL || drawn.recovery != Healing.NONE)
+            .filter(
+                model -> model != ConsistencyModel.EVENTUAL || drawn.recovery != HealingPolicy.NONE)
             .map(Check::of);
     return CheckSelection.withDefaults(demanded.toList(), drawn, available);
   }

@@ -8,8 +8,8 @@ import dev.faultline.fault.MessageTrigger.Point;
 import dev.faultline.trace.Appointment;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Leadership;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link SystemProfile} from the events of a profiling run. */
-final class ProfileRecorder implements Tape {
+final class ProfileRecorder implements TraceListener {
   /** Shorter timers and reactions are part of handling a request, and no timeouts. */
   private static final double MIN_TIMEOUT_NANOS = 2e6;
 

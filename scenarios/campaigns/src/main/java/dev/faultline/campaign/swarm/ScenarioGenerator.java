@@ -2,7 +2,7 @@ package dev.faultline.campaign.swarm;
 
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.clock.ClockSettings;
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.network.Placement;
@@ -22,14 +22,14 @@ import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.Vocabulary;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.fault.FaultDescriptors;
-import dev.faultline.scenario.fault.Scene;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.fault.FaultGenerationContext;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.service.DefaultTimeout;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.RandomizableConfig;
 import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.values.Drift;
@@ -133,16 +133,16 @@ public final class ScenarioGenerator {
    * Chooses what is healed in the recovery phase: nothing, everything, or only a core of the
    * servers. Where a core is enough for progress, half of the seeds heal only that.
    */
-  private Healing recovery(ScenarioDraft draft) {
-    if (draft.recovery == Healing.NONE) {
-      return Healing.NONE;
+  private HealingPolicy recovery(ScenarioDraft draft) {
+    if (draft.recovery == HealingPolicy.NONE) {
+      return HealingPolicy.NONE;
     }
-    boolean alone = base.recovery() == Healing.CORE || random.at("core").chance(0.5);
+    boolean alone = base.recovery() == HealingPolicy.CORE || random.at("core").chance(0.5);
     boolean uncertain =
         pinned.includes(Kept.FAULTS) && QuorumOnlyRecoveryValidator.isUncertain(base.faults());
     return alone && !uncertain && QuorumOnlyRecoveryValidator.suffices(draft.system, protocols)
-        ? Healing.CORE
-        : Healing.ALL;
+        ? HealingPolicy.CORE
+        : HealingPolicy.ALL;
   }
 
   /**
@@ -289,13 +289,13 @@ public final class ScenarioGenerator {
     }
   }
 
-  public static Scene scene(ScenarioDraft draft, Deployment<?> deployment) {
+  public static FaultGenerationContext scene(ScenarioDraft draft, Deployment<?> deployment) {
     Vocabulary vocabulary = Vocabulary.of(deployment);
     List<NodeId> clients =
-        Roster.numbered("c", draft.workload.map(WorkloadSettings::clients).orElse(0));
+        ScenarioNodes.numbered("c", draft.workload.map(WorkloadSettings::clients).orElse(0));
     Placement placement =
         new Placement(draft.network.geography().domains(), draft.system.servers(), clients);
-    return new Scene(
+    return new FaultGenerationContext(
         draft.system.nodes(),
         draft.system.servers(),
         clients,
@@ -323,13 +323,13 @@ public final class ScenarioGenerator {
 
   private List<Fault> faults(
       ScenarioDraft draft, SimulatedEnvironmentGenerator world, Deployment<?> deployment) {
-    Scene scene = scene(draft, deployment);
+    FaultGenerationContext scene = scene(draft, deployment);
     boolean upgradable = draft.system.upgrade().isPresent();
     Optional<Rate> load = draft.workload.flatMap(WorkloadSettings::rate);
     FaultGenerator draw = new FaultGenerator(scene, load, world, pace(draft.system.config()));
     List<Fault> faults = new ArrayList<>();
     List<FaultKind> kinds = kinds(deployment, upgradable);
-    if (draft.recovery == Healing.CORE) {
+    if (draft.recovery == HealingPolicy.CORE) {
       kinds = kinds.stream().filter(kind -> !FaultDescriptors.of(kind).changesMembers()).toList();
       faults.addAll(draw.lastingPartition(kinds, random.at("remains")));
     }
@@ -414,7 +414,8 @@ public final class ScenarioGenerator {
   }
 
   /** Draws the faults, and redraws them without {@code remove} if no voter might remain. */
-  private List<Fault> drawn(FaultGenerator draw, List<FaultKind> kinds, Scene scene) {
+  private List<Fault> drawn(
+      FaultGenerator draw, List<FaultKind> kinds, FaultGenerationContext scene) {
     List<Fault> drawn = draw.draw(kinds, random.at("faults"));
     if (LastVoterRemovalPrecheck.removal(scene.members(), drawn).isEmpty()) {
       return drawn;
@@ -443,6 +444,7 @@ public final class ScenarioGenerator {
     return pinned.keptFaults().stream()
         .anyMatch(fault ->
             fault.effect() instanceof Effect.Order order
-                && (order.ask() instanceof Ask.Remove || order.ask() instanceof Ask.Members));
+                && (order.ask() instanceof AdminRequest.Remove
+                    || order.ask() instanceof AdminRequest.Members));
   }
 }

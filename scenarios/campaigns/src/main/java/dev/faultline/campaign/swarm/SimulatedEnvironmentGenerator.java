@@ -11,7 +11,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.NetworkSection;
-import dev.faultline.scenario.Possible;
+import dev.faultline.scenario.ValueRange;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Share;
 import java.time.Duration;
@@ -90,8 +90,8 @@ public record SimulatedEnvironmentGenerator(FuzzSection fuzz, DefaultFuzzRanges 
   }
 
   private static Share share(
-      Optional<Possible<Share>> stated,
-      Possible<Share> usually,
+      Optional<ValueRange<Share>> stated,
+      ValueRange<Share> usually,
       boolean reliable,
       SeededRandom random) {
     if (stated.isEmpty() && reliable) {

@@ -6,10 +6,10 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.ConfigContracts;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.GuardedRandomizableConfig;
-import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.ValueRange;
 import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RandomizableConfig;
@@ -202,7 +202,7 @@ public record SystemConfigGenerator(
   }
 
   private SystemSection withNodes(SystemSection base, SeededRandom random) {
-    Possible<Integer> nodes = fuzz.nodes().orElse(DefaultFuzzRanges.NODES);
+    ValueRange<Integer> nodes = fuzz.nodes().orElse(DefaultFuzzRanges.NODES);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       int count = ValueRangeSampler.draw(nodes, random.at("attempt", attempt));
       int spares = spares(base, random.at("spares"));
@@ -225,12 +225,12 @@ public record SystemConfigGenerator(
 
   private SystemSection withServiceTime(SystemSection base, SeededRandom random) {
     DefaultFuzzRanges usual = DefaultFuzzRanges.of(base.config());
-    Possible<Duration> possible =
+    ValueRange<Duration> possible =
         fuzz.serviceTime()
             .orElseGet(() ->
                 GuardedRandomizableConfig.of(base.config())
-                    .<Possible<Duration>>map(generated ->
-                        new Possible.Between<>(Duration.ZERO, generated.maxServiceTime()))
+                    .<ValueRange<Duration>>map(generated ->
+                        new ValueRange.Between<>(Duration.ZERO, generated.maxServiceTime()))
                     .orElseGet(() -> usual.serviceTime(clientTimeout(base))));
     Duration time = ValueRangeSampler.draw(possible, random);
     Optional<Distribution> service =
@@ -295,12 +295,12 @@ public record SystemConfigGenerator(
     Record config = base.config();
     RecordShape shape = RecordShape.of(config.getClass());
     SettingValueGenerator usually = new SettingValueGenerator(base.nodes(), random);
-    SortedMap<String, Possible<?>> stated = fuzz.config().orElseGet(TreeMap::new);
+    SortedMap<String, ValueRange<?>> stated = fuzz.config().orElseGet(TreeMap::new);
     SortedMap<Integer, Object> proposedValues = new TreeMap<>();
     for (int i = 0; i < shape.size(); i++) {
       Object value = shape.read(config, i);
       SeededRandom own = random.at(shape.name(i));
-      Possible<?> possible = stated.get(shape.key(i));
+      ValueRange<?> possible = stated.get(shape.key(i));
       if (possible != null) {
         Object drawn = ValueRangeSampler.draw(possible, own);
         boolean bare = value instanceof Optional && !(drawn instanceof Optional);

@@ -3,11 +3,11 @@ package dev.faultline.campaign.swarm;
 import dev.faultline.disk.DiskSettings;
 import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationStartListener;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultKind;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.Check;
@@ -18,7 +18,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.Vocabulary;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Options;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
@@ -94,7 +94,7 @@ final class SystemProfiler {
     long scale = (long) pace.timeScaleNanos();
     long start = scale * (START_UP + STEADY);
     for (Effect effect : effects) {
-      Anchor anchor = new Anchor.At(Duration.ofNanos(start));
+      StartCondition anchor = new StartCondition.At(Duration.ofNanos(start));
       Optional<Duration> length = Optional.of(Duration.ofNanos(scale * FAULT));
       String id = effect.kind().word() + "-" + (faults.size() + 1);
       faults.add(new Fault.Once(new FaultAction(id, anchor, length, effect)));
@@ -111,7 +111,7 @@ final class SystemProfiler {
       draft.workload = drawn.workload().map(load -> steady(load, rate));
       draft.operations = List.of();
       draft.faults = faults;
-      draft.recovery = Healing.NONE;
+      draft.recovery = HealingPolicy.NONE;
       draft.checks = List.of(new Check.Rules(drawn.system().protocol()));
     });
   }

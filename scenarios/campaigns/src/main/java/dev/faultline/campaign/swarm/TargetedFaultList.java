@@ -1,10 +1,10 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.campaign.swarm.TargetedEffectGenerator.Drawn;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.scenario.Fault;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.Share;
@@ -33,7 +33,7 @@ final class TargetedFaultList {
   /** Adds a fault at a time, unless the run is over by then. */
   void addAt(long at, Drawn drawn) {
     if (at < duration) {
-      Anchor anchor = new Anchor.At(time(at));
+      StartCondition anchor = new StartCondition.At(time(at));
       Effect effect = drawn.effect();
       faults.add(
           new Fault.Once(new FaultAction(id(effect), anchor, Optional.of(drawn.length()), effect)));

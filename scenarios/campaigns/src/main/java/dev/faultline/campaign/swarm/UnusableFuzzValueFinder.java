@@ -1,11 +1,11 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.scenario.FuzzSection;
-import dev.faultline.scenario.Possible;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
 import dev.faultline.scenario.SystemSection;
+import dev.faultline.scenario.ValueRange;
 import dev.faultline.simulation.SocketDeployment;
 import dev.faultline.values.RecordShape;
 import java.util.List;
@@ -77,8 +77,8 @@ record UnusableFuzzValueFinder(Scenario base, Protocols protocols, LongFunction<
     return base.fuzz().flatMap(FuzzSection::config).map(all -> all.get(key)).stream()
         .<List<?>>map(possible ->
             switch (possible) {
-              case Possible.OneOf<?> listed -> listed.values();
-              case Possible.Between<?> range -> List.of(range.least(), range.most());
+              case ValueRange.OneOf<?> listed -> listed.values();
+              case ValueRange.Between<?> range -> List.of(range.least(), range.most());
             })
         .flatMap(List::stream);
   }

@@ -1,10 +1,10 @@
 package dev.faultline.campaign.swarm;
 
 import dev.faultline.random.SeededRandom;
-import dev.faultline.scenario.Possible;
-import dev.faultline.scenario.Possible.Between;
-import dev.faultline.scenario.Possible.OneOf;
 import dev.faultline.scenario.Scale;
+import dev.faultline.scenario.ValueRange;
+import dev.faultline.scenario.ValueRange.Between;
+import dev.faultline.scenario.ValueRange.OneOf;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
@@ -22,7 +22,7 @@ public final class ValueRangeSampler {
 
   private ValueRangeSampler() {}
 
-  public static <T> T draw(Possible<T> possible, SeededRandom random) {
+  public static <T> T draw(ValueRange<T> possible, SeededRandom random) {
     return switch (possible) {
       case OneOf<T> oneOf -> random.pick(oneOf.values());
       case Between<T>(T least, T most) -> between(least, most, random);

@@ -7,7 +7,7 @@ import dev.faultline.history.ClassCounts;
 import dev.faultline.history.OperationClass;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import java.util.List;
 import java.util.Optional;
 
@@ -90,7 +90,7 @@ public record Cell(
 
   private static Scenario withoutLivenessChecks(Scenario scenario) {
     return scenario.edited(draft -> {
-      draft.recovery = Healing.NONE;
+      draft.recovery = HealingPolicy.NONE;
       draft.checks =
           draft.checks.stream().filter(check -> !(check instanceof Check.Limit)).toList();
     });

@@ -3,8 +3,8 @@ package dev.faultline.campaign.tolerance;
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.ProgressMonitor;
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.SimulationStartListener;
@@ -36,7 +36,8 @@ public final class ToleranceCampaign {
    * @param broken the violation in that run
    * @param minimal the result of shrinking, if it was shrunk
    */
-  public record Example(String title, Scenario trial, Violation broken, Optional<Minimal> minimal) {
+  public record Example(
+      String title, Scenario trial, Violation broken, Optional<ShrinkResult> minimal) {
     public String fileName() {
       return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("-$", "")
           + ".yaml";
@@ -46,7 +47,7 @@ public final class ToleranceCampaign {
      * Returns the violation of the shrunk scenario, or of the original one if it was not shrunk.
      */
     public Violation violation() {
-      return minimal.map(Minimal::violation).orElse(broken);
+      return minimal.map(ShrinkResult::violation).orElse(broken);
     }
 
     /** Returns a copy without the shrunk scenario. */
@@ -94,15 +95,15 @@ public final class ToleranceCampaign {
    * operation that fails even without faults.
    */
   public List<Example> examples(
-      List<Row> rows, Protocols protocols, String version, Effort effort) {
+      List<Row> rows, Protocols protocols, String version, ShrinkLimits effort) {
     Shrinker shrinker = new Shrinker(protocols, version, effort).until(monitor::isCancelled);
     List<Example> examples = new ArrayList<>();
-    List<Function<SimulationStartListener, Optional<Minimal>>> work = new ArrayList<>();
+    List<Function<SimulationStartListener, Optional<ShrinkResult>>> work = new ArrayList<>();
     for (Row row : rows) {
       row.inside().ifPresent(cell -> add(row, "inside", cell, examples, work, shrinker));
       row.beyond().ifPresent(cell -> add(row, "beyond", cell, examples, work, shrinker));
     }
-    Iterator<Optional<Optional<Minimal>>> minimals =
+    Iterator<Optional<Optional<ShrinkResult>>> minimals =
         all("shrinking", work, CancellableTasks.LONG_GRACE).iterator();
     return examples.stream()
         .map(each ->
@@ -119,7 +120,7 @@ public final class ToleranceCampaign {
       String side,
       Cell cell,
       List<Example> examples,
-      List<Function<SimulationStartListener, Optional<Minimal>>> work,
+      List<Function<SimulationStartListener, Optional<ShrinkResult>>> work,
       Shrinker shrinker) {
     if (cell.violation().isPresent()) {
       String title = row.assumption().name() + ", " + side + ", " + cell.condition().words();

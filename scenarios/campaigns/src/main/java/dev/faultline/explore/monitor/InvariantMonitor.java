@@ -4,7 +4,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantRunner;
-import dev.faultline.check.SameRule;
+import dev.faultline.check.InvariantWithIdleOverride;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.explore.model.OperationFact;
@@ -51,7 +51,8 @@ final class InvariantMonitor implements Monitor {
     runner.on(fact, node, event, event);
     for (int i = 0; i < wasEvaluated.length; i++) {
       wasEvaluated[i] =
-          SameRule.unwrap(invariants.get(i)) instanceof CheckerBackedInvariant shared
+          InvariantWithIdleOverride.unwrap(invariants.get(i))
+                  instanceof CheckerBackedInvariant shared
               && shared.evaluations() > 0;
     }
   }

@@ -2,7 +2,7 @@ package dev.faultline.explore.monitor;
 
 import dev.faultline.check.CheckerBackedInvariant;
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SameRule;
+import dev.faultline.check.InvariantWithIdleOverride;
 import dev.faultline.check.Validation;
 import dev.faultline.simulation.Deployment;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class Monitors {
               group.stream()
                   .map(system.invariants()::get)
                   .<Invariant>map(rule ->
-                      new SameRule(
+                      new InvariantWithIdleOverride(
                           rule, rule.mayBeIdle() && mayBeIdle.getOrDefault(rule.name(), false)))
                   .toList()));
     }
@@ -57,7 +57,8 @@ public final class Monitors {
     for (int i = 0; i < invariants.size(); i++) {
       if (selected.contains(invariants.get(i).name())) {
         Object owner =
-            SameRule.unwrap(invariants.get(i)) instanceof CheckerBackedInvariant shared
+            InvariantWithIdleOverride.unwrap(invariants.get(i))
+                    instanceof CheckerBackedInvariant shared
                 ? shared.checker()
                 : i;
         groups.computeIfAbsent(owner, first -> new ArrayList<>()).add(i);

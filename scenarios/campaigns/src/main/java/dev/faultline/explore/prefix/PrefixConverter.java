@@ -18,7 +18,7 @@ import dev.faultline.scenario.ExploreSection;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.schedule.Schedule;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
@@ -116,7 +116,7 @@ public final class PrefixConverter {
   /** Includes the invariants of the quiescent state, as a search does. */
   private List<Check> invariants(Scenario scenario) {
     return scenario
-        .edited(draft -> draft.recovery = Healing.ALL)
+        .edited(draft -> draft.recovery = HealingPolicy.ALL)
         .prepare(protocols)
         .invariants()
         .stream()
@@ -226,7 +226,7 @@ public final class PrefixConverter {
           .ifPresent(policy -> draft.extensions = draft.extensions.with(policy));
       draft.duration = schedule.duration();
       draft.faults = List.of();
-      draft.recovery = Healing.NONE;
+      draft.recovery = HealingPolicy.NONE;
       draft.randomness = Optional.empty();
       draft.recorded = Optional.empty();
       draft.found = Optional.empty();

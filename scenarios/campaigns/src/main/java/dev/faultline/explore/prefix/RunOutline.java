@@ -4,8 +4,8 @@ import dev.faultline.scenario.ExploreSection;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.StructuralHash;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The first events of a run, in a form that can be compared, and what follows from them. */
-final class RunOutline implements Tape {
+final class RunOutline implements TraceListener {
   private final long lastEvent;
   private final long lastTime;
   private final List<Event> events = new ArrayList<>();

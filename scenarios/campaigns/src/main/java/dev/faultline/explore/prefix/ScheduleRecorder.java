@@ -11,8 +11,8 @@ import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.BecameTraitor;
 import dev.faultline.trace.EventKind;
-import dev.faultline.trace.Tape;
 import dev.faultline.trace.TraceEntry;
+import dev.faultline.trace.TraceListener;
 import dev.faultline.trace.TypeName;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Writes down a run up to an event as the steps of a schedule. */
-final class ScheduleRecorder implements Tape, ContextDecorator {
+final class ScheduleRecorder implements TraceListener, ContextDecorator {
   private final RunSettings settings;
   private final RunOutline outline;
   private final RunOutline.Event last;

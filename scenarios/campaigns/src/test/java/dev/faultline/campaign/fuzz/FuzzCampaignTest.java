@@ -13,7 +13,7 @@ import dev.faultline.campaign.SampledRun;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Search;
-import dev.faultline.campaign.shrink.Effort;
+import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -104,7 +104,8 @@ class FuzzCampaignTest {
       Optional<CampaignDeterminismChecker> canary) {
     Duration ample = Duration.ofMinutes(10);
     FuzzPlan.Shrinking shrinking =
-        new FuzzPlan.Shrinking("9.9", new Effort(100, ample), new ShrinkCpuBudget(ample, 1, 1));
+        new FuzzPlan.Shrinking(
+            "9.9", new ShrinkLimits(100, ample), new ShrinkCpuBudget(ample, 1, 1));
     return FuzzCampaign.run(
         new FuzzPlan(
             scenario,

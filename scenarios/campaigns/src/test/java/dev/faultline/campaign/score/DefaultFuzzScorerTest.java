@@ -8,7 +8,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings.Bounds;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class DefaultFuzzScorerTest {
     List<Flaw> flaws = raft.flaws().stream().filter(flaw -> flaw.id().equals("R13")).toList();
     Scenario base = new ScenarioLoader(PROTOCOLS).parse(REORDERING, "base", List.of());
     DefaultPlan plan =
-        new DefaultPlan(raft, flaws, new Ordinary("base", base), 1, 6, FIRST_SEED, 1, 0);
+        new DefaultPlan(raft, flaws, new DefaultCampaignBase("base", base), 1, 6, FIRST_SEED, 1, 0);
     Set<Long> runWithFlaw = new ConcurrentSkipListSet<>();
     SeedRunner runner =
         new SeedRunner(PROTOCOLS)
@@ -58,7 +58,7 @@ class DefaultFuzzScorerTest {
                 () -> false)
             .score(Progress.NONE);
 
-    Encounter encounter = score.tallies().getFirst().encounters().getFirst();
+    DefaultCampaignResult encounter = score.tallies().getFirst().encounters().getFirst();
     assertThat(encounter.differing()).isOne();
     assertThat(encounter.cpuNanos()).isPresent();
     assertThat(generators).as("the timed campaign has a generator of its own").hasValue(2);
@@ -75,7 +75,8 @@ class DefaultFuzzScorerTest {
   private static long eventLimitWithFlaw(String... settings) {
     Protocol<?> raft = PROTOCOLS.require("raft");
     Scenario base = new ScenarioLoader(PROTOCOLS).parse(REORDERING, "base", List.of(settings));
-    return new DefaultPlan(raft, raft.flaws(), new Ordinary("base", base), 1, 6, FIRST_SEED, 1, 0)
+    return new DefaultPlan(
+            raft, raft.flaws(), new DefaultCampaignBase("base", base), 1, 6, FIRST_SEED, 1, 0)
         .with(raft.flaws().getFirst())
         .bounds()
         .events();
@@ -93,7 +94,7 @@ class DefaultFuzzScorerTest {
                 "base",
                 List.of("workload.mix={ append: 50%, get: 50% }", "workload.keys.count=1"));
     DefaultPlan plan =
-        new DefaultPlan(raft, flaws, new Ordinary("base", base), 1, 6, FIRST_SEED, 1, 5);
+        new DefaultPlan(raft, flaws, new DefaultCampaignBase("base", base), 1, 6, FIRST_SEED, 1, 5);
 
     DefaultScore score =
         new DefaultFuzzScorer(
@@ -115,7 +116,7 @@ class DefaultFuzzScorerTest {
       draft.seed = seed;
       draft.duration = Duration.ofMillis(seed == FAILING_SEED ? 3_000 : 10);
       draft.faults = seed == FAILING_SEED ? base.faults() : List.of();
-      draft.recovery = Healing.NONE;
+      draft.recovery = HealingPolicy.NONE;
     });
   }
 }

@@ -50,7 +50,7 @@ class FlawDetectionScorerTest {
       int cleanSeeds,
       SortedMap<String, Scenario> profiles,
       Predicate<Scenario> tolerated) {
-    Bases bases = new Bases(load("base", ""), profiles, tolerated);
+    BaseScenarios bases = new BaseScenarios(load("base", ""), profiles, tolerated);
     ScorePlan plan =
         new ScorePlan(
             "raft", List.of(R13), bases, List.of(Search.RANDOM), 3, seeds, cleanSeeds, 1, 1);
@@ -85,7 +85,7 @@ class FlawDetectionScorerTest {
   @DisplayName("campaigns have seeds of their own, one after the other; the correct protocol too")
   void seeds() {
     Score score = score(new Swarm(PROTOCOLS), 2, 5);
-    List<Hunt> hunts = score.tallies().getFirst().hunts();
+    List<FlawSearchResult> hunts = score.tallies().getFirst().hunts();
     for (int i = 0; i < hunts.size(); i++) {
       long first = 1 + 2L * i;
       hunts
@@ -131,7 +131,7 @@ class FlawDetectionScorerTest {
   void interrupted() {
     Swarm swarm = new Swarm(PROTOCOLS);
     AtomicBoolean interrupted = new AtomicBoolean();
-    Bases bases = new Bases(load("base", ""), new TreeMap<>(), profile -> true);
+    BaseScenarios bases = new BaseScenarios(load("base", ""), new TreeMap<>(), profile -> true);
     List<Flaw> flaws = List.of(R13, flaw("R04"), flaw("R24"));
     ScorePlan plan = new ScorePlan("raft", flaws, bases, List.of(Search.RANDOM), 1, 60, 60, 1, 1);
 
@@ -148,7 +148,7 @@ class FlawDetectionScorerTest {
                 interrupted::get)
             .score(Progress.NONE);
 
-    assertThat(score.tallies()).extracting(Tally::flaw).containsExactly(R13);
+    assertThat(score.tallies()).extracting(StrategyResults::flaw).containsExactly(R13);
     assertThat(score.patrols()).isEmpty();
     assertThat(score.isWanting()).isFalse();
   }

@@ -27,21 +27,23 @@ class ScoreTest {
       new ScenarioLoader(Protocols.installed())
           .parse("system: { protocol: raft }\n", "any", List.of());
 
-  private static Hunt caught(int seeds, String check) {
-    return new Hunt(seeds, Optional.of(new Hunt.Caught(check, ANY, 10)), 10, seeds * 1_000_000L);
+  private static FlawSearchResult caught(int seeds, String check) {
+    return new FlawSearchResult(
+        seeds, Optional.of(new FlawSearchResult.Caught(check, ANY, 10)), 10, seeds * 1_000_000L);
   }
 
-  private static Hunt missed() {
-    return new Hunt(MOST, Optional.empty(), 10, MOST * 1_000_000L);
+  private static FlawSearchResult missed() {
+    return new FlawSearchResult(MOST, Optional.empty(), 10, MOST * 1_000_000L);
   }
 
-  private static Tally tally(Flaw flaw, Search search, int... seeds) {
-    return new Tally(
+  private static StrategyResults tally(Flaw flaw, Search search, int... seeds) {
+    return new StrategyResults(
         flaw, search, Arrays.stream(seeds).mapToObj(count -> caught(count, "a")).toList());
   }
 
   private static ScorePlan plan(long baseSeed, Search... searches) {
-    Bases bases = new Bases(ANY, new TreeMap<>(Map.of("R04", ANY)), scenario -> true);
+    BaseScenarios bases =
+        new BaseScenarios(ANY, new TreeMap<>(Map.of("R04", ANY)), scenario -> true);
     return new ScorePlan(
         "raft", List.of(R01, R04), bases, List.of(searches), 4, MOST, 50, baseSeed, 1);
   }
@@ -49,8 +51,8 @@ class ScoreTest {
   @Test
   @DisplayName("quantiles are seeds of campaigns; one that found nothing needed more than it had")
   void quantiles() {
-    Tally tally =
-        new Tally(
+    StrategyResults tally =
+        new StrategyResults(
             R01,
             Search.RANDOM,
             List.of(caught(30, "a"), missed(), caught(10, "b"), caught(20, "a")));
@@ -67,14 +69,15 @@ class ScoreTest {
   @DisplayName("a flaw counts as caught when every campaign found it")
   void all() {
     assertThat(tally(R01, Search.RANDOM, 3, 1).isCaught()).isTrue();
-    assertThat(new Tally(R01, Search.RANDOM, List.of(missed(), caught(1, "a"))).isCaught())
+    assertThat(
+            new StrategyResults(R01, Search.RANDOM, List.of(missed(), caught(1, "a"))).isCaught())
         .isFalse();
   }
 
   @Test
   @DisplayName("equal campaigns compare as 1, beyond doubt neither better nor worse")
   void equal() {
-    Tally random = tally(R01, Search.RANDOM, 3, 50, 7, 9);
+    StrategyResults random = tally(R01, Search.RANDOM, 3, 50, 7, 9);
     Ratio ratio = Ratio.of(List.of(random), List.of(random));
     assertThat(ratio).isEqualTo(new Ratio(1, 1, 1));
     assertThat(ratio.isBetter() || ratio.isWorse()).isFalse();
@@ -83,8 +86,8 @@ class ScoreTest {
   @Test
   @DisplayName("half the seeds in every campaign are better beyond doubt, and worse the other way")
   void better() {
-    List<Tally> slow = List.of(tally(R01, Search.RANDOM, 20, 60, 8, 40));
-    List<Tally> fast = List.of(tally(R01, Search.PCT, 10, 30, 4, 20));
+    List<StrategyResults> slow = List.of(tally(R01, Search.RANDOM, 20, 60, 8, 40));
+    List<StrategyResults> fast = List.of(tally(R01, Search.PCT, 10, 30, 4, 20));
     assertThat(Ratio.of(slow, fast).value()).isEqualTo(2, within(1e-9));
     assertThat(Ratio.of(slow, fast).isBetter()).isTrue();
     assertThat(Ratio.of(fast, slow).value()).isEqualTo(0.5, within(1e-9));
@@ -106,18 +109,20 @@ class ScoreTest {
   @Test
   @DisplayName("over several flaws the geometric mean counts, so none outweighs the others")
   void geometricMean() {
-    List<Tally> random =
+    List<StrategyResults> random =
         List.of(tally(R01, Search.RANDOM, 40, 40), tally(R04, Search.RANDOM, 1, 1));
-    List<Tally> other = List.of(tally(R01, Search.PCT, 10, 10), tally(R04, Search.PCT, 4, 4));
+    List<StrategyResults> other =
+        List.of(tally(R01, Search.PCT, 10, 10), tally(R04, Search.PCT, 4, 4));
     assertThat(Ratio.of(random, other).value()).isEqualTo(1, within(1e-9));
   }
 
   @Test
   @DisplayName("a flaw that a campaign misses, a false alarm, or nothing tried, is wanting")
   void wanting() {
-    Tally good = tally(R01, Search.RANDOM, 1, 2, 3, 4);
-    Tally bad = new Tally(R04, Search.RANDOM, List.of(missed(), caught(1, "a")));
-    Tally lost = new Tally(R04, Search.PCT, List.of(missed(), missed()));
+    StrategyResults good = tally(R01, Search.RANDOM, 1, 2, 3, 4);
+    StrategyResults bad =
+        new StrategyResults(R04, Search.RANDOM, List.of(missed(), caught(1, "a")));
+    StrategyResults lost = new StrategyResults(R04, Search.PCT, List.of(missed(), missed()));
     assertThat(score(List.of(good), 0).isWanting()).isFalse();
     assertThat(score(List.of(good, bad), 0).isWanting()).isTrue();
     assertThat(score(List.of(good, lost), 0).isWanting()).isFalse();
@@ -125,13 +130,14 @@ class ScoreTest {
     assertThat(score(List.of(good), new SeedCounts(0, 0, 49, 1)).isWanting()).isTrue();
   }
 
-  private static Score score(List<Tally> tallies, long failed) {
+  private static Score score(List<StrategyResults> tallies, long failed) {
     return score(tallies, new SeedCounts(49 - failed, failed, 0, 1));
   }
 
-  private static Score score(List<Tally> tallies, SeedCounts counts) {
-    Patrol patrol =
-        new Patrol(Search.RANDOM, Optional.empty(), counts, List.<FailureGroup>of(), 10, 1);
+  private static Score score(List<StrategyResults> tallies, SeedCounts counts) {
+    ControlRunResult patrol =
+        new ControlRunResult(
+            Search.RANDOM, Optional.empty(), counts, List.<FailureGroup>of(), 10, 1);
     return new Score(
         plan(ScorePlan.FIRST_REPORTED_SEED, Search.RANDOM),
         tallies,
@@ -142,15 +148,15 @@ class ScoreTest {
   @Test
   @DisplayName("the table shows flaws, strategies with what the intervals tell, and the rest")
   void table() {
-    List<Tally> tallies =
+    List<StrategyResults> tallies =
         List.of(
             tally(R01, Search.RANDOM, 20, 60, 8, 40),
             tally(R01, Search.PCT, 10, 30, 4, 20),
             tally(R04, Search.RANDOM, 4, 4, 4, 4),
             tally(R04, Search.PCT, 4, 4, 4, 4));
-    Patrol plain = patrol(Optional.empty(), new SeedCounts(48, 0, 1, 1));
-    Patrol around = patrol(Optional.of("any"), new SeedCounts(20, 0, 0, 0));
-    Patrol more = patrol(Optional.of("other"), new SeedCounts(5, 0, 0, 0));
+    ControlRunResult plain = patrol(Optional.empty(), new SeedCounts(48, 0, 1, 1));
+    ControlRunResult around = patrol(Optional.of("any"), new SeedCounts(20, 0, 0, 0));
+    ControlRunResult more = patrol(Optional.of("other"), new SeedCounts(5, 0, 0, 0));
     Score score =
         new Score(
             plan(1, Search.RANDOM, Search.PCT),
@@ -160,9 +166,9 @@ class ScoreTest {
                 Map.of(
                     "R01",
                     List.of(
-                        new Shrunk(21, 3_000_000),
-                        new Shrunk(34, 1_000_000),
-                        new Shrunk(9, 7_000_000)))));
+                        new ShrunkFailureSize(21, 3_000_000),
+                        new ShrunkFailureSize(34, 1_000_000),
+                        new ShrunkFailureSize(9, 7_000_000)))));
     assertThat(ScoreTable.of(first(), score, "1.0", "faultline score", "a machine").lines())
         .contains(
             "    ./faultline fuzz raft/any --set system.flaw=R01",
@@ -197,10 +203,12 @@ class ScoreTest {
   void aMissCountsAsTheLongestCpuTime() {
     OptionalLong missed = OptionalLong.empty();
 
-    assertThat(DefaultTally.median(List.of(missed, OptionalLong.of(9), OptionalLong.of(2))))
+    assertThat(
+            DefaultCampaignResults.median(List.of(missed, OptionalLong.of(9), OptionalLong.of(2))))
         .hasValue(9);
-    assertThat(DefaultTally.median(List.of(missed, OptionalLong.of(2), missed))).isEmpty();
-    assertThat(DefaultTally.median(List.of())).isEmpty();
+    assertThat(DefaultCampaignResults.median(List.of(missed, OptionalLong.of(2), missed)))
+        .isEmpty();
+    assertThat(DefaultCampaignResults.median(List.of())).isEmpty();
   }
 
   private static DefaultScore first() {
@@ -208,30 +216,33 @@ class ScoreTest {
         new DefaultPlan(
             Protocols.installed().require("raft"),
             List.of(R01, R04),
-            new Ordinary("raft/any", ANY),
+            new DefaultCampaignBase("raft/any", ANY),
             2,
             MOST,
             1,
             1,
             0);
-    DefaultTally found =
-        new DefaultTally(
+    DefaultCampaignResults found =
+        new DefaultCampaignResults(
             R01,
             List.of(
-                new Encounter(
+                new DefaultCampaignResult(
                     caught(30, "a"), 40, 10, 2, OptionalLong.of(1_500_000_000), Optional.empty()),
-                new Encounter(
+                new DefaultCampaignResult(
                     caught(7, "b"), 20, 10, 3, OptionalLong.of(42_000_000), Optional.empty())));
-    DefaultTally never =
-        new DefaultTally(
+    DefaultCampaignResults never =
+        new DefaultCampaignResults(
             R04,
             List.of(
-                new Encounter(missed(), 0, 0, 0, OptionalLong.empty(), Optional.empty()),
-                new Encounter(missed(), 1, 1, 0, OptionalLong.empty(), Optional.empty())));
+                new DefaultCampaignResult(
+                    missed(), 0, 0, 0, OptionalLong.empty(), Optional.empty()),
+                new DefaultCampaignResult(
+                    missed(), 1, 1, 0, OptionalLong.empty(), Optional.empty())));
     return new DefaultScore(plan, List.of(found, never), new SeedCounts(199, 0, 0, 1), List.of());
   }
 
-  private static Patrol patrol(Optional<String> profile, SeedCounts counts) {
-    return new Patrol(Search.RANDOM, profile, counts, List.of(), 12_000_000, 6_000_000_000L);
+  private static ControlRunResult patrol(Optional<String> profile, SeedCounts counts) {
+    return new ControlRunResult(
+        Search.RANDOM, profile, counts, List.of(), 12_000_000, 6_000_000_000L);
   }
 }

@@ -6,8 +6,8 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy.Trial;
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.random.Chance;
 import dev.faultline.random.KeyedRandom;
+import dev.faultline.random.RandomnessOverrides;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -70,7 +70,8 @@ class StrategiesTest {
     assertThat(drawn).isEqualTo(next(Search.PCT.over(StrategiesTest::draw), 1, 100));
     List<Integer> depths = new ArrayList<>();
     for (Scenario scenario : drawn) {
-      Chance.Priorities priorities = scenario.randomness().orElseThrow().priorities().orElseThrow();
+      RandomnessOverrides.Priorities priorities =
+          scenario.randomness().orElseThrow().priorities().orElseThrow();
       assertThat(priorities.changes())
           .allMatch(change -> change.compareTo(scenario.duration()) < 0);
       depths.add(priorities.changes().size());

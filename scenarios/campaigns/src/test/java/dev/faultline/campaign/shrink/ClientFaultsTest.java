@@ -41,8 +41,8 @@ class ClientFaultsTest {
               - { every: 1s, for: 300ms, pause: { target: participants } }
               - { at: 2s, for: 300ms, crash: { target: { random: 3, of: clients } } }
             """);
-    Minimal minimal =
-        new Shrinker(PROTOCOLS, "9.9", new Effort(5_000, Duration.ofMinutes(10)))
+    ShrinkResult minimal =
+        new Shrinker(PROTOCOLS, "9.9", new ShrinkLimits(5_000, Duration.ofMinutes(10)))
             .shrink(failing)
             .orElseThrow();
 

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /** Scenarios that fail, and a shrinker for them. */
 final class Failing {
   static final Protocols PROTOCOLS = Protocols.installed();
-  static final Effort EFFORT = new Effort(40_000, Duration.ofMinutes(10));
+  static final ShrinkLimits EFFORT = new ShrinkLimits(40_000, Duration.ofMinutes(10));
 
   private Failing() {}
 
@@ -72,7 +72,7 @@ final class Failing {
     return runner(run(library("raft/flaw-r13-match-set-back")), candidate -> true);
   }
 
-  static Minimal shrink(Scenario scenario) {
+  static ShrinkResult shrink(Scenario scenario) {
     return new Shrinker(PROTOCOLS, "9.9", EFFORT).shrink(scenario).orElseThrow();
   }
 

@@ -7,8 +7,8 @@ import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Finding;
 import dev.faultline.check.HistoryReport;
 import dev.faultline.check.Sighting;
-import dev.faultline.check.Standstill;
-import dev.faultline.check.Standstill.Lead;
+import dev.faultline.check.StalledSystemState;
+import dev.faultline.check.StalledSystemState.Lead;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.check.ViolationMessage;
@@ -88,7 +88,7 @@ class FailureToPreserveTest {
         Optional.empty(),
         true,
         List.of(),
-        Optional.of(new Standstill(lead, List.of(), List.of(messages))),
+        Optional.of(new StalledSystemState(lead, List.of(), List.of(messages))),
         Optional.empty());
   }
 

@@ -86,7 +86,7 @@ class FailureWithRequiredStepsTest {
     assertThat(best.steps())
         .filteredOn(step -> step.what().contains("Counter"))
         .hasSize((int) shortest);
-    assertThat(best.end()).isEqualTo(Minimal.End.SMALLEST);
+    assertThat(best.end()).isEqualTo(ShrinkResult.End.SMALLEST);
   }
 
   @Test
@@ -114,7 +114,7 @@ class FailureWithRequiredStepsTest {
         FailureWithRequiredSteps.underBestSeed(sample, runner(sample, 1, candidate -> true));
 
     assertThat(found.sample()).isSameAs(sample);
-    assertThat(found.end()).isEqualTo(Minimal.End.OUT_OF_RUNS);
+    assertThat(found.end()).isEqualTo(ShrinkResult.End.OUT_OF_RUNS);
   }
 
   @Test

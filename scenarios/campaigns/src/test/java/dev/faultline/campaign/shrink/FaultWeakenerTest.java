@@ -2,10 +2,10 @@ package dev.faultline.campaign.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.ThreadStall;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.trace.CallSite;
@@ -16,9 +16,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FaultWeakenerTest {
-  private static Anchor atRename(Duration from, int nth) {
+  private static StartCondition atRename(Duration from, int nth) {
     CallSite site = new CallSite(CallSite.Call.RENAME, CallSite.Point.BEFORE, List.of());
-    return new Anchor.OnEvent(new CallTrigger(site, from), Optional.empty(), nth, Duration.ZERO);
+    return new StartCondition.OnEvent(
+        new CallTrigger(site, from), Optional.empty(), nth, Duration.ZERO);
   }
 
   @Test

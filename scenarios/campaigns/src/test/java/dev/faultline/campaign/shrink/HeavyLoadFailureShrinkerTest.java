@@ -30,7 +30,7 @@ class HeavyLoadFailureShrinkerTest extends LoadShrinkingFixture {
 
   @Test
   void aFailureThatNeedsItsLoadKeepsASmallerGenerator() {
-    Minimal minimal = shrink(STUCK, 1000);
+    ShrinkResult minimal = shrink(STUCK, 1000);
 
     assertThat(minimal.keepsLoad()).isTrue();
     assertThat(minimal.isCutShort()).isFalse();
@@ -59,7 +59,7 @@ class HeavyLoadFailureShrinkerTest extends LoadShrinkingFixture {
   @ParameterizedTest
   @ValueSource(strings = {"100ms", "100s"})
   void aFailureThatNeedsNoLoadBecomesOneRequestThroughOneBalancer(String duration) {
-    Minimal minimal =
+    ShrinkResult minimal =
         shrink(
             """
             duration: %s

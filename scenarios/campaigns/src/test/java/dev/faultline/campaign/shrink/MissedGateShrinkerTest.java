@@ -114,7 +114,7 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
 
   @Test
   void aLowerLimitThatAFaultBreaksLosesTheOtherFaults() {
-    Minimal minimal =
+    ShrinkResult minimal =
         shrink(
             """
             duration: 4s
@@ -152,7 +152,7 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
 
   @Test
   void aForbiddenMessageShrinksToAFewOperations() {
-    Minimal minimal =
+    ShrinkResult minimal =
         shrink(
             """
             duration: 1s
@@ -185,16 +185,16 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
     Scenario listed =
         recording(Failing.text(SLOW_FAILOVER)).edited(draft -> draft.recorded = Optional.empty());
 
-    Minimal minimal = shrink(listed, 1000);
+    ShrinkResult minimal = shrink(listed, 1000);
 
     assertThat(minimal.scenario().operations()).isEqualTo(listed.operations()).isNotEmpty();
-    assertThat(minimal).matches(Minimal::keepsLoad).matches(Minimal::hasOnlyFewerFaults);
+    assertThat(minimal).matches(ShrinkResult::keepsLoad).matches(ShrinkResult::hasOnlyFewerFaults);
     replayed(minimal);
   }
 
   @Test
   void aMissedGateKeepsTheRoleOfAFaultAndTheDefaultHistory() {
-    Minimal minimal = shrink(SLOW_FAILOVER, 1000);
+    ShrinkResult minimal = shrink(SLOW_FAILOVER, 1000);
 
     assertThat(replayed(minimal)).contains("target: leader").doesNotContain("history");
   }
@@ -213,7 +213,7 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
 
   @Test
   void aLimitOnDuplicatesShrinksToAFewOperations() {
-    Minimal minimal =
+    ShrinkResult minimal =
         shrink(
             """
             duration: 2s
@@ -253,7 +253,7 @@ class MissedGateShrinkerTest extends LoadShrinkingFixture {
             """
                 .formatted(gate));
 
-    Minimal minimal = shrink(failing, 1000);
+    ShrinkResult minimal = shrink(failing, 1000);
 
     assertThat(minimal.after().faults()).isEqualTo(1);
     assertThat(minimal.scenario())

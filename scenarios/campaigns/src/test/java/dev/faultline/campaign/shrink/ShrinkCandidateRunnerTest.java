@@ -72,7 +72,7 @@ class ShrinkCandidateRunnerTest {
         FailureToPreserve.of(sample.result()).orElseThrow(),
         candidate -> true,
         candidate -> !candidate.name().equals("invalid"),
-        new Effort(runs, Duration.ofSeconds(8)),
+        new ShrinkLimits(runs, Duration.ofSeconds(8)),
         shares::add,
         SimulationStartListener.NONE,
         () -> isInterrupted,
@@ -180,11 +180,11 @@ class ShrinkCandidateRunnerTest {
   @Test
   void aQuarterOfTheRunsIsReservedForTheLastPhase() {
     ShrinkCandidateRunner limited = limitedTo(4);
-    assertThat(limited.end()).isEqualTo(Minimal.End.SMALLEST);
+    assertThat(limited.end()).isEqualTo(ShrinkResult.End.SMALLEST);
 
     assertThat(IntStream.range(0, 5).filter(i -> limited.attempt(failing).isPresent()).count())
         .isEqualTo(3);
-    assertThat(limited.end()).isEqualTo(Minimal.End.OUT_OF_RUNS);
+    assertThat(limited.end()).isEqualTo(ShrinkResult.End.OUT_OF_RUNS);
 
     limited.finish();
     assertThat(IntStream.range(0, 5).filter(i -> limited.attempt(failing).isPresent()).count())
@@ -205,7 +205,7 @@ class ShrinkCandidateRunnerTest {
     assertThat(limited.attempt(failing)).isPresent();
     cpuMillis = millis;
     assertThat(limited.attempt(failing)).isEmpty();
-    assertThat(limited.end()).isEqualTo(Minimal.End.OUT_OF_TIME);
+    assertThat(limited.end()).isEqualTo(ShrinkResult.End.OUT_OF_TIME);
   }
 
   @Test
@@ -213,7 +213,7 @@ class ShrinkCandidateRunnerTest {
     ShrinkCandidateRunner limited = limitedTo(100);
     isInterrupted = true;
 
-    assertThat(limited.end()).isEqualTo(Minimal.End.OUT_OF_TIME);
+    assertThat(limited.end()).isEqualTo(ShrinkResult.End.OUT_OF_TIME);
     limited.finish();
     assertThat(limited.isExhausted()).isFalse();
   }

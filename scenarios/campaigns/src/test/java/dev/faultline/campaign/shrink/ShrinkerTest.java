@@ -10,7 +10,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.testkit.LockingTestProtocol;
@@ -42,14 +42,14 @@ class ShrinkerTest {
   })
   void whatIsLeftIsShortPassesWithoutTheBugAndReadsBackEqual(String name, String check, int steps) {
     Scenario failing = Failing.library(name);
-    Minimal minimal = Failing.shrink(failing);
+    ShrinkResult minimal = Failing.shrink(failing);
     Scenario scenario = minimal.scenario();
 
     assertThat(minimal.violation().check()).isEqualTo(check);
     assertThat(minimal.steps()).hasSizeLessThanOrEqualTo(steps);
     assertThat(scenario.faults().size() + scenario.operations().size()).isLessThanOrEqualTo(4);
     assertThat(FaultBudgetCheck.permits(scenario, Failing.PROTOCOLS)).isTrue();
-    assertThat(minimal.end()).isEqualTo(Minimal.End.SMALLEST);
+    assertThat(minimal.end()).isEqualTo(ShrinkResult.End.SMALLEST);
 
     String text =
         MinimalScenarioFormatter.of(minimal, Failing.PROTOCOLS, "./faultline replay minimal.yaml");
@@ -67,9 +67,9 @@ class ShrinkerTest {
 
   @Test
   void randomVariationsStopWhenTheyNoLongerGain() {
-    Minimal minimal = Failing.shrink(Failing.library("raft/flaw-r13-match-set-back"));
+    ShrinkResult minimal = Failing.shrink(Failing.library("raft/flaw-r13-match-set-back"));
 
-    assertThat(minimal.end()).isEqualTo(Minimal.End.SMALLEST);
+    assertThat(minimal.end()).isEqualTo(ShrinkResult.End.SMALLEST);
     assertThat(minimal.runs()).isLessThan(2_500);
   }
 
@@ -77,7 +77,7 @@ class ShrinkerTest {
   @Test
   void aVeryLongRunIsShrunkFromAShortOneThatACampaignWouldDraw() {
     Scenario written = Failing.library("raft/minority-partition");
-    Minimal minimal =
+    ShrinkResult minimal =
         Failing.shrink(
             written.edited(draft -> draft.system = written.system().withFlaw(Optional.of("R30"))));
 
@@ -103,20 +103,23 @@ class ShrinkerTest {
 
   @Test
   void fewRunsGiveALargerResultAndSaySo() {
-    Shrinker hasty = new Shrinker(Failing.PROTOCOLS, "9.9", new Effort(10, Duration.ofMinutes(10)));
-    Minimal minimal = hasty.shrink(Failing.library("raft/flaw-r13-match-set-back")).orElseThrow();
+    Shrinker hasty =
+        new Shrinker(Failing.PROTOCOLS, "9.9", new ShrinkLimits(10, Duration.ofMinutes(10)));
+    ShrinkResult minimal =
+        hasty.shrink(Failing.library("raft/flaw-r13-match-set-back")).orElseThrow();
 
     assertThat(minimal.runs()).isBetween(1L, 10L);
-    assertThat(minimal.end()).isEqualTo(Minimal.End.OUT_OF_RUNS);
+    assertThat(minimal.end()).isEqualTo(ShrinkResult.End.OUT_OF_RUNS);
     assertThat(minimal.violation().check()).isEqualTo("raft/match-grows");
   }
 
   @Test
   void aLimitOfTimeOnlyCuts() {
-    Shrinker hurried = new Shrinker(Failing.PROTOCOLS, "9.9", new Effort(10, Duration.ZERO));
-    Minimal minimal = hurried.shrink(Failing.library("raft/flaw-r13-match-set-back")).orElseThrow();
+    Shrinker hurried = new Shrinker(Failing.PROTOCOLS, "9.9", new ShrinkLimits(10, Duration.ZERO));
+    ShrinkResult minimal =
+        hurried.shrink(Failing.library("raft/flaw-r13-match-set-back")).orElseThrow();
 
-    assertThat(minimal.end()).isEqualTo(Minimal.End.OUT_OF_TIME);
+    assertThat(minimal.end()).isEqualTo(ShrinkResult.End.OUT_OF_TIME);
     assertThat(minimal.violation().check()).isEqualTo("raft/match-grows");
   }
 
@@ -142,14 +145,14 @@ class ShrinkerTest {
                 network: { loss: 5% }
                 """,
                 "locks.yaml", List.of());
-    Minimal minimal =
-        new Shrinker(locks, "9.9", new Effort(4_000, Duration.ofMinutes(10)))
+    ShrinkResult minimal =
+        new Shrinker(locks, "9.9", new ShrinkLimits(4_000, Duration.ofMinutes(10)))
             .shrink(failing)
             .orElseThrow();
     String text = MinimalScenarioFormatter.of(minimal, locks, "./faultline replay minimal.yaml");
 
     assertThat(minimal.violation().check()).isEqualTo("locks/nothing-held");
-    assertThat(minimal.scenario().recovery()).isEqualTo(Healing.ALL);
+    assertThat(minimal.scenario().recovery()).isEqualTo(HealingPolicy.ALL);
     assertThat(minimal.scenario().faults()).as(text).hasSizeLessThanOrEqualTo(1);
     assertThat(minimal.scenario().operations()).as(text).hasSizeLessThanOrEqualTo(1);
     assertThat(text).contains("# The violation appears once the faults are over");
@@ -158,7 +161,7 @@ class ShrinkerTest {
   @Test
   @DisplayName("a minimal scenario that no longer fails is looked for under other seeds and times")
   void whatWasFoundIsFoundAgain() {
-    Minimal minimal = Failing.shrink(Failing.library("raft/flaw-r13-match-set-back"));
+    ShrinkResult minimal = Failing.shrink(Failing.library("raft/flaw-r13-match-set-back"));
     Scenario lost =
         LongStream.range(4_711, 4_811)
             .mapToObj(minimal.scenario()::withSeed)
@@ -166,7 +169,7 @@ class ShrinkerTest {
             .findFirst()
             .orElseThrow();
 
-    Minimal again = Failing.shrink(lost);
+    ShrinkResult again = Failing.shrink(lost);
 
     assertThat(again.violation().check()).isEqualTo("raft/match-grows");
     assertThat(Found.isMissedBy(run(again.scenario()))).isFalse();

@@ -38,7 +38,7 @@ class StuckTest {
   @Test
   @DisplayName("who is refused stays refused, though a failure with fewer faults is near")
   void refusalsStay() {
-    Minimal minimal = small(TWO_CRASHES);
+    ShrinkResult minimal = small(TWO_CRASHES);
 
     assertThat(minimal.violation().message())
         .endsWith(": n1 leads, servers keep sending Copied, Copy, Refused");
@@ -48,15 +48,15 @@ class StuckTest {
   @Test
   @DisplayName("who has no leader gets none")
   void nobodyLeads() {
-    Minimal minimal = small(THE_OTHER);
+    ShrinkResult minimal = small(THE_OTHER);
 
     assertThat(minimal.violation().message()).contains(": nobody leads");
     assertThat(minimal.scenario().faults()).hasSize(1);
   }
 
-  private static Minimal small(String text) {
+  private static ShrinkResult small(String text) {
     Scenario failing = new ScenarioLoader(PROTOCOLS).parse(text, "stuck.yaml", List.of());
-    return new Shrinker(PROTOCOLS, "9.9", new Effort(4_000, Duration.ofMinutes(10)))
+    return new Shrinker(PROTOCOLS, "9.9", new ShrinkLimits(4_000, Duration.ofMinutes(10)))
         .shrink(failing)
         .orElseThrow();
   }

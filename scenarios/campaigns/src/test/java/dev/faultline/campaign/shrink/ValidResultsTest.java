@@ -27,26 +27,26 @@ class ValidResultsTest {
           checks: [raft/one-vote-per-term]
           """);
 
-  private static Minimal shrinkBriefly(Scenario scenario) {
+  private static ShrinkResult shrinkBriefly(Scenario scenario) {
     return new Shrinker(Failing.PROTOCOLS, "9.9", Failing.EFFORT.withRuns(500))
         .shrink(scenario)
         .orElseThrow();
   }
 
-  private static Scenario reloaded(Minimal minimal, String command) {
+  private static Scenario reloaded(ShrinkResult minimal, String command) {
     return Failing.text(MinimalScenarioFormatter.of(minimal, Failing.PROTOCOLS, command));
   }
 
   @Test
   void aSettingIsNotResetToADefaultThatConflictsWithAnother() {
-    Minimal minimal = shrinkBriefly(FAST_ELECTIONS);
+    ShrinkResult minimal = shrinkBriefly(FAST_ELECTIONS);
 
     assertThat(reloaded(minimal, "run")).isEqualTo(minimal.scenario());
   }
 
   @Test
   void theProtocolStillChecksTheSettingsOfAScenarioThatNoFileCanExpress() {
-    Minimal minimal = shrinkBriefly(FAST_ELECTIONS.edited(draft -> draft.name = "not a name"));
+    ShrinkResult minimal = shrinkBriefly(FAST_ELECTIONS.edited(draft -> draft.name = "not a name"));
 
     assertThat(new ScenarioValidator(Failing.PROTOCOLS).accepts(minimal.scenario().system()))
         .isTrue();
@@ -54,23 +54,24 @@ class ValidResultsTest {
 
   @Test
   void theLongestNameAndControlCharactersInCommentsStillLoad() {
-    Minimal minimal = shrinkBriefly(FAST_ELECTIONS.edited(draft -> draft.name = "a".repeat(100)));
+    ShrinkResult minimal =
+        shrinkBriefly(FAST_ELECTIONS.edited(draft -> draft.name = "a".repeat(100)));
 
     assertThat(reloaded(minimal, "run a\007b\rc: d")).isEqualTo(minimal.scenario());
   }
 
   @Test
   void aLongListOfStepsDoesNotExceedTheSizeLimitOfAFile() {
-    Minimal small = shrinkBriefly(FAST_ELECTIONS);
-    Minimal longRun =
-        new Minimal(
+    ShrinkResult small = shrinkBriefly(FAST_ELECTIONS);
+    ShrinkResult longRun =
+        new ShrinkResult(
             small.before(),
             small.after(),
             small.scenario(),
             small.result(),
             Collections.nCopies(50_000, small.steps().getFirst()),
             small.runs(),
-            Minimal.End.OUT_OF_TIME);
+            ShrinkResult.End.OUT_OF_TIME);
 
     assertThat(reloaded(longRun, "run")).isEqualTo(small.scenario());
   }

@@ -7,9 +7,9 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.fault.FaultDescriptors;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.scenario.fault.FaultParameterSource;
-import dev.faultline.scenario.fault.Scene;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.values.NodeId;
@@ -39,12 +39,12 @@ class FaultParameterGeneratorTest {
 
   /** Of five servers that tolerate everything. */
   private static FaultParameterSource pool() {
-    List<NodeId> servers = Roster.numbered("n", 5);
-    Scene scene =
-        new Scene(
+    List<NodeId> servers = ScenarioNodes.numbered("n", 5);
+    FaultGenerationContext scene =
+        new FaultGenerationContext(
             servers,
             servers,
-            Roster.numbered("c", 2),
+            ScenarioNodes.numbered("c", 2),
             List.of(),
             servers,
             List.of(),

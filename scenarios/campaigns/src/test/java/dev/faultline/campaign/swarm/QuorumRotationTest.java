@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
@@ -96,7 +96,7 @@ class QuorumRotationTest {
   }
 
   private static Duration start(FaultAction fault) {
-    return ((Anchor.At) fault.anchor()).time();
+    return ((StartCondition.At) fault.anchor()).time();
   }
 
   private static Duration end(FaultAction fault) {

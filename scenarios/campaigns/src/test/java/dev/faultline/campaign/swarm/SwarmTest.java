@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.protocols.paxos.PaxosConfig;
@@ -22,7 +22,7 @@ import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.testkit.ProbeProtocol;
 import dev.faultline.values.Drift;
@@ -298,12 +298,13 @@ class SwarmTest {
   @Test
   void whoIsRemovedIsToldToComeBack() throws IOException {
     for (Scenario drawn : untargeted(FIVE + "fuzz: { faults: [remove] }\n")) {
-      assertThat(ordered(drawn, Ask.Add.class)).isEqualTo(ordered(drawn, Ask.Remove.class));
+      assertThat(ordered(drawn, AdminRequest.Add.class))
+          .isEqualTo(ordered(drawn, AdminRequest.Remove.class));
     }
   }
 
   /** Whom orders of a kind name, in the order of the scenario. */
-  private static List<Target> ordered(Scenario scenario, Class<? extends Ask> kind) {
+  private static List<Target> ordered(Scenario scenario, Class<? extends AdminRequest> kind) {
     return scenario.faults().stream()
         .map(fault -> (Effect.Order) fault.effect())
         .filter(order -> kind.isInstance(order.ask()))
@@ -316,14 +317,14 @@ class SwarmTest {
     String settings = "preVote: { oneOf: [true] }, checkQuorum: { oneOf: [true] }";
     List<Scenario> cores =
         swarmOf(FIVE + "fuzz: { config: { " + settings + " } }\n").stream()
-            .filter(each -> each.recovery() == Healing.CORE)
+            .filter(each -> each.recovery() == HealingPolicy.CORE)
             .toList();
     assertThat(cores).hasSizeBetween(40, 160);
     assertThat(kinds(cores))
         .contains("partition", "transfer")
         .doesNotContain("add", "remove", "replace", "members");
     assertThat(swarmOf(FIVE + "fuzz: { config: { preVote: { oneOf: [false] } } }\n"))
-        .allMatch(each -> each.recovery() == Healing.ALL);
+        .allMatch(each -> each.recovery() == HealingPolicy.ALL);
   }
 
   @Test
@@ -404,7 +405,7 @@ class SwarmTest {
   @Test
   void beyondTheBudgetServersStopForGoodAndOnlySafetyIsJudged() throws IOException {
     List<Scenario> drawn = swarmOf(swarm.beyondBudget(), FIVE);
-    assertThat(drawn).allMatch(each -> each.recovery() == Healing.NONE);
+    assertThat(drawn).allMatch(each -> each.recovery() == HealingPolicy.NONE);
     assertThat(drawn).anyMatch(each -> !FaultBudgetCheck.permits(each, Protocols.installed()));
   }
 

@@ -2,17 +2,17 @@ package dev.faultline.campaign.tolerance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.run.Census;
+import dev.faultline.campaign.run.FactCounts;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
-import dev.faultline.history.Readings;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.RunNotes;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Share;
@@ -56,9 +56,9 @@ class CellTest {
             List.of(),
             List.of(),
             List.of(),
-            Readings.NONE,
+            RunMeasurements.NONE,
             RunNotes.NONE);
-    return new SeedRun(scenario, result, new Census(List.of()));
+    return new SeedRun(scenario, result, new FactCounts(List.of()));
   }
 
   private static String broken(Cell cell) {
@@ -82,7 +82,7 @@ class CellTest {
     Scenario showing =
         Cell.of(CONDITION, List.of(broke("liveness", "linearizable"))).showing().orElseThrow();
 
-    assertThat(showing.recovery()).isEqualTo(Healing.NONE);
+    assertThat(showing.recovery()).isEqualTo(HealingPolicy.NONE);
     assertThat(showing.checks()).containsExactly(new Check.Linearizable());
   }
 

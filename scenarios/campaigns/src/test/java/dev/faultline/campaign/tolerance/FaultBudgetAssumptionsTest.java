@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.TimingAssumption;
@@ -24,7 +24,8 @@ class FaultBudgetAssumptionsTest {
   private static Condition wipesBeyond(int wiped, int servers) {
     FaultBudget budget = new FaultBudget(wiped, wiped, new ClockAssumption.None(), false);
     Budgets budgets = new Budgets(budget, new LinkedHashMap<>());
-    return FaultBudgetAssumptions.of(budgets, Roster.numbered("n", servers), Duration.ofSeconds(10))
+    return FaultBudgetAssumptions.of(
+            budgets, ScenarioNodes.numbered("n", servers), Duration.ofSeconds(10))
         .stream()
         .filter(assumption -> assumption.name().equals("servers lose their disk"))
         .flatMap(assumption -> assumption.beyond().stream())

@@ -1,7 +1,7 @@
 package dev.faultline.cli.shard;
 
 import dev.faultline.campaign.Hang;
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.ExitCode;
 import java.util.Optional;
 
 /**

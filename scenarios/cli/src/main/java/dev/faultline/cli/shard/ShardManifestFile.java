@@ -1,6 +1,6 @@
 package dev.faultline.cli.shard;
 
-import dev.faultline.cli.record.OutputFiles;
+import dev.faultline.output.record.OutputFiles;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;

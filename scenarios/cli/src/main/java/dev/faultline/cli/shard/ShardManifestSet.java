@@ -2,8 +2,8 @@ package dev.faultline.cli.shard;
 
 import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.campaign.Seeds;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ShellCommand;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.values.AbbreviatedLists;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.faultline.cli.shard;
 
-import dev.faultline.cli.support.FamilyOptions;
+import dev.faultline.output.support.FamilyOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.faultline.cli.shard;
 
 import dev.faultline.campaign.SeedRangeResult;
-import dev.faultline.cli.record.FolderLock;
-import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.shard.ShardManifest.Problem;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.output.record.FolderLock;
+import dev.faultline.output.record.OutputFiles;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.terminal.Rows;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;

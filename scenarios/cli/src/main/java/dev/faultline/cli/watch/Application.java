@@ -1,6 +1,6 @@
 package dev.faultline.cli.watch;
 
-import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.output.support.CliEnvironment;
 import java.util.List;
 
 /** Runs a command line in this JVM. */

@@ -1,8 +1,8 @@
 package dev.faultline.cli.watch;
 
-import dev.faultline.cli.record.AtomicDirectoryWriter;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.output.record.AtomicDirectoryWriter;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.InterruptHandler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

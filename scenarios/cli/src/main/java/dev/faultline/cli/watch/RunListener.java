@@ -1,6 +1,6 @@
 package dev.faultline.cli.watch;
 
-import dev.faultline.cli.support.CommandListener;
+import dev.faultline.output.support.CommandListener;
 import dev.faultline.outside.DisposableClassLoader;
 import dev.faultline.outside.InstrumentingClassLoader;
 import dev.faultline.scenario.ScenarioException;

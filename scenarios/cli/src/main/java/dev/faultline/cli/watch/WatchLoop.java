@@ -1,10 +1,10 @@
 package dev.faultline.cli.watch;
 
 import dev.faultline.campaign.SystemExitDetector;
-import dev.faultline.cli.support.BrowserLauncher;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.output.support.BrowserLauncher;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.terminal.Rows;
 import dev.faultline.simulation.ExternalProcessSupervisor;
 import dev.faultline.simulation.PluginLoader;
 import dev.faultline.values.NumberFormats;

@@ -1,7 +1,7 @@
 package dev.faultline.cli.watch;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.CommandLines;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.CommandLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

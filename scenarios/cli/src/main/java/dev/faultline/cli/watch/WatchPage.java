@@ -1,6 +1,6 @@
 package dev.faultline.cli.watch;
 
-import dev.faultline.cli.record.JsonHelpers;
+import dev.faultline.output.record.JsonHelpers;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Files;

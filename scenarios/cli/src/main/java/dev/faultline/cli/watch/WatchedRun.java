@@ -1,8 +1,8 @@
 package dev.faultline.cli.watch;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.InterruptHandler;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.InterruptHandler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -126,8 +126,10 @@ class ConsistencyShrinkingTest {
 
   /** Returns the minimal scenario as it is read from its file. */
   private static Scenario shrink(Scenario failing) {
-    Minimal minimal =
-        new Shrinker(PROTOCOLS, "test", Effort.USUAL.withRuns(60)).shrink(failing).orElseThrow();
+    ShrinkResult minimal =
+        new Shrinker(PROTOCOLS, "test", ShrinkLimits.USUAL.withRuns(60))
+            .shrink(failing)
+            .orElseThrow();
     return load(new ScenarioWriter(PROTOCOLS).printBriefly(minimal.scenario()));
   }
 

@@ -3,9 +3,9 @@ package dev.faultline.campaign.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.cli.fuzz.OverrideWarnings;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultRule.AtRandom;
+import dev.faultline.output.fuzz.OverrideWarnings;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.discovery.DiscoveryConfig;
 import dev.faultline.protocols.saga.SagaConfig;

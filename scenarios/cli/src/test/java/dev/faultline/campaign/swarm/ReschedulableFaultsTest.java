@@ -2,10 +2,10 @@ package dev.faultline.campaign.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -72,7 +72,7 @@ class ReschedulableFaultsTest {
         .flatMap(fault ->
             fault instanceof Fault.Once(FaultAction action)
                     && action.id().equals(id)
-                    && action.anchor() instanceof Anchor.At at
+                    && action.anchor() instanceof StartCondition.At at
                 ? Stream.of(at.time())
                 : Stream.empty())
         .findFirst();

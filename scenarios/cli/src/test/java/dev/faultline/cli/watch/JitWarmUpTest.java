@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.cli.Commands;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.CommandListener;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.InterruptHandler;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.CommandListener;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.InterruptHandler;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
@@ -55,7 +55,7 @@ class JitWarmUpTest implements InterruptHandler {
             InputStream.nullInputStream(),
             terminal,
             terminal,
-            Ink.PLAIN,
+            TerminalStyle.PLAIN,
             false,
             Optional.of(Path.of("../library")),
             folder,

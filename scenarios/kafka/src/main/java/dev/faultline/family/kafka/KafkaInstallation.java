@@ -1,6 +1,6 @@
 package dev.faultline.family.kafka;
 
-import dev.faultline.cli.support.FileErrors;
+import dev.faultline.output.support.FileErrors;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;

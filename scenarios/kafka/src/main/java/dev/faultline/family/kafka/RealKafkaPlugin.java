@@ -1,23 +1,23 @@
 package dev.faultline.family.kafka;
 
-import dev.faultline.cli.record.PartialLogWriter;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.ForegroundRunner;
-import dev.faultline.cli.support.RealSystemPlugin;
-import dev.faultline.cli.support.ResultPrinter;
-import dev.faultline.cli.terminal.ConciseRunSummary;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.MetricTable;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.RunSummaryFormatter;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.output.record.PartialLogWriter;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.ForegroundRunner;
+import dev.faultline.output.support.RealSystemPlugin;
+import dev.faultline.output.support.ResultPrinter;
+import dev.faultline.output.terminal.ConciseRunSummary;
+import dev.faultline.output.terminal.MetricTable;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.RunSummaryFormatter;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.program.launcher.PatchedJdk;
 import dev.faultline.protocols.kafka.rpc.Request;
 import dev.faultline.protocols.kafka.system.KafkaProtocol;
@@ -81,7 +81,7 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
     OutcomeComparison comparison =
         new OutcomeComparison(
             model.stream().map(RunOutcome::of).toList(), List.of(RunOutcome.of(real.result())));
-    Ink ink = environment.ink();
+    TerminalStyle ink = environment.ink();
     Consumer<Rows> besideModel =
         rows -> {
           rows.row(
@@ -109,7 +109,8 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
     return ExitCode.of(real);
   }
 
-  private static String verboseSummary(CompletedRun real, Consumer<Rows> besideModel, Ink ink) {
+  private static String verboseSummary(
+      CompletedRun real, Consumer<Rows> besideModel, TerminalStyle ink) {
     Rows rows = new Rows(ink).gap();
     besideModel.accept(rows);
     return RunSummaryFormatter.of(real, ink) + rows.gap();
@@ -174,7 +175,7 @@ public final class RealKafkaPlugin implements RealSystemPlugin {
   }
 
   private static void writeComparison(
-      OutcomeComparison comparison, KafkaInstallation kafka, Rows rows, Ink ink) {
+      OutcomeComparison comparison, KafkaInstallation kafka, Rows rows, TerminalStyle ink) {
     List<FigureComparison> figures = comparison.figures();
     new MetricTable<>(figures)
         .column(

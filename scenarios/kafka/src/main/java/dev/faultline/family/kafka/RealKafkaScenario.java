@@ -1,7 +1,6 @@
 package dev.faultline.family.kafka;
 
 import dev.faultline.execution.Execution;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultKind;
@@ -9,6 +8,7 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.GatedRollingRestart;
 import dev.faultline.fault.RollingRestarts;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.program.config.ProgramConfig;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
@@ -18,7 +18,7 @@ import dev.faultline.scenario.MeasureSection;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Durations;
@@ -102,7 +102,7 @@ public final class RealKafkaScenario {
   private static Optional<String> unsupported(Fault fault) {
     return switch (fault) {
       case Fault.Once(FaultAction action) ->
-          unsupported(action.id(), action.effect(), action.anchor() instanceof Anchor.At);
+          unsupported(action.id(), action.effect(), action.anchor() instanceof StartCondition.At);
       case Fault.Repeated(FaultRule rule) ->
           unsupported(rule.id(), rule.effect(), !(rule.schedule() instanceof FaultRule.Each));
     };
@@ -129,7 +129,7 @@ public final class RealKafkaScenario {
   }
 
   public Execution onRealKafka(long seed) {
-    List<NodeId> clients = Roster.numbered("c", model.workload().orElseThrow().clients());
+    List<NodeId> clients = ScenarioNodes.numbered("c", model.workload().orElseThrow().clients());
     ProgramConfig config = ProgramConfigFactory.of(layout, clients, downAtStart(), kafka);
     Scenario real =
         model.withSeed(seed).edited(draft -> draft.system = model.system().withConfig(config));
@@ -143,7 +143,8 @@ public final class RealKafkaScenario {
         .flatMap(fault ->
             fault instanceof Fault.Once(FaultAction action) ? Stream.of(action) : Stream.empty())
         .filter(action ->
-            action.effect().keepsDown() && action.anchor().equals(new Anchor.At(Duration.ZERO)))
+            action.effect().keepsDown()
+                && action.anchor().equals(new StartCondition.At(Duration.ZERO)))
         .flatMap(action -> targets(action.effect()).stream())
         .toList();
   }

@@ -3,10 +3,10 @@ package dev.faultline.family.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.record.PartialLogWriter;
-import dev.faultline.cli.record.RunFolder;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.Progress;
+import dev.faultline.output.record.PartialLogWriter;
+import dev.faultline.output.record.RunFolder;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;

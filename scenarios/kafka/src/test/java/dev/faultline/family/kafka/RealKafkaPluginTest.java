@@ -2,16 +2,16 @@ package dev.faultline.family.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.CommandListener;
-import dev.faultline.cli.support.InterruptHandler;
-import dev.faultline.cli.support.RealSystemPlugin;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.CommandListener;
+import dev.faultline.output.support.InterruptHandler;
+import dev.faultline.output.support.RealSystemPlugin;
+import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
 import java.io.InputStream;
@@ -75,7 +75,7 @@ class RealKafkaPluginTest {
         InputStream.nullInputStream(),
         new PrintWriter(out),
         new PrintWriter(new StringWriter()),
-        new Ink(false, true),
+        new TerminalStyle(false, true),
         false,
         Optional.empty(),
         Path.of(""),

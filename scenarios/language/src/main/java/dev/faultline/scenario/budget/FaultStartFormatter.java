@@ -1,8 +1,8 @@
 package dev.faultline.scenario.budget;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.CallTrigger;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -24,13 +24,14 @@ final class FaultStartFormatter {
   static String of(FaultWindow window) {
     String time = " at " + Durations.words(Duration.ofNanos(window.from()));
     return switch (window.fault().start()) {
-      case PlannedFault.Once(Anchor.At at) when window.fault().rollingRestart().isPresent() ->
+      case PlannedFault.Once(StartCondition.At at)
+          when window.fault().rollingRestart().isPresent() ->
           " during the rolling restart that begins" + time;
-      case PlannedFault.Once(Anchor.OnEvent call) when CallTrigger.of(call).isPresent() ->
+      case PlannedFault.Once(StartCondition.OnEvent call) when CallTrigger.of(call).isPresent() ->
           at(CallTrigger.of(call), call.node());
-      case PlannedFault.Once(Anchor.OnEvent fact) ->
+      case PlannedFault.Once(StartCondition.OnEvent fact) ->
           after(fact.offset()) + nth(fact.nth()) + fact.event().name() + on(fact.node());
-      case PlannedFault.Once(Anchor.OnDisk disk) ->
+      case PlannedFault.Once(StartCondition.OnDisk disk) ->
           around(disk.point()) + nth(disk.nth()) + "sync" + on(disk.node());
       case PlannedFault.Repeated(FaultRule.Each each) -> of(each);
       case PlannedFault.Repeated(FaultRule.AtRandom random) -> from(random);
@@ -61,7 +62,7 @@ final class FaultStartFormatter {
     return delay.isZero() ? " after " : ", " + Durations.words(delay) + " after ";
   }
 
-  private static String around(Anchor.DiskPoint point) {
+  private static String around(StartCondition.DiskPoint point) {
     return switch (point) {
       case BEFORE_SYNC -> " during ";
       case AFTER_SYNC -> " after ";

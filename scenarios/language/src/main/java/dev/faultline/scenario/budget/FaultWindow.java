@@ -1,10 +1,10 @@
 package dev.faultline.scenario.budget;
 
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.GatedRollingRestart;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
@@ -65,11 +65,11 @@ record FaultWindow(long from, long to, long duration, Effect effect, PlannedFaul
   /** Returns when a fault can begin. A fact or a disk sync can trigger it at any time. */
   private static Stream<StartTimes> starts(PlannedFault.Start start, long end) {
     return switch (start) {
-      case PlannedFault.Once(Anchor.At(Duration time)) ->
+      case PlannedFault.Once(StartCondition.At(Duration time)) ->
           Stream.of(new StartTimes(time.toNanos(), time.toNanos()));
-      case PlannedFault.Once(Anchor.OnEvent fact) ->
+      case PlannedFault.Once(StartCondition.OnEvent fact) ->
           Stream.of(new StartTimes(fact.offset().toNanos(), end));
-      case PlannedFault.Once(Anchor.OnDisk disk) -> Stream.of(new StartTimes(0, end));
+      case PlannedFault.Once(StartCondition.OnDisk disk) -> Stream.of(new StartTimes(0, end));
       case PlannedFault.Repeated(FaultRule.Schedule schedule) -> starts(schedule, end);
     };
   }
@@ -109,7 +109,7 @@ record FaultWindow(long from, long to, long duration, Effect effect, PlannedFaul
         effect.aim().orElseThrow() instanceof Target.Named(List<NodeId> nodes) ? nodes : servers;
     long lastOffset = rolling.turns(targets, Optional.empty()).getLast().start().toNanos();
     boolean hasFixedTimes =
-        fault.start() instanceof PlannedFault.Once(Anchor.At at)
+        fault.start() instanceof PlannedFault.Once(StartCondition.At at)
             && !(fault.stated() instanceof GatedRollingRestart);
     long lastStart = hasFixedTimes ? Math.min(to, from + lastOffset) : to;
     Effect anyBatch = effect.aimedAt(new Target.RandomSets(1, rolling.batches(targets)));
@@ -127,7 +127,7 @@ record FaultWindow(long from, long to, long duration, Effect effect, PlannedFaul
   }
 
   boolean isRemoval() {
-    return effect instanceof Effect.Order order && order.ask() instanceof Ask.Remove;
+    return effect instanceof Effect.Order order && order.ask() instanceof AdminRequest.Remove;
   }
 
   /**
@@ -155,13 +155,13 @@ record FaultWindow(long from, long to, long duration, Effect effect, PlannedFaul
         && coversWipe(order.ask(), targets.nodes(), wiped.nodes());
   }
 
-  private static boolean coversWipe(Ask ask, List<NodeId> targets, List<NodeId> wiped) {
+  private static boolean coversWipe(AdminRequest ask, List<NodeId> targets, List<NodeId> wiped) {
     return switch (ask) {
-      case Ask.Add add -> targets.containsAll(wiped);
-      case Ask.Replace replace -> targets.containsAll(wiped);
-      case Ask.Remove remove -> targets.containsAll(wiped);
-      case Ask.Members members -> targets.stream().noneMatch(wiped::contains);
-      case Ask.Transfer transfer -> false;
+      case AdminRequest.Add add -> targets.containsAll(wiped);
+      case AdminRequest.Replace replace -> targets.containsAll(wiped);
+      case AdminRequest.Remove remove -> targets.containsAll(wiped);
+      case AdminRequest.Members members -> targets.stream().noneMatch(wiped::contains);
+      case AdminRequest.Transfer transfer -> false;
     };
   }
 }

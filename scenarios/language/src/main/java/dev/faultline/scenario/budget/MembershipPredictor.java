@@ -1,6 +1,6 @@
 package dev.faultline.scenario.budget;
 
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.values.NodeId;
@@ -29,7 +29,7 @@ final class MembershipPredictor {
     for (FaultWindow command : commands) {
       if (command.from() <= time
           && command.effect()
-              instanceof Effect.Order(Ask ask, Target.Named(List<NodeId> servers))) {
+              instanceof Effect.Order(AdminRequest ask, Target.Named(List<NodeId> servers))) {
         ask.carryOut(servers, members);
       }
     }

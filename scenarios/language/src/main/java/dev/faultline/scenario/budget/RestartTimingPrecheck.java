@@ -2,8 +2,8 @@ package dev.faultline.scenario.budget;
 
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.fault.FaultDescriptors;
 import dev.faultline.simulation.PlannedFault;
@@ -59,7 +59,7 @@ public final class RestartTimingPrecheck {
   /** Waiting for the in-sync replicas can only make the last restart end later. */
   private static Optional<String> unfinished(
       PlannedFault fault, List<NodeId> targets, RunSettings run) {
-    if (!(fault.start() instanceof PlannedFault.Once(Anchor.At(Duration start)))) {
+    if (!(fault.start() instanceof PlannedFault.Once(StartCondition.At(Duration start)))) {
       return Optional.empty();
     }
     return fault.rollingRestart().stream()

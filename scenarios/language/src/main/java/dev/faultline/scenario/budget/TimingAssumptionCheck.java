@@ -4,8 +4,8 @@ import dev.faultline.fault.Effect;
 import dev.faultline.network.LinkClass;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.random.Distribution;
+import dev.faultline.scenario.fault.BaselineTimings;
 import dev.faultline.scenario.fault.FaultDescriptors;
-import dev.faultline.scenario.fault.Norm;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.TimingAssumption;
 import dev.faultline.values.Durations;
@@ -23,7 +23,7 @@ final class TimingAssumptionCheck {
   private final RunSettings settings;
   private final Budgets budgets;
   private final List<FaultWindow> windows;
-  private final Norm baseline;
+  private final BaselineTimings baseline;
   private final Duration farthest;
 
   private TimingAssumptionCheck(RunSettings settings, Budgets budgets, List<FaultWindow> windows) {
@@ -32,7 +32,7 @@ final class TimingAssumptionCheck {
     this.windows = windows;
     this.farthest = settings.network().geography().farthest().plus(longestDelayByType(settings));
     this.baseline =
-        new Norm(
+        new BaselineTimings(
             settings.network().link().latency().longest(),
             settings.disk().sync().longest(),
             settings.service().map(Distribution::longest).orElse(Duration.ZERO));
@@ -122,7 +122,7 @@ final class TimingAssumptionCheck {
   private Optional<BrokenAssumption> brokenConnection() {
     return first((window, reliedOn) ->
         settings.network().tcp().isPresent() && window.effect().keepsDown()
-            ? late(Norm.NEVER, reliedOn, "break TCP connections", "")
+            ? late(BaselineTimings.NEVER, reliedOn, "break TCP connections", "")
             : Optional.empty());
   }
 
@@ -132,23 +132,23 @@ final class TimingAssumptionCheck {
 
   private Optional<BrokenAssumption> late(LinkSettings link, TimingAssumption reliedOn) {
     if (link.bandwidth().isPresent() || settings.network().hasSharedBandwidth()) {
-      return late(Norm.NEVER, reliedOn, "messages can wait for bandwidth", "");
+      return late(BaselineTimings.NEVER, reliedOn, "messages can wait for bandwidth", "");
     }
     // A corrupted message is detected and dropped, so it counts as lost.
     boolean loses = !link.loss().isNone() || !link.corrupt().isNone() || link.burst().isPresent();
-    Duration travel = loses ? Norm.NEVER : link.latency().longest();
+    Duration travel = loses ? BaselineTimings.NEVER : link.latency().longest();
     return late(travel, reliedOn, "the network loses messages", "messages can take ");
   }
 
   private Optional<BrokenAssumption> late(
       Duration nearby, TimingAssumption reliedOn, String lost, String late) {
-    Duration travel = nearby.equals(Norm.NEVER) ? nearby : nearby.plus(farthest);
+    Duration travel = nearby.equals(BaselineTimings.NEVER) ? nearby : nearby.plus(farthest);
     return reliedOn
         .delay()
         .filter(most -> travel.compareTo(most) > 0)
         .map(most ->
             new BrokenAssumption(
-                travel.equals(Norm.NEVER) ? lost : late + Durations.words(travel),
+                travel.equals(BaselineTimings.NEVER) ? lost : late + Durations.words(travel),
                 "messages that arrive within " + Durations.words(most)));
   }
 

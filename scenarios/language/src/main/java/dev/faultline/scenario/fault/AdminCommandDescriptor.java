@@ -1,6 +1,6 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect.Order;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
@@ -31,14 +31,15 @@ record AdminCommandDescriptor(
                   .orElse("learner", false)
                   .as(AdminCommandKeys.Added::effect, AdminCommandKeys.Added::of),
           (parameters, random) ->
-              new Order(new Ask.Add(random.at("learner").chance(0.1)), new Target.Spare()));
+              new Order(
+                  new AdminRequest.Add(random.at("learner").chance(0.1)), new Target.Spare()));
 
   static final AdminCommandDescriptor REMOVE =
       new AdminCommandDescriptor(
           "Admin command: removes members.",
           true,
-          only(new Ask.Remove()),
-          (parameters, random) -> new Order(new Ask.Remove(), parameters.one(random)));
+          only(new AdminRequest.Remove()),
+          (parameters, random) -> new Order(new AdminRequest.Remove(), parameters.one(random)));
 
   static final AdminCommandDescriptor REPLACE =
       new AdminCommandDescriptor(
@@ -50,32 +51,32 @@ record AdminCommandDescriptor(
                   .with("by", codecs.all().server())
                   .as(AdminCommandKeys.Replaced::effect, AdminCommandKeys.Replaced::of),
           (parameters, random) ->
-              new Order(new Ask.Replace(Optional.empty()), parameters.one(random)));
+              new Order(new AdminRequest.Replace(Optional.empty()), parameters.one(random)));
 
   static final AdminCommandDescriptor MEMBERS =
       new AdminCommandDescriptor(
           "Admin command: makes exactly these servers the voters.",
           true,
-          only(new Ask.Members()),
+          only(new AdminRequest.Members()),
           (parameters, random) ->
-              new Order(new Ask.Members(), randomMembers(parameters.scene(), random)));
+              new Order(new AdminRequest.Members(), randomMembers(parameters.scene(), random)));
 
   static final AdminCommandDescriptor TRANSFER =
       new AdminCommandDescriptor(
           "Admin command: transfers leadership to a member.",
           false,
-          only(new Ask.Transfer()),
+          only(new AdminRequest.Transfer()),
           (parameters, random) ->
-              new Order(new Ask.Transfer(), any(parameters.scene().servers(), random)));
+              new Order(new AdminRequest.Transfer(), any(parameters.scene().servers(), random)));
 
   /** Returns the codec factory for a command whose only key is {@code target}. */
-  private static Function<FaultCodecs, Codec<Order>> only(Ask ask) {
+  private static Function<FaultCodecs, Codec<Order>> only(AdminRequest ask) {
     return codecs ->
         codecs.targetOnly(codecs.servers(), target -> new Order(ask, target), Order::target);
   }
 
   /** Draws a new membership of the initial size from the members and spares. */
-  private static Target randomMembers(Scene scene, SeededRandom random) {
+  private static Target randomMembers(FaultGenerationContext scene, SeededRandom random) {
     return new Target.Named(
         scene.servers().stream()
             .sorted(Comparator.comparingDouble(server -> random.at(server.name()).uniform()))

@@ -1,6 +1,6 @@
 package dev.faultline.scenario.fault;
 
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.values.About;
@@ -15,11 +15,11 @@ final class AdminCommandKeys {
       @About("The servers to add.") Target target,
       @About("Whether the added servers stay non-voting learners.") boolean learner) {
     static Added of(Effect.Order command) {
-      return new Added(command.target(), ((Ask.Add) command.ask()).learner());
+      return new Added(command.target(), ((AdminRequest.Add) command.ask()).learner());
     }
 
     Effect.Order effect() {
-      return new Effect.Order(new Ask.Add(learner), target);
+      return new Effect.Order(new AdminRequest.Add(learner), target);
     }
   }
 
@@ -27,11 +27,11 @@ final class AdminCommandKeys {
       @About("The member to replace.") Target target,
       @About("The replacement server; a random spare if omitted.") Optional<NodeId> by) {
     static Replaced of(Effect.Order command) {
-      return new Replaced(command.target(), ((Ask.Replace) command.ask()).by());
+      return new Replaced(command.target(), ((AdminRequest.Replace) command.ask()).by());
     }
 
     Effect.Order effect() {
-      return new Effect.Order(new Ask.Replace(by), target);
+      return new Effect.Order(new AdminRequest.Replace(by), target);
     }
   }
 }

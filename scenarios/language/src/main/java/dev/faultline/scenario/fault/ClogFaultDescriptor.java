@@ -34,7 +34,7 @@ record ClogFaultDescriptor() implements DelayingFaultDescriptor<Effect> {
   }
 
   @Override
-  public Duration travel(Effect effect, Duration duration, Norm baseline) {
+  public Duration travel(Effect effect, Duration duration, BaselineTimings baseline) {
     return baseline.latency().plus(duration);
   }
 }

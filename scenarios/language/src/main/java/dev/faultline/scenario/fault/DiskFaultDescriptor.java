@@ -46,7 +46,8 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   /** If only some groups may lose their disks, the others are not corrupted either. */
-  private static Target damageable(Scene scene, Target drawn, SeededRandom random) {
+  private static Target damageable(
+      FaultGenerationContext scene, Target drawn, SeededRandom random) {
     return scene.losable().isEmpty() || scene.losable().containsAll(scene.servers())
         ? drawn
         : new Target.Named(
@@ -74,9 +75,9 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
-  public Duration standstill(Effect effect, Duration duration, Norm baseline) {
+  public Duration standstill(Effect effect, Duration duration, BaselineTimings baseline) {
     return switch (effect) {
-      case SlowDisk slow -> Norm.times(baseline.sync(), slow.factor());
+      case SlowDisk slow -> BaselineTimings.times(baseline.sync(), slow.factor());
       case SlowSyncs slow -> slow.time();
       default -> Duration.ZERO;
     };

@@ -78,12 +78,12 @@ public interface FaultDescriptor<E extends Effect> {
   }
 
   /** Returns the maximum latency of an affected message; zero if messages are not affected. */
-  default Duration travel(E effect, Duration duration, Norm baseline) {
+  default Duration travel(E effect, Duration duration, BaselineTimings baseline) {
     return Duration.ZERO;
   }
 
   /** Returns the longest time for which the effect can pause a node. */
-  default Duration standstill(E effect, Duration duration, Norm baseline) {
+  default Duration standstill(E effect, Duration duration, BaselineTimings baseline) {
     return Duration.ZERO;
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Draws the parameters of random faults: targets, durations and magnitudes. */
 public interface FaultParameterSource {
-  Scene scene();
+  FaultGenerationContext scene();
 
   /** Draws a target: servers, or also clients in systems where client failures matter. */
   Target anybody(SeededRandom random);

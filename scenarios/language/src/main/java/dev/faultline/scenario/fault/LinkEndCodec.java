@@ -4,7 +4,7 @@ import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -39,7 +39,7 @@ record LinkEndCodec(Codecs codecs, TargetCodec target) implements Codec<LinkEnd>
 
   /** A system's own names take precedence, as a service may be called {@code leader}. */
   private boolean isNameOfNodes(Value value) {
-    Roster roster = codecs.roster();
+    ScenarioNodes roster = codecs.roster();
     return value.tree() instanceof Tree.Scalar word
         && (roster.groupsAndClients().containsKey(word.text())
             || roster.familyNames().find(word.text()).isPresent());

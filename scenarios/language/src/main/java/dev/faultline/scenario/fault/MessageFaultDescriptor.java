@@ -87,10 +87,10 @@ record MessageFaultDescriptor(
   }
 
   @Override
-  public Duration travel(MessageFault fault, Duration duration, Norm baseline) {
+  public Duration travel(MessageFault fault, Duration duration, BaselineTimings baseline) {
     return switch (fault.fate()) {
-      case Fate.Drop drop -> Norm.NEVER;
-      case Fate.Corrupt corrupt -> Norm.NEVER;
+      case Fate.Drop drop -> BaselineTimings.NEVER;
+      case Fate.Corrupt corrupt -> BaselineTimings.NEVER;
       case Fate.Delay(Duration by) -> baseline.latency().plus(by);
       case Fate.Duplicate(Duration after) -> baseline.latency().plus(after);
     };

@@ -72,12 +72,12 @@ record NetworkFaultDescriptor() implements DelayingFaultDescriptor<Noise> {
   }
 
   @Override
-  public Duration travel(Noise noise, Duration duration, Norm baseline) {
+  public Duration travel(Noise noise, Duration duration, BaselineTimings baseline) {
     boolean loses =
         Stream.of(noise.loss(), noise.corrupt())
             .anyMatch(share -> share.filter(given -> !given.isNone()).isPresent());
     return loses || noise.burst().isPresent()
-        ? Norm.NEVER
+        ? BaselineTimings.NEVER
         : noise.latency().map(Distribution::longest).orElse(Duration.ZERO);
   }
 }

@@ -15,7 +15,7 @@ import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.OneOfCodec;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -127,7 +127,7 @@ final class PartitionCodec implements Codec<Cut> {
    * bring its clients, and the simulator puts them on the side of the control plane.
    */
   private Optional<List<List<NodeId>>> afterClientFailover(Value value) {
-    Roster roster = codecs.roster();
+    ScenarioNodes roster = codecs.roster();
     if (!roster.clientsFailOver()) {
       return Optional.empty();
     }

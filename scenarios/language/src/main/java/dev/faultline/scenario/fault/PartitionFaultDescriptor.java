@@ -47,7 +47,7 @@ record PartitionFaultDescriptor() implements FaultDescriptor<Effect.Partition> {
   }
 
   @Override
-  public Duration travel(Effect.Partition effect, Duration duration, Norm baseline) {
-    return Norm.NEVER;
+  public Duration travel(Effect.Partition effect, Duration duration, BaselineTimings baseline) {
+    return BaselineTimings.NEVER;
   }
 }

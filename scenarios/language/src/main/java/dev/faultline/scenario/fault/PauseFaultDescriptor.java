@@ -39,7 +39,7 @@ record PauseFaultDescriptor() implements FaultDescriptor<Pause> {
   }
 
   @Override
-  public Duration standstill(Pause effect, Duration duration, Norm baseline) {
+  public Duration standstill(Pause effect, Duration duration, BaselineTimings baseline) {
     return duration;
   }
 }

@@ -58,7 +58,7 @@ public final class RandomPartitions {
   }
 
   /** Cuts off a region, a zone or a rack, together with its clients. */
-  private static Cut aroundSite(Scene scene, SeededRandom random) {
+  private static Cut aroundSite(FaultGenerationContext scene, SeededRandom random) {
     List<NodeId> inside = random.at("site").pick(scene.sites()).nodes();
     List<NodeId> outside = new ArrayList<>(scene.servers());
     outside.addAll(scene.clients());
@@ -67,7 +67,7 @@ public final class RandomPartitions {
   }
 
   /** Cuts half of the clients off from all servers, so that their sessions and leases expire. */
-  public static Cut aroundClients(Scene scene, SeededRandom random) {
+  public static Cut aroundClients(FaultGenerationContext scene, SeededRandom random) {
     List<NodeId> clients = scene.clients();
     int half = Math.ceilDiv(clients.size(), 2);
     int first = random.at("first").between(0, clients.size() - half);
@@ -92,7 +92,7 @@ public final class RandomPartitions {
   }
 
   /** Splits servers and clients into two sides; some nodes stay connected to both. */
-  private static Cut groups(Scene scene, SeededRandom random) {
+  private static Cut groups(FaultGenerationContext scene, SeededRandom random) {
     List<List<NodeId>> sides = List.of(new ArrayList<>(), new ArrayList<>());
     List<NodeId> all = new ArrayList<>(scene.servers());
     all.addAll(scene.clients());

@@ -55,7 +55,7 @@ record SlowNodeFaultDescriptor() implements FaultDescriptor<Slow> {
   }
 
   @Override
-  public Duration standstill(Slow effect, Duration duration, Norm baseline) {
-    return Norm.times(baseline.step(), effect.factor()).plus(effect.by());
+  public Duration standstill(Slow effect, Duration duration, BaselineTimings baseline) {
+    return BaselineTimings.times(baseline.step(), effect.factor()).plus(effect.by());
   }
 }

@@ -18,7 +18,7 @@ import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.EnumCodec;
 import dev.faultline.scenario.form.ExtraNodeNames;
 import dev.faultline.scenario.form.RecordCodec;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.scenario.form.Schemas;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.Tree;
@@ -57,10 +57,10 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
   }
 
   private static TargetCodec servers(Codecs codecs, ExtraNodeNames familyNames) {
-    Roster all = codecs.roster();
+    ScenarioNodes all = codecs.roster();
     return new TargetCodec(
         codecs.with(
-            new Roster(all.servers(), List.of(), all.groups())
+            new ScenarioNodes(all.servers(), List.of(), all.groups())
                 .with(familyNames)
                 .withTiers(all.tierNames())),
         all.sites(),
@@ -68,10 +68,10 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
   }
 
   static TargetCodec nodes(Codecs codecs) {
-    Roster all = codecs.roster();
+    ScenarioNodes all = codecs.roster();
     return new TargetCodec(
         codecs.with(
-            new Roster(all.servers(), all.clients(), all.groups())
+            new ScenarioNodes(all.servers(), all.clients(), all.groups())
                 .with(all.familyNames())
                 .withTiers(all.tierNames())),
         all.sites(),
@@ -112,7 +112,7 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
   }
 
   private Target word(Value value, String word) {
-    Roster roster = codecs.roster();
+    ScenarioNodes roster = codecs.roster();
     if (roles().words().containsKey(word)) {
       return roles().read(value);
     }
@@ -176,7 +176,7 @@ record TargetCodec(Codecs codecs, List<Placement.Site> sites, String schema)
 
   /** Returns the number of nodes that the target can be drawn from. */
   private int candidateCount(Value value) {
-    Roster roster = codecs.roster();
+    ScenarioNodes roster = codecs.roster();
     Optional<String> of =
         drawn(1).keys(value).read("of", sites.isEmpty() ? codecs.group() : groupOrLevel());
     if (of.filter(roster.familyNames()::isGroup).isPresent()) {

@@ -105,17 +105,17 @@ public final class Codecs {
 
   private final Path folder;
   private final Codec<Distribution> distribution;
-  private final Roster roster;
+  private final ScenarioNodes roster;
 
   /** Creates the codecs for one scenario, whose data files are relative to {@code folder}. */
-  public Codecs(Path folder, Roster roster) {
+  public Codecs(Path folder, ScenarioNodes roster) {
 
     this.folder = folder;
     this.distribution = DistributionCodec.of(folder, this);
     this.roster = roster;
   }
 
-  public Codecs with(Roster others) {
+  public Codecs with(ScenarioNodes others) {
     return new Codecs(folder, others);
   }
 
@@ -174,7 +174,7 @@ public final class Codecs {
     return folder;
   }
 
-  public Roster roster() {
+  public ScenarioNodes roster() {
     return roster;
   }
 

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param parts the names of the domains of the next lower level
  */
-record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
+record FailureDomainsCodec(Extent extent, ScenarioNodes roster, List<String> parts)
     implements Codec<List<Domain>> {
   private static final int MAX_REGIONS = 100;
   private static final int MAX_DOMAINS = 1000;
@@ -52,7 +52,7 @@ record FailureDomainsCodec(Extent extent, Roster roster, List<String> parts)
     }
     boolean likeNode =
         name.matches(".[0-9]+")
-            && roster.servers().stream().map(Roster::letter).anyMatch(name::startsWith);
+            && roster.servers().stream().map(ScenarioNodes::letter).anyMatch(name::startsWith);
     if (likeNode
         || !Target.Group.isFree(name)
         || roster.groups().containsKey(name)

@@ -13,8 +13,8 @@ import java.util.List;
  * @param folder the base directory of the matrix file
  * @param roster the nodes, before placement
  */
-public record GeographyCodecs(Path folder, Roster roster, Domains domains) {
-  public static Domains read(Value network, Roster roster) {
+public record GeographyCodecs(Path folder, ScenarioNodes roster, Domains domains) {
+  public static Domains read(Value network, ScenarioNodes roster) {
     List<Domain> racks = level(network, codec(Extent.RACK, roster, List.of(), List.of()));
     List<Domain> zones = level(network, codec(Extent.ZONE, roster, List.of(), racks));
     List<Domain> regions = level(network, codec(Extent.REGION, roster, zones, racks));
@@ -26,7 +26,7 @@ public record GeographyCodecs(Path folder, Roster roster, Domains domains) {
   }
 
   private static FailureDomainsCodec codec(
-      Extent extent, Roster roster, List<Domain> zones, List<Domain> racks) {
+      Extent extent, ScenarioNodes roster, List<Domain> zones, List<Domain> racks) {
     List<Domain> parts =
         switch (extent) {
           case REGION -> zones.isEmpty() ? racks : zones;

@@ -24,7 +24,7 @@ record NodeCodec(List<NodeId> servers, List<NodeId> clients, ExtraNodeNames fami
     String kind = clients.isEmpty() ? "a server" : servers.isEmpty() ? "a client" : "a node";
     return kind
         + " ("
-        + Roster.span(servers, clients)
+        + ScenarioNodes.span(servers, clients)
         + ")"
         + familyNames.what().map(", "::concat).orElse("");
   }

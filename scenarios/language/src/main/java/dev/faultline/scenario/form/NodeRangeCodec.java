@@ -13,7 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Codec for an entry of a node list: a name, a range such as {@code c1..c30}, a group or a tier.
  */
-record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups, Roster roster)
+record NodeRangeCodec(
+    NodeCodec node, SequencedMap<String, List<NodeId>> groups, ScenarioNodes roster)
     implements Codec<List<NodeId>> {
   static final String TO = "..";
 
@@ -46,12 +47,12 @@ record NodeRangeCodec(NodeCodec node, SequencedMap<String, List<NodeId>> groups,
     String first = text.substring(0, middle);
     String last = text.substring(middle + TO.length());
     return Stream.of(node.servers(), node.clients())
-        .flatMap(nodes -> Roster.tiers(nodes).stream())
+        .flatMap(nodes -> ScenarioNodes.tiers(nodes).stream())
         .map(nodes -> between(nodes, first, last))
         .filter(nodes -> !nodes.isEmpty())
         .findFirst()
-        .orElseThrow(
-            () -> value.expected("a range within " + Roster.span(node.servers(), node.clients())));
+        .orElseThrow(() ->
+            value.expected("a range within " + ScenarioNodes.span(node.servers(), node.clients())));
   }
 
   private List<String> words() {

@@ -19,7 +19,7 @@ record PerNodeValueCodec<T>(List<NodeId> servers, Codec<T> item)
     implements Codec<SortedMap<NodeId, T>> {
   @Override
   public String what() {
-    String letter = servers.isEmpty() ? "n" : Roster.letter(servers.getFirst());
+    String letter = servers.isEmpty() ? "n" : ScenarioNodes.letter(servers.getFirst());
     return "a mapping such as { " + letter + "1: …, " + letter + "2: … }";
   }
 
@@ -34,7 +34,8 @@ record PerNodeValueCodec<T>(List<NodeId> servers, Codec<T> item)
       if (name.contains(NodeRangeCodec.TO)) {
         T shared = item.read(given);
         for (NodeId member :
-            new NodeRangeCodec(server, new LinkedHashMap<>(), new Roster(List.of(), List.of()))
+            new NodeRangeCodec(
+                    server, new LinkedHashMap<>(), new ScenarioNodes(List.of(), List.of()))
                 .read(key)) {
           if (inRanges.put(member, shared) != null) {
             throw key.error(
@@ -56,11 +57,11 @@ record PerNodeValueCodec<T>(List<NodeId> servers, Codec<T> item)
   /** Offers no spelling hint for an unknown server, because a similar name is another server. */
   private String unknown(String name) {
     List<NodeId> alike =
-        Roster.tiers(servers).stream()
-            .filter(tier -> name.startsWith(Roster.letter(tier.getFirst())))
+        ScenarioNodes.tiers(servers).stream()
+            .filter(tier -> name.startsWith(ScenarioNodes.letter(tier.getFirst())))
             .findFirst()
             .orElse(servers);
-    return "unknown key, expected " + Roster.span(alike, List.of());
+    return "unknown key, expected " + ScenarioNodes.span(alike, List.of());
   }
 
   @Override

@@ -51,7 +51,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
       ClassValues.of(type ->
           type.isRecord()
               && RecordShape.defaults(type).isPresent()
-              && new Codecs(Path.of(""), new Roster(List.of(), List.of())).of((Type) type)
+              && new Codecs(Path.of(""), new ScenarioNodes(List.of(), List.of())).of((Type) type)
                   instanceof RecordCodec);
 
   private final Class<R> type;

@@ -8,7 +8,7 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for the name of a server group, or {@code clients}. */
-record ServerGroupCodec(Roster roster) implements Codec<String> {
+record ServerGroupCodec(ScenarioNodes roster) implements Codec<String> {
   @Override
   public String what() {
     String names = WordListFormatter.either(withTiers());

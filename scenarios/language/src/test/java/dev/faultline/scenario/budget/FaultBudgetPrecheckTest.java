@@ -4,22 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.clock.ClockSettings;
 import dev.faultline.disk.DiskSettings;
-import dev.faultline.fault.Anchor;
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LinkEnd;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
-import dev.faultline.random.Chance;
 import dev.faultline.random.Distribution;
+import dev.faultline.random.RandomnessOverrides;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Drift;
@@ -71,7 +71,7 @@ class FaultBudgetPrecheckTest {
     actions.add(
         new FaultAction(
             "f" + actions.size(),
-            new Anchor.At(Duration.ofSeconds(seconds)),
+            new StartCondition.At(Duration.ofSeconds(seconds)),
             duration == 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(duration)),
             effect));
   }
@@ -127,7 +127,7 @@ class FaultBudgetPrecheckTest {
     RunSettings settings =
         new RunSettings(
             1,
-            Chance.PLAIN,
+            RandomnessOverrides.PLAIN,
             Duration.ofSeconds(60),
             IntStream.rangeClosed(1, 5).mapToObj(i -> NodeId.of("n" + i)).toList(),
             List.of(),
@@ -141,7 +141,7 @@ class FaultBudgetPrecheckTest {
             Optional.empty(),
             List.of(),
             replayed,
-            Healing.ALL,
+            HealingPolicy.ALL,
             RunSettings.Bounds.DEFAULT,
             Duration.ZERO,
             Retention.FULL,
@@ -244,7 +244,8 @@ class FaultBudgetPrecheckTest {
     actions.add(
         new FaultAction(
             "f",
-            new Anchor.OnEvent(new FactTrigger("BecameLeader"), Optional.empty(), 1, Duration.ZERO),
+            new StartCondition.OnEvent(
+                new FactTrigger("BecameLeader"), Optional.empty(), 1, Duration.ZERO),
             Optional.of(Duration.ofMillis(1)),
             crash(new Target.Leader())));
     at(30, 1, crash(nodes("n1", "n2")));
@@ -404,7 +405,7 @@ class FaultBudgetPrecheckTest {
     at(5, 1, new Effect.Crash(nodes("n3"), true));
     assertThat(warnings(budget)).containsExactly(stops(3, "5 s"));
 
-    at(4, 1, new Effect.Order(new Ask.Replace(Optional.empty()), nodes("n2")));
+    at(4, 1, new Effect.Order(new AdminRequest.Replace(Optional.empty()), nodes("n2")));
     assertThat(warnings(budget)).isEmpty();
   }
 
@@ -415,13 +416,13 @@ class FaultBudgetPrecheckTest {
     at(5, 1, new Effect.Crash(nodes("n2"), true));
     assertThat(warnings(budget)).contains("the faults can wipe 2 of 5 disks; raft tolerates 1");
 
-    at(4, 1, order(new Ask.Replace(Optional.of(NodeId.of("n6"))), "n1"));
+    at(4, 1, order(new AdminRequest.Replace(Optional.of(NodeId.of("n6"))), "n1"));
     assertThat(warnings(budget)).isEmpty();
   }
 
   @Test
   void aCommandBeforeAWipeDoesNotRepairIt() {
-    at(1, 1, order(new Ask.Add(true), "n1"));
+    at(1, 1, order(new AdminRequest.Add(true), "n1"));
     at(5, 1, new Effect.Crash(nodes("n1"), true));
     at(9, 1, new Effect.Crash(nodes("n2"), true));
 
@@ -434,16 +435,16 @@ class FaultBudgetPrecheckTest {
     at(20, 10, crash(nodes("n1", "n2", "n3")));
     assertThat(warnings()).containsExactly(stops(3, "20 s"));
 
-    at(5, 1, order(new Ask.Add(true), "n6", "n7"));
+    at(5, 1, order(new AdminRequest.Add(true), "n6", "n7"));
     assertThat(warnings()).containsExactly(stops(3, "20 s"));
 
-    at(10, 1, order(new Ask.Add(false), "n6", "n7"));
+    at(10, 1, order(new AdminRequest.Add(false), "n6", "n7"));
     assertThat(warnings()).isEmpty();
   }
 
   @Test
   void membersThatWereAddedCanStop() {
-    at(5, 1, order(new Ask.Add(false), "n6"));
+    at(5, 1, order(new AdminRequest.Add(false), "n6"));
     at(20, 10, crash(nodes("n1", "n2", "n6")));
 
     assertThat(warnings())
@@ -452,7 +453,7 @@ class FaultBudgetPrecheckTest {
 
   @Test
   void fewerMembersCarryLess() {
-    at(5, 1, order(new Ask.Members(), "n1", "n2", "n3"));
+    at(5, 1, order(new AdminRequest.Members(), "n1", "n2", "n3"));
     at(20, 10, crash(nodes("n4", "n5")));
     assertThat(warnings()).isEmpty();
 
@@ -460,22 +461,22 @@ class FaultBudgetPrecheckTest {
     assertThat(warnings())
         .containsExactly("the faults can stop 2 of 3 nodes at 40 s; raft tolerates 1");
 
-    at(35, 1, order(new Ask.Remove(), "n3"));
+    at(35, 1, order(new AdminRequest.Remove(), "n3"));
     assertThat(warnings())
         .containsExactly("the faults can stop 1 of 2 nodes at 40 s; raft may not tolerate that");
   }
 
   @Test
   void ordersForServersThatAreDrawnLeaveTheNumber() {
-    at(5, 1, new Effect.Order(new Ask.Remove(), new Target.Leader()));
-    at(6, 1, order(new Ask.Replace(Optional.empty()), "n1"));
-    at(7, 1, order(new Ask.Transfer(), "n1"));
+    at(5, 1, new Effect.Order(new AdminRequest.Remove(), new Target.Leader()));
+    at(6, 1, order(new AdminRequest.Replace(Optional.empty()), "n1"));
+    at(7, 1, order(new AdminRequest.Transfer(), "n1"));
     at(20, 10, crash(nodes("n1", "n2")));
 
     assertThat(warnings()).isEmpty();
   }
 
-  private static Effect order(Ask ask, String... servers) {
+  private static Effect order(AdminRequest ask, String... servers) {
     return new Effect.Order(ask, nodes(servers));
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.fault.Cut;
 import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.Target;
-import dev.faultline.scenario.form.Roster;
+import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +22,7 @@ class ServerConnectivityTrackerTest {
   void overlappingPartitionsAndStopsLeaveTheSameServersUnavailable() {
     for (int seed = 0; seed < 500; seed++) {
       Random random = new Random(seed);
-      List<NodeId> servers = Roster.numbered("n", random.nextInt(3, 9));
+      List<NodeId> servers = ScenarioNodes.numbered("n", random.nextInt(3, 9));
       ServerConnectivityTracker tracker = new ServerConnectivityTracker(servers);
       List<NodeId> down = shuffled(servers, random).subList(0, random.nextInt(3));
       tracker.stop(down);

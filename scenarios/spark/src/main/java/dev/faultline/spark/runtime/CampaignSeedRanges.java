@@ -3,17 +3,17 @@ package dev.faultline.spark.runtime;
 import dev.faultline.campaign.CampaignEnd;
 import dev.faultline.campaign.CampaignSettings;
 import dev.faultline.campaign.FailedSeeds;
+import dev.faultline.campaign.FailureSignature;
 import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.campaign.Seeds;
-import dev.faultline.campaign.Shape;
 import dev.faultline.campaign.fuzz.FuzzCampaign;
 import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.campaign.fuzz.FuzzPlan;
 import dev.faultline.campaign.fuzz.FuzzResult;
 import dev.faultline.cli.shard.FatalSeed;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
-import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.output.support.CliEnvironment;
 import dev.faultline.spark.shared.RemoteTaskRunner;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class CampaignSeedRanges
   private final long began = System.nanoTime();
 
   private final List<FatalSeed> fatal = new ArrayList<>();
-  private final List<Shape> shown = new ArrayList<>();
+  private final List<FailureSignature> shown = new ArrayList<>();
   private Optional<IOException> failure = Optional.empty();
   private long position;
   private long failed;
@@ -202,7 +202,7 @@ final class CampaignSeedRanges
   }
 
   private void show(FailedSeeds failure) {
-    Shape signature = failure.signature();
+    FailureSignature signature = failure.signature();
     if (shown.size() < MAX_SHOWN_SIGNATURES && shown.stream().noneMatch(signature::isLike)) {
       shown.add(signature);
       say("seed " + failure.seeds().get(0) + " failed: " + signature.check());

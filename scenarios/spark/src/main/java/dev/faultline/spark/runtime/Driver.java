@@ -2,9 +2,9 @@ package dev.faultline.spark.runtime;
 
 import dev.faultline.cli.Faultline;
 import dev.faultline.cli.Version;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ShutdownHandler;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.ShutdownHandler;
 import dev.faultline.spark.shared.RemoteTaskRunner;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.faultline.spark.runtime;
 
 import dev.faultline.campaign.Hang;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
-import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.output.support.CliEnvironment;
 import dev.faultline.spark.shared.RemoteTaskRunner;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.values.NumberFormats;

@@ -1,7 +1,7 @@
 package dev.faultline.spark.runtime;
 
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ShutdownHandler;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.ShutdownHandler;
 import dev.faultline.spark.shared.WorkerLineProtocol;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;

@@ -8,7 +8,7 @@ import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.fuzz.FuzzCampaign;
 import dev.faultline.campaign.fuzz.FuzzListener;
 import dev.faultline.campaign.fuzz.FuzzPlan;
-import dev.faultline.cli.sweep.SweepJournalEntry;
+import dev.faultline.output.sweep.SweepJournalEntry;
 import dev.faultline.outside.InstrumentingClassLoader;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;

@@ -4,7 +4,7 @@ import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.SeedRangeResult;
 import dev.faultline.cli.shard.FatalSeed;
 import dev.faultline.cli.shard.SeedRangeResultJson;
-import dev.faultline.cli.sweep.SweepJournalEntry;
+import dev.faultline.output.sweep.SweepJournalEntry;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.json.JsonWriteFeature;

@@ -2,7 +2,7 @@ package dev.faultline.spark.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.cli.support.ScenarioFinder;
+import dev.faultline.output.support.ScenarioFinder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -26,9 +26,9 @@ final class AtMostOnceInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof Executed executed
-        ? Optional.of(new Claim("request " + executed.request(), "executed by " + node))
+        ? Optional.of(new FactAssertion("request " + executed.request(), "executed by " + node))
         : Optional.empty();
   }
 

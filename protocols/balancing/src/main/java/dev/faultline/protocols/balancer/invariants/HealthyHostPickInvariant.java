@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -32,7 +32,7 @@ final class HealthyHostPickInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     if (fact instanceof PickedWhileOut picked) {
       return claimOf(node, picked.host(), "picked");
     }
@@ -41,8 +41,8 @@ final class HealthyHostPickInvariant extends NamedInvariant {
         : Optional.empty();
   }
 
-  private static Optional<Claim> claimOf(NodeId node, NodeId host, String value) {
-    return Optional.of(new Claim(host + " at " + node, value));
+  private static Optional<FactAssertion> claimOf(NodeId node, NodeId host, String value) {
+    return Optional.of(new FactAssertion(host + " at " + node, value));
   }
 
   @Override

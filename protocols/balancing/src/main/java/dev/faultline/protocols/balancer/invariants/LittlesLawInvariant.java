@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -26,10 +26,10 @@ final class LittlesLawInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof TimedRequests timed
         ? Optional.of(
-            new Claim(
+            new FactAssertion(
                 "the time of " + node + " for " + timed.at(),
                 Durations.format(timed.latencyNanos())))
         : Optional.empty();

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -35,9 +35,9 @@ final class MaxEjectionInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof Ejected ejected
-        ? Optional.of(new Claim("the ejections of " + node, ejected.suspect().name()))
+        ? Optional.of(new FactAssertion("the ejections of " + node, ejected.suspect().name()))
         : Optional.empty();
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -34,10 +34,10 @@ final class NoEffectOnFailureInvariant extends RootCauseInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case Executed it -> Optional.of(new Claim("request " + it.request(), "executed"));
-      case RequestFailed it -> Optional.of(new Claim("request " + it.request(), "failed"));
+      case Executed it -> Optional.of(new FactAssertion("request " + it.request(), "executed"));
+      case RequestFailed it -> Optional.of(new FactAssertion("request " + it.request(), "failed"));
       default -> Optional.empty();
     };
   }

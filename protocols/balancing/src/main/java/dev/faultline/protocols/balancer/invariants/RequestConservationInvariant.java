@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -34,10 +34,10 @@ final class RequestConservationInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof CountedRequests counted
         ? Optional.of(
-            new Claim(
+            new FactAssertion(
                 "the count of " + node + " for " + counted.at(), counted.inFlight() + " in flight"))
         : Optional.empty();
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -48,9 +48,9 @@ final class RoundRobinWeightInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof Picked picked
-        ? Optional.of(new Claim("the cycle of " + node, picked.server().name()))
+        ? Optional.of(new FactAssertion("the cycle of " + node, picked.server().name()))
         : Optional.empty();
   }
 

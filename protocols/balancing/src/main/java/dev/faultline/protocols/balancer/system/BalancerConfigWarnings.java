@@ -11,8 +11,8 @@ import dev.faultline.protocols.balancer.health.CheckSettings;
 import dev.faultline.protocols.balancer.health.HealthSettings;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.LossRetransmission;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
@@ -36,7 +36,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
   /** A zone may have this multiple of an even share of clients: 7 of 20 with three zones. */
   private static final double TOLERATED_SKEW = 1.1;
 
-  List<Misfit> all() {
+  List<ConfigProblem> all() {
     CallSettings balancers = route.config().balancerCalls();
     return Stream.of(
             route
@@ -59,7 +59,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
   }
 
   /** Warns of unevenly spread clients, since each assumes that all zones have equally many. */
-  private Optional<Misfit> checkZones() {
+  private Optional<ConfigProblem> checkZones() {
     Route first = route.ofClients();
     if (!first.routing().zoneAware() || first.hosts().size() < first.routing().zoneMinHosts()) {
       return Optional.empty();
@@ -79,7 +79,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
     return regions.values().stream().flatMap(zones -> checkSkew(zones).stream()).findFirst();
   }
 
-  private static Optional<Misfit> checkSkew(SortedMap<String, Integer> clientsByZone) {
+  private static Optional<ConfigProblem> checkSkew(SortedMap<String, Integer> clientsByZone) {
     int all = clientsByZone.values().stream().mapToInt(count -> count).sum();
     return clientsByZone.entrySet().stream()
         .max(Map.Entry.comparingByValue())
@@ -98,7 +98,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
                     + ", so its servers get more than their share; spread the clients evenly, or turn it off"));
   }
 
-  private Optional<Misfit> checkProbeTimeout(Duration timeout) {
+  private Optional<ConfigProblem> checkProbeTimeout(Duration timeout) {
     List<NodeId> balancers = route.balancers();
     List<NodeId> probing = balancers.isEmpty() ? run.clients() : balancers;
     if (probing.isEmpty()) {
@@ -122,7 +122,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
                 : Optional.empty());
   }
 
-  private static Optional<Misfit> checkFarthest(
+  private static Optional<ConfigProblem> checkFarthest(
       String hosts, List<Duration> roundTrips, Duration timeout) {
     return roundTrips.stream()
         .max(Duration::compareTo)
@@ -138,7 +138,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
                     + Durations.format(longest)));
   }
 
-  private Optional<Misfit> checkRetries(String callers, CallSettings calls) {
+  private Optional<ConfigProblem> checkRetries(String callers, CallSettings calls) {
     return calls
         .retries()
         .filter(policy -> policy.attempts() > 1 && policy.retries(Status.TIMED_OUT))
@@ -152,7 +152,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
   }
 
   /** Warns if only {@code work} varies: it is the same in each attempt, so hedging cannot help. */
-  private Optional<Misfit> checkHedging(String callers, CallSettings calls) {
+  private Optional<ConfigProblem> checkHedging(String callers, CallSettings calls) {
     BalancerConfig config = route.config();
     boolean requestsDiffer =
         !run.replayed()
@@ -184,7 +184,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
   }
 
   /** Warns that an empty {@code health} section enables nothing, unlike other empty sections. */
-  private Optional<Misfit> checkEmptyHealth() {
+  private Optional<ConfigProblem> checkEmptyHealth() {
     return route
         .config()
         .health()
@@ -193,7 +193,7 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
             warning("health", "has no effect without 'check', 'outliers' or 'passive' in it"));
   }
 
-  private Optional<Misfit> checkUndetectedErrors() {
+  private Optional<ConfigProblem> checkUndetectedErrors() {
     BalancerConfig config = route.config();
     HealthSettings health = route.health();
     if (health.check().isEmpty() || health.outliers().isPresent() || health.passive().isPresent()) {
@@ -222,11 +222,11 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
                     || effect instanceof Effect.Partition);
   }
 
-  private static Misfit probeTimeoutError(String message) {
-    return new Misfit(PROBE_TIMEOUT, message, /* refused= */ true);
+  private static ConfigProblem probeTimeoutError(String message) {
+    return new ConfigProblem(PROBE_TIMEOUT, message, /* refused= */ true);
   }
 
-  private static Misfit warning(String setting, String message) {
-    return new Misfit(setting, message, /* refused= */ false);
+  private static ConfigProblem warning(String setting, String message) {
+    return new ConfigProblem(setting, message, /* refused= */ false);
   }
 }

@@ -17,9 +17,9 @@ import dev.faultline.protocols.balancer.policy.BuiltInPolicy;
 import dev.faultline.protocols.balancer.policy.Feedback;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunRequirements;
 import dev.faultline.simulation.RunSettings;
@@ -156,7 +156,7 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     return new BalancerConfigWarnings(route, run).all();
   }
 

@@ -5,7 +5,7 @@ import static dev.faultline.simulation.InactiveSetting.unless;
 import dev.faultline.fault.Effect;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.Shedding;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
@@ -29,7 +29,7 @@ record UnusedServerSettingsFinder(BalancerConfig config, RunSettings run) {
                 config.bytes().isEmpty() || run.network().hasBandwidth(),
                 "a bandwidth in network",
                 "bytes"),
-            unless(run.recovery() != Healing.NONE, "recovery: true", "recoverWithin"))
+            unless(run.recovery() != HealingPolicy.NONE, "recovery: true", "recoverWithin"))
         .flatMap(each -> each);
   }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -66,7 +66,7 @@ class BalancedSystemTest {
             "system.config.queue=0",
             "network={ latency: 1ms..30ms, duplicate: 100% }",
             "workload={ clients: 2, arrivals: { curve: [{ at: 0s, rate: 500/s }, { at: 2s, rate: 0/s }] } }");
-    Tally.Outcomes outcomes = result.traffic().outcomes();
+    OperationSummary.Outcomes outcomes = result.traffic().outcomes();
 
     assertThat(outcomes.failed()).isPositive();
     assertThat(outcomes.unknown()).isZero();

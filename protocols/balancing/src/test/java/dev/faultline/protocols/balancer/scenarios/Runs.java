@@ -1,6 +1,6 @@
 package dev.faultline.protocols.balancer.scenarios;
 
-import dev.faultline.history.Tally;
+import dev.faultline.history.OperationSummary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -48,7 +48,7 @@ final class Runs {
   }
 
   static double failedShare(RunResult result) {
-    Tally.Outcomes outcomes = result.traffic().outcomes();
+    OperationSummary.Outcomes outcomes = result.traffic().outcomes();
     return 1 - (double) outcomes.ok() / outcomes.total();
   }
 }

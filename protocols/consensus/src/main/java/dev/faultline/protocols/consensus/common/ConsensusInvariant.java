@@ -1,6 +1,6 @@
 package dev.faultline.protocols.consensus.common;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -14,7 +14,7 @@ public abstract class ConsensusInvariant extends NamedInvariant {
 
   /** Implements {@link ConsensusInvariant#claim}; returns null for a fact without a claim. */
   public interface ClaimExtractor {
-    @Nullable Claim extract(Fact fact, NodeId node);
+    @Nullable FactAssertion extract(Fact fact, NodeId node);
   }
 
   protected ConsensusInvariant(
@@ -24,7 +24,7 @@ public abstract class ConsensusInvariant extends NamedInvariant {
   }
 
   @Override
-  public final Optional<Claim> claim(Fact fact, NodeId node) {
+  public final Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return Optional.ofNullable(claims.extract(fact, node));
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.consensus.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.ConsensusFact.GroupAccepted;
@@ -41,7 +41,7 @@ public final class GroupVoteQuorumInvariant extends ConsensusInvariant {
     this.groups = groups;
   }
 
-  private static @Nullable Claim voteOf(Fact fact) {
+  private static @Nullable FactAssertion voteOf(Fact fact) {
     return switch (fact) {
       case Promised(String key, Ballot ballot, var told) -> vote(key, ballot, "promised");
       case GroupPromised(int group, String key, Ballot ballot, var voters) ->
@@ -54,8 +54,8 @@ public final class GroupVoteQuorumInvariant extends ConsensusInvariant {
     };
   }
 
-  private static Claim vote(String key, Ballot ballot, String value) {
-    return new Claim("ballot " + ballot + " of " + key, value);
+  private static FactAssertion vote(String key, Ballot ballot, String value) {
+    return new FactAssertion("ballot " + ballot + " of " + key, value);
   }
 
   @Override

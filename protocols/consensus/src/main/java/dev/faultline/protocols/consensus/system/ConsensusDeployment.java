@@ -13,8 +13,8 @@ import dev.faultline.protocols.consensus.ConsensusMessage;
 import dev.faultline.protocols.consensus.ConsensusNode;
 import dev.faultline.protocols.consensus.Groups;
 import dev.faultline.protocols.consensus.invariants.GroupVoteQuorumInvariant;
-import dev.faultline.protocols.paxos.Pace;
 import dev.faultline.protocols.paxos.PaxosRules;
+import dev.faultline.protocols.paxos.ProposerBackoff;
 import dev.faultline.protocols.paxos.invariants.PaxosInvariants;
 import dev.faultline.protocols.paxos.system.PaxosCoverageGoals;
 import dev.faultline.protocols.paxos.system.PaxosRecoveryTimeBound;
@@ -92,7 +92,7 @@ record ConsensusDeployment(ConsensusConfig config, Groups acceptorGroups, PaxosR
   public Recovery recovery() {
     int servers = acceptorGroups.servers().size();
     Duration leaders =
-        Pace.doubled(config.groupTimeout(), Pace.MOST_DOUBLINGS)
+        ProposerBackoff.doubled(config.groupTimeout(), ProposerBackoff.MOST_DOUBLINGS)
             .multipliedBy(acceptorGroups.largest());
     return new PaxosRecoveryTimeBound(config.pace(), config.clientRetry(), servers, HOPS)
         .recovery(

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact;
@@ -22,7 +22,7 @@ public final class ExecutedOnce extends TakesEffectOnce {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
           case Proposed(long slot, Ballot ballot, Write write) ->

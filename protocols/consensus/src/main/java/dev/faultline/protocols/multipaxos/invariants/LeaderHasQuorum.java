@@ -1,6 +1,6 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
@@ -19,7 +19,7 @@ public final class LeaderHasQuorum extends LeadsWithQuorum {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return Optional.ofNullable(MultiPaxosFactSummarizer.leaderOfBallot(fact, node));
   }
 

@@ -3,7 +3,7 @@ package dev.faultline.protocols.multipaxos.invariants;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.HeededRival;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.HeededRival;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.multipaxos.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.protocols.multipaxos.Ballot;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.HeededRival;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadByLateLease;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadsBegan;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.HeededRival;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.ReadByLateLease;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.ReadsBegan;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Acknowledged;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;
@@ -26,14 +26,14 @@ import dev.faultline.values.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts {@link Claim}s, pairs of subject and value, from Multi-Paxos facts, so that a
+ * Extracts {@link FactAssertion}s, pairs of subject and value, from Multi-Paxos facts, so that a
  * violation's explanation can show where servers disagree. Each method returns null for other
  * facts.
  */
 final class MultiPaxosFactSummarizer {
   private MultiPaxosFactSummarizer() {}
 
-  static @Nullable Claim valueOfSlot(Fact fact, NodeId node) {
+  static @Nullable FactAssertion valueOfSlot(Fact fact, NodeId node) {
     return switch (fact) {
       case Proposed proposed -> ofSlot(proposed.slot(), LogEntryLabels.of(proposed.value()));
       case Accepted accepted -> ofSlot(accepted.slot(), LogEntryLabels.of(accepted.value()));
@@ -43,7 +43,7 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  static @Nullable Claim clientOfSlot(Fact fact, NodeId node) {
+  static @Nullable FactAssertion clientOfSlot(Fact fact, NodeId node) {
     return switch (fact) {
       case Chosen chosen -> ofSlot(chosen.slot(), LogEntryLabels.ofClient(chosen.value()));
       case Acknowledged told ->
@@ -56,7 +56,7 @@ final class MultiPaxosFactSummarizer {
    * Extracts the ballot under which a slot's value was accepted or chosen. An acceptor with a new
    * disk is marked, because it is a different member.
    */
-  static @Nullable Claim ballotOfSlot(Fact fact, NodeId node) {
+  static @Nullable FactAssertion ballotOfSlot(Fact fact, NodeId node) {
     return switch (fact) {
       case Accepted accepted ->
           ofSlot(
@@ -67,7 +67,7 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  static @Nullable Claim valueOfBallot(Fact fact, NodeId node) {
+  static @Nullable FactAssertion valueOfBallot(Fact fact, NodeId node) {
     return switch (fact) {
       case Proposed proposed -> ofBallot(proposed.slot(), proposed.ballot(), proposed.value());
       case Accepted accepted -> ofBallot(accepted.slot(), accepted.ballot(), accepted.value());
@@ -76,21 +76,22 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  private static Claim ofBallot(long slot, Ballot ballot, Command value) {
-    return new Claim("slot " + slot + " under ballot " + ballot, LogEntryLabels.of(value));
+  private static FactAssertion ofBallot(long slot, Ballot ballot, Command value) {
+    return new FactAssertion("slot " + slot + " under ballot " + ballot, LogEntryLabels.of(value));
   }
 
   /** Extracts the slot that a ballot's leader proposes for, or starts at. */
-  static @Nullable Claim slotsOfBallot(Fact fact, NodeId node) {
+  static @Nullable FactAssertion slotsOfBallot(Fact fact, NodeId node) {
     return switch (fact) {
-      case BecameLeader elected -> new Claim(ballot(elected.ballot()), slot(elected.firstSlot()));
-      case Proposed proposed -> new Claim(ballot(proposed.ballot()), slot(proposed.slot()));
+      case BecameLeader elected ->
+          new FactAssertion(ballot(elected.ballot()), slot(elected.firstSlot()));
+      case Proposed proposed -> new FactAssertion(ballot(proposed.ballot()), slot(proposed.slot()));
       default -> null;
     };
   }
 
   /** Extracts the leader of a ballot, or a rival candidate that a server did not ignore. */
-  static @Nullable Claim leaderOfBallot(Fact fact, NodeId node) {
+  static @Nullable FactAssertion leaderOfBallot(Fact fact, NodeId node) {
     return switch (fact) {
       case BecameLeader elected -> ofLeader(elected.ballot(), elected.ballot().server());
       case LostQuorum alone -> ofLeader(alone.ballot(), alone.ballot().server());
@@ -99,11 +100,11 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  private static Claim ofLeader(Ballot ballot, NodeId server) {
-    return new Claim(ballot(ballot), server.name());
+  private static FactAssertion ofLeader(Ballot ballot, NodeId server) {
+    return new FactAssertion(ballot(ballot), server.name());
   }
 
-  static @Nullable Claim ballotOfServer(Fact fact, NodeId node) {
+  static @Nullable FactAssertion ballotOfServer(Fact fact, NodeId node) {
     return switch (fact) {
       case Promised promised -> ofPromise(node, promised.ballot());
       case Accepted accepted -> ofPromise(node, accepted.ballot());
@@ -112,12 +113,12 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  private static Claim ofPromise(NodeId node, Ballot ballot) {
-    return new Claim("the promise of " + node, ballot(ballot));
+  private static FactAssertion ofPromise(NodeId node, Ballot ballot) {
+    return new FactAssertion("the promise of " + node, ballot(ballot));
   }
 
   /** Extracts the slot that an acceptor accepted, or the last slot that it recovered. */
-  static @Nullable Claim slotsAccepted(Fact fact, NodeId node) {
+  static @Nullable FactAssertion slotsAccepted(Fact fact, NodeId node) {
     return switch (fact) {
       case Accepted accepted -> ofAccepted(node, accepted.slot());
       case Recovered back -> ofAccepted(node, back.lastSlot());
@@ -125,18 +126,18 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  private static Claim ofAccepted(NodeId node, long slot) {
-    return new Claim("what " + node + " accepted", slot(slot));
+  private static FactAssertion ofAccepted(NodeId node, long slot) {
+    return new FactAssertion("what " + node + " accepted", slot(slot));
   }
 
   /** Extracts the slot that a server executed or proposes for. */
-  static @Nullable Claim slotsKnown(Fact fact, NodeId node) {
+  static @Nullable FactAssertion slotsKnown(Fact fact, NodeId node) {
     return fact instanceof Proposed proposed
         ? ofKnown(node, proposed.slot())
         : slotsExecuted(fact, node);
   }
 
-  static @Nullable Claim slotsExecuted(Fact fact, NodeId node) {
+  static @Nullable FactAssertion slotsExecuted(Fact fact, NodeId node) {
     return switch (fact) {
       case Executed executed -> ofKnown(node, executed.slot());
       case InstalledSnapshot installed -> ofKnown(node, installed.slot());
@@ -145,11 +146,11 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  private static Claim ofKnown(NodeId node, long slot) {
-    return new Claim("the slots of " + node, slot(slot));
+  private static FactAssertion ofKnown(NodeId node, long slot) {
+    return new FactAssertion("the slots of " + node, slot(slot));
   }
 
-  static @Nullable Claim changeOfMembers(Fact fact, NodeId node) {
+  static @Nullable FactAssertion changeOfMembers(Fact fact, NodeId node) {
     return switch (fact) {
       case Proposed(long slot, Ballot ballot, Configuration next) -> ofMembers(slot);
       case Executed(long slot, Configuration next) -> ofMembers(slot);
@@ -157,15 +158,15 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  private static Claim ofMembers(long slot) {
-    return new Claim("the members", slot(slot));
+  private static FactAssertion ofMembers(long slot) {
+    return new FactAssertion("the members", slot(slot));
   }
 
   /**
    * Extracts the ballot of the leader that was elected or serves reads. Acknowledged writes are
    * left out, because there are thousands.
    */
-  static @Nullable Claim reads(Fact fact, NodeId node) {
+  static @Nullable FactAssertion reads(Fact fact, NodeId node) {
     return switch (fact) {
       case BecameLeader elected -> ofReads(elected.ballot());
       case ReadsBegan reads -> ofReads(reads.ballot());
@@ -175,11 +176,11 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  private static Claim ofReads(Ballot ballot) {
-    return new Claim("who leads", ballot(ballot));
+  private static FactAssertion ofReads(Ballot ballot) {
+    return new FactAssertion("who leads", ballot(ballot));
   }
 
-  static @Nullable Claim stateAfterSlot(Fact fact, NodeId node) {
+  static @Nullable FactAssertion stateAfterSlot(Fact fact, NodeId node) {
     return switch (fact) {
       case TookSnapshot took -> ofSlot(took.slot(), LogEntryLabels.ofState(took.digest()));
       case InstalledSnapshot installed ->
@@ -188,8 +189,8 @@ final class MultiPaxosFactSummarizer {
     };
   }
 
-  private static Claim ofSlot(long slot, String value) {
-    return new Claim(slot(slot), value);
+  private static FactAssertion ofSlot(long slot, String value) {
+    return new FactAssertion(slot(slot), value);
   }
 
   private static String slot(long slot) {

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.paxos.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.protocols.paxos.Ballot;
 import dev.faultline.protocols.paxos.PaxosFact.Issued;
 import dev.faultline.protocols.paxos.PaxosFact.Learned;
@@ -13,32 +13,34 @@ import dev.faultline.values.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts {@link Claim}s, pairs of subject and value, from Paxos facts, so that a violation's
- * explanation can show where servers disagree. Each method returns null for other facts.
+ * Extracts {@link FactAssertion}s, pairs of subject and value, from Paxos facts, so that a
+ * violation's explanation can show where servers disagree. Each method returns null for other
+ * facts.
  */
 final class PaxosFactSummarizer {
   private PaxosFactSummarizer() {}
 
   /** Extracts a key's value from a promise, proposal, acceptance or decision. */
-  static @Nullable Claim valueOfKey(Fact fact, NodeId node) {
+  static @Nullable FactAssertion valueOfKey(Fact fact, NodeId node) {
     return switch (fact) {
       case Promised promised when promised.accepted().isPresent() ->
-          new Claim(promised.key(), promised.accepted().get().value());
-      case Issued issued -> new Claim(issued.key(), issued.proposal().value());
-      case ProposalAccepted accepted -> new Claim(accepted.key(), accepted.proposal().value());
-      case Learned learned -> new Claim(learned.key(), learned.proposal().value());
+          new FactAssertion(promised.key(), promised.accepted().get().value());
+      case Issued issued -> new FactAssertion(issued.key(), issued.proposal().value());
+      case ProposalAccepted accepted ->
+          new FactAssertion(accepted.key(), accepted.proposal().value());
+      case Learned learned -> new FactAssertion(learned.key(), learned.proposal().value());
       default -> null;
     };
   }
 
   /** Like {@link #valueOfKey}, but also covers the values that clients proposed. */
-  static @Nullable Claim requestedValueOfKey(Fact fact, NodeId node) {
+  static @Nullable FactAssertion requestedValueOfKey(Fact fact, NodeId node) {
     return fact instanceof Proposed(String key, String value)
-        ? new Claim(key, value)
+        ? new FactAssertion(key, value)
         : valueOfKey(fact, node);
   }
 
-  static @Nullable Claim valueOfBallot(Fact fact, NodeId node) {
+  static @Nullable FactAssertion valueOfBallot(Fact fact, NodeId node) {
     return switch (fact) {
       case Issued issued -> ofBallot(issued.key(), issued.proposal());
       case ProposalAccepted accepted -> ofBallot(accepted.key(), accepted.proposal());
@@ -47,11 +49,11 @@ final class PaxosFactSummarizer {
     };
   }
 
-  private static Claim ofBallot(String key, Proposal proposal) {
-    return new Claim("ballot " + proposal.ballot() + " of " + key, proposal.value());
+  private static FactAssertion ofBallot(String key, Proposal proposal) {
+    return new FactAssertion("ballot " + proposal.ballot() + " of " + key, proposal.value());
   }
 
-  static @Nullable Claim ballotOfKey(Fact fact, NodeId node) {
+  static @Nullable FactAssertion ballotOfKey(Fact fact, NodeId node) {
     return switch (fact) {
       case ProposalAccepted accepted -> ofKey(accepted.key(), accepted.proposal().ballot());
       case Learned learned -> ofKey(learned.key(), learned.proposal().ballot());
@@ -59,12 +61,12 @@ final class PaxosFactSummarizer {
     };
   }
 
-  private static Claim ofKey(String key, Ballot ballot) {
-    return new Claim(key, "ballot " + ballot);
+  private static FactAssertion ofKey(String key, Ballot ballot) {
+    return new FactAssertion(key, "ballot " + ballot);
   }
 
   /** Extracts an acceptor's accepted value for a key, and the ballot that it responds to. */
-  static @Nullable Claim stateOfAcceptor(Fact fact, NodeId node) {
+  static @Nullable FactAssertion stateOfAcceptor(Fact fact, NodeId node) {
     return switch (fact) {
       case Promised(String key, Ballot ballot, var told) ->
           ofMemory(node, key, told.map(Proposal::value).orElse("nothing"), ballot);
@@ -74,7 +76,8 @@ final class PaxosFactSummarizer {
     };
   }
 
-  private static Claim ofMemory(NodeId acceptor, String key, String value, Ballot ballot) {
-    return new Claim("what " + acceptor + " accepted for " + key, value + " (" + ballot + ")");
+  private static FactAssertion ofMemory(NodeId acceptor, String key, String value, Ballot ballot) {
+    return new FactAssertion(
+        "what " + acceptor + " accepted for " + key, value + " (" + ballot + ")");
   }
 }

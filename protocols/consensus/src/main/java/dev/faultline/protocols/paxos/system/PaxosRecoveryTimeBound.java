@@ -1,6 +1,6 @@
 package dev.faultline.protocols.paxos.system;
 
-import dev.faultline.protocols.paxos.Pace;
+import dev.faultline.protocols.paxos.ProposerBackoff;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.Recovery;
 import java.time.Duration;
@@ -11,7 +11,8 @@ import java.time.Duration;
  * <p><b>Dueling proposers.</b> In the worst case all <i>p</i> proposers compete for one key. A
  * ballot that takes <i>t</i> succeeds unless another starts within <i>t</i> of it. A refused
  * proposer backs off for a random time from a range of width <i>r</i>, which doubles up to {@link
- * Pace#MOST_DOUBLINGS} times. After <i>d</i> doublings a ballot fails with probability at most
+ * ProposerBackoff#MOST_DOUBLINGS} times. After <i>d</i> doublings a ballot fails with probability
+ * at most
  *
  * <pre>  P(d) = 1 - (1 - w)^(p - 1),  w = 2t / (r 2^d).</pre>
  *
@@ -28,7 +29,7 @@ public final class PaxosRecoveryTimeBound {
   private static final double FAILURE_PROBABILITY = 1e-9;
   private static final double MAX_COLLISION_PROBABILITY = 0.99;
 
-  private final Pace pace;
+  private final ProposerBackoff pace;
   private final Duration clientRetry;
   private final int proposers;
   private final int hops;
@@ -36,7 +37,8 @@ public final class PaxosRecoveryTimeBound {
   /**
    * @param hops the number of consecutive messages in a ballot
    */
-  public PaxosRecoveryTimeBound(Pace pace, Duration clientRetry, int proposers, int hops) {
+  public PaxosRecoveryTimeBound(
+      ProposerBackoff pace, Duration clientRetry, int proposers, int hops) {
     this.pace = pace;
     this.clientRetry = clientRetry;
     this.proposers = proposers;
@@ -72,10 +74,10 @@ public final class PaxosRecoveryTimeBound {
   }
 
   private Duration contentionBound() {
-    Duration sum = attemptDuration(Pace.MOST_DOUBLINGS);
+    Duration sum = attemptDuration(ProposerBackoff.MOST_DOUBLINGS);
     double miss = 1;
     for (int refusals = 0; miss > FAILURE_PROBABILITY; refusals++) {
-      int doublings = Math.min(refusals, Pace.MOST_DOUBLINGS);
+      int doublings = Math.min(refusals, ProposerBackoff.MOST_DOUBLINGS);
       miss *= collision(doublings);
       sum = sum.plus(attemptDuration(doublings));
     }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.raft.RaftFact;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
@@ -21,7 +21,7 @@ public final class ExecutedOnce extends TakesEffectOnce {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return Optional.ofNullable(
         switch (fact) {
           case Appended(long index, long term, long previous, Write write) ->

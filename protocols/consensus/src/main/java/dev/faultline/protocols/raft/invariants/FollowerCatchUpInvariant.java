@@ -1,12 +1,12 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
-import dev.faultline.protocols.raft.RaftConduct.KeptOwnEntry;
-import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
-import dev.faultline.protocols.raft.RaftConduct.LeftUnanswered;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.KeptOwnEntry;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftBehind;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftUnanswered;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.Matched;
@@ -32,7 +32,7 @@ public final class FollowerCatchUpInvariant extends ConsensusInvariant.RootCause
         List.of(BecameLeader.class, LeftBehind.class, LeftUnanswered.class, KeptOwnEntry.class));
   }
 
-  private static @Nullable Claim extractClaim(Fact fact, NodeId node) {
+  private static @Nullable FactAssertion extractClaim(Fact fact, NodeId node) {
     return switch (fact) {
       case KeptOwnEntry kept -> RaftFactSummarizer.termOfEntry(fact, node);
       case Appended appended -> RaftFactSummarizer.termOfEntry(fact, node);

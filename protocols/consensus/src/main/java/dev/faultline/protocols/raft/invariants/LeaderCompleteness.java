@@ -1,6 +1,6 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -65,8 +65,8 @@ public final class LeaderCompleteness extends ConsensusInvariant {
    * Extracts claims about both entries and elections, because the explanation of a violation must
    * show who stored the entry and who elected a leader without it.
    */
-  private static @Nullable Claim extractClaim(Fact fact, NodeId node) {
-    Claim entry = RaftFactSummarizer.termOfEntry(fact, node);
+  private static @Nullable FactAssertion extractClaim(Fact fact, NodeId node) {
+    FactAssertion entry = RaftFactSummarizer.termOfEntry(fact, node);
     return entry != null ? entry : RaftFactSummarizer.leaderOfTerm(fact, node);
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.LostQuorum;
@@ -18,7 +18,7 @@ public final class LeaderHasMajority extends LeadsWithQuorum {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return Optional.ofNullable(RaftFactSummarizer.leaderOfTerm(fact, node));
   }
 

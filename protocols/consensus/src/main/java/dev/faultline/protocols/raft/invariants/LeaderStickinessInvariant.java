@@ -3,7 +3,7 @@ package dev.faultline.protocols.raft.invariants;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.consensus.common.ConsensusInvariant;
-import dev.faultline.protocols.raft.RaftConduct.HeededRival;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.HeededRival;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;

@@ -1,12 +1,12 @@
 package dev.faultline.protocols.raft.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.protocols.raft.RaftConduct.HeededRival;
-import dev.faultline.protocols.raft.RaftConduct.KeptOwnEntry;
-import dev.faultline.protocols.raft.RaftConduct.LeftBehind;
-import dev.faultline.protocols.raft.RaftConduct.LeftUnanswered;
-import dev.faultline.protocols.raft.RaftConduct.ReadByLateLease;
-import dev.faultline.protocols.raft.RaftConduct.ReadsBegan;
+import dev.faultline.check.FactAssertion;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.HeededRival;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.KeptOwnEntry;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftBehind;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftUnanswered;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.ReadByLateLease;
+import dev.faultline.protocols.raft.RaftDiagnosticFact.ReadsBegan;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.Applied;
@@ -36,14 +36,15 @@ import dev.faultline.values.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts {@link Claim}s, pairs of subject and value, from Raft facts, so that a violation's
- * explanation can show where servers disagree. Each method returns null for other facts.
+ * Extracts {@link FactAssertion}s, pairs of subject and value, from Raft facts, so that a
+ * violation's explanation can show where servers disagree. Each method returns null for other
+ * facts.
  */
 final class RaftFactSummarizer {
   private RaftFactSummarizer() {}
 
   /** Extracts the server that was voted for or elected in a term. */
-  static @Nullable Claim leaderOfTerm(Fact fact, NodeId node) {
+  static @Nullable FactAssertion leaderOfTerm(Fact fact, NodeId node) {
     return switch (fact) {
       case Voted vote -> ofTerm(vote.term(), vote.candidate().name());
       case BecameLeader elected -> ofTerm(elected.term(), node.name());
@@ -58,7 +59,7 @@ final class RaftFactSummarizer {
   /**
    * Extracts the term of a log entry. For a commit by counting replicas, it is the leader's term.
    */
-  static @Nullable Claim termOfEntry(Fact fact, NodeId node) {
+  static @Nullable FactAssertion termOfEntry(Fact fact, NodeId node) {
     return switch (fact) {
       case Appended appended -> ofEntry(appended.index(), term(appended.term()));
       case Committed committed ->
@@ -71,7 +72,7 @@ final class RaftFactSummarizer {
     };
   }
 
-  static @Nullable Claim commandOfEntry(Fact fact, NodeId node) {
+  static @Nullable FactAssertion commandOfEntry(Fact fact, NodeId node) {
     return switch (fact) {
       case Appended appended ->
           ofEntry(appended.index(), command(appended.command(), appended.term()));
@@ -83,15 +84,15 @@ final class RaftFactSummarizer {
   }
 
   /** Extracts the command at a log index and term, which must be the same in all logs. */
-  static @Nullable Claim commandOfPosition(Fact fact, NodeId node) {
+  static @Nullable FactAssertion commandOfPosition(Fact fact, NodeId node) {
     return fact instanceof Appended appended
-        ? new Claim(
+        ? new FactAssertion(
             "entry " + appended.index() + " of " + term(appended.term()),
             LogEntryLabels.of(appended.command()))
         : null;
   }
 
-  static @Nullable Claim clientOfEntry(Fact fact, NodeId node) {
+  static @Nullable FactAssertion clientOfEntry(Fact fact, NodeId node) {
     return switch (fact) {
       case Appended appended ->
           ofEntry(appended.index(), LogEntryLabels.ofClient(appended.command()));
@@ -103,7 +104,7 @@ final class RaftFactSummarizer {
   }
 
   /** Extracts the index up to which a term's leader has replicated or committed its log. */
-  static @Nullable Claim replicationInTerm(Fact fact, NodeId node) {
+  static @Nullable FactAssertion replicationInTerm(Fact fact, NodeId node) {
     return switch (fact) {
       case BecameLeader elected -> ofTerm(elected.term(), upTo(elected.lastIndex()));
       case Matched matched -> ofTerm(matched.term(), upTo(matched.index()));
@@ -113,17 +114,17 @@ final class RaftFactSummarizer {
     };
   }
 
-  static @Nullable Claim matchIndexInTerm(Fact fact, NodeId node) {
+  static @Nullable FactAssertion matchIndexInTerm(Fact fact, NodeId node) {
     return fact instanceof Matched matched
-        ? new Claim(
+        ? new FactAssertion(
             "the log of " + matched.follower() + " in " + term(matched.term()),
             upTo(matched.index()))
         : null;
   }
 
-  static @Nullable Claim commitIndex(Fact fact, NodeId node) {
+  static @Nullable FactAssertion commitIndex(Fact fact, NodeId node) {
     return fact instanceof Committed committed
-        ? new Claim("what " + node + " committed", upTo(committed.index()))
+        ? new FactAssertion("what " + node + " committed", upTo(committed.index()))
         : null;
   }
 
@@ -132,7 +133,7 @@ final class RaftFactSummarizer {
    * repeats the term, because just the order of these events matters. Ordinary log entries are left
    * out, because there are thousands.
    */
-  static @Nullable Claim changeInTerm(Fact fact, NodeId node) {
+  static @Nullable FactAssertion changeInTerm(Fact fact, NodeId node) {
     return switch (fact) {
       case BecameLeader elected -> changeIn(elected.term());
       case Appended(long index, long term, long previous, Configuration members) -> changeIn(term);
@@ -141,11 +142,11 @@ final class RaftFactSummarizer {
     };
   }
 
-  private static Claim changeIn(long term) {
+  private static FactAssertion changeIn(long term) {
     return ofTerm(term, term(term));
   }
 
-  static @Nullable Claim termOfServer(Fact fact, NodeId node) {
+  static @Nullable FactAssertion termOfServer(Fact fact, NodeId node) {
     return switch (fact) {
       case BecameFollower following -> ofServer(node, following.term());
       case BecameCandidate standing -> ofServer(node, standing.term());
@@ -158,7 +159,7 @@ final class RaftFactSummarizer {
   }
 
   /** Extracts the last index of a server's log, as reported by that server or by its leader. */
-  static @Nullable Claim endOfLog(Fact fact, NodeId node) {
+  static @Nullable FactAssertion endOfLog(Fact fact, NodeId node) {
     return switch (fact) {
       case Matched matched -> ofLog(matched.follower(), matched.index());
       case LeftBehind left -> ofLog(left.follower(), left.nextIndex() - 1);
@@ -174,7 +175,7 @@ final class RaftFactSummarizer {
   }
 
   /** Extracts the log index of the configuration that a server uses. */
-  static @Nullable Claim membersOfServer(Fact fact, NodeId node) {
+  static @Nullable FactAssertion membersOfServer(Fact fact, NodeId node) {
     return switch (fact) {
       case Configured members -> ofMembers(node, members.index());
       case SnapshotInstalled installed -> ofMembers(node, installed.index());
@@ -182,15 +183,15 @@ final class RaftFactSummarizer {
     };
   }
 
-  private static Claim ofMembers(NodeId node, long index) {
-    return new Claim("the members that " + node + " knows", "entry " + index);
+  private static FactAssertion ofMembers(NodeId node, long index) {
+    return new FactAssertion("the members that " + node + " knows", "entry " + index);
   }
 
   /**
    * Extracts whether a server's disk is blank or in use. Appended entries are left out, because
    * there are thousands.
    */
-  static @Nullable Claim disk(Fact fact, NodeId node) {
+  static @Nullable FactAssertion disk(Fact fact, NodeId node) {
     return switch (fact) {
       case FoundBlankDisk blank -> ofDisk(node, "blank");
       case Voted vote -> ofDisk(node, "votes");
@@ -199,14 +200,14 @@ final class RaftFactSummarizer {
     };
   }
 
-  private static Claim ofDisk(NodeId node, String value) {
-    return new Claim("the disk of " + node, value);
+  private static FactAssertion ofDisk(NodeId node, String value) {
+    return new FactAssertion("the disk of " + node, value);
   }
 
   /**
    * Extracts whether a server is a voter according to its own log, or that it starts an election.
    */
-  static @Nullable Claim rightToCampaign(Fact fact, NodeId node) {
+  static @Nullable FactAssertion rightToCampaign(Fact fact, NodeId node) {
     return switch (fact) {
       case FoundBlankDisk blank -> ofVote(node, "no vote");
       case Configured members ->
@@ -217,11 +218,11 @@ final class RaftFactSummarizer {
     };
   }
 
-  private static Claim ofVote(NodeId node, String value) {
-    return new Claim("the vote of " + node, value);
+  private static FactAssertion ofVote(NodeId node, String value) {
+    return new FactAssertion("the vote of " + node, value);
   }
 
-  static @Nullable Claim reads(Fact fact, NodeId node) {
+  static @Nullable FactAssertion reads(Fact fact, NodeId node) {
     return switch (fact) {
       case BecameLeader elected -> ofLeader(elected.term());
       case ReadsBegan reads -> ofLeader(reads.term());
@@ -231,11 +232,11 @@ final class RaftFactSummarizer {
     };
   }
 
-  private static Claim ofLeader(long term) {
-    return new Claim("who leads", term(term));
+  private static FactAssertion ofLeader(long term) {
+    return new FactAssertion("who leads", term(term));
   }
 
-  static @Nullable Claim stateAfterEntry(Fact fact, NodeId node) {
+  static @Nullable FactAssertion stateAfterEntry(Fact fact, NodeId node) {
     return fact instanceof OfSnapshot snapshot
         ? ofEntry(
             snapshot.index(),
@@ -243,24 +244,24 @@ final class RaftFactSummarizer {
         : null;
   }
 
-  private static Claim ofTerm(long term, String value) {
-    return new Claim(term(term), value);
+  private static FactAssertion ofTerm(long term, String value) {
+    return new FactAssertion(term(term), value);
   }
 
-  private static Claim ofEntry(long index, String value) {
-    return new Claim("entry " + index, value);
+  private static FactAssertion ofEntry(long index, String value) {
+    return new FactAssertion("entry " + index, value);
   }
 
-  private static Claim ofServer(NodeId server, long term) {
-    return new Claim("the term of " + server, term(term));
+  private static FactAssertion ofServer(NodeId server, long term) {
+    return new FactAssertion("the term of " + server, term(term));
   }
 
-  private static Claim ofLog(NodeId server, long lastIndex) {
+  private static FactAssertion ofLog(NodeId server, long lastIndex) {
     return ofLog(server, upTo(lastIndex));
   }
 
-  private static Claim ofLog(NodeId server, String value) {
-    return new Claim("the log of " + server, value);
+  private static FactAssertion ofLog(NodeId server, String value) {
+    return new FactAssertion("the log of " + server, value);
   }
 
   private static String upTo(long index) {

@@ -2,9 +2,9 @@ package dev.faultline.protocols.multipaxos.invariants;
 
 import dev.faultline.protocols.multipaxos.Ballot;
 import dev.faultline.protocols.multipaxos.Configurations;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.HeededRival;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadByLateLease;
-import dev.faultline.protocols.multipaxos.MultiPaxosConduct.ReadsBegan;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.HeededRival;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.ReadByLateLease;
+import dev.faultline.protocols.multipaxos.MultiPaxosDiagnosticFact.ReadsBegan;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Accepted;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.Acknowledged;
 import dev.faultline.protocols.multipaxos.MultiPaxosFact.BecameLeader;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.protocols.paxos.Learning;
-import dev.faultline.protocols.paxos.Pace;
 import dev.faultline.protocols.paxos.PaxosConfig;
+import dev.faultline.protocols.paxos.ProposerBackoff;
 import dev.faultline.protocols.quorum.Quorum;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
@@ -63,9 +63,10 @@ class PaxosProtocolTest {
   @DisplayName("waits in which no proposer gets through are refused")
   void waits() {
     DurationRange usual = PaxosConfig.DEFAULT.backOff();
-    assertThatThrownBy(() -> new Pace(Duration.ofMillis(4), usual))
+    assertThatThrownBy(() -> new ProposerBackoff(Duration.ofMillis(4), usual))
         .hasMessage("timeout must be at least 5ms, so that a ballot can complete, got 4ms");
-    assertThatThrownBy(() -> new Pace(Duration.ofMillis(5), DurationRange.parse("50ms..54ms")))
+    assertThatThrownBy(
+            () -> new ProposerBackoff(Duration.ofMillis(5), DurationRange.parse("50ms..54ms")))
         .hasMessageStartingWith("backOff must span at least 5ms");
   }
 

@@ -2,7 +2,7 @@ package dev.faultline.protocols.raft.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.Applied;
@@ -53,9 +53,9 @@ class RaftFactSummarizerTest {
   @DisplayName("a leader speaks of its follower's log, and the follower of its own")
   void logsByTwoAccounts() {
     assertThat(RaftFactSummarizer.endOfLog(new Matched(4, N1, 15), N2))
-        .isEqualTo(new Claim("the log of n1", "up to 15"));
+        .isEqualTo(new FactAssertion("the log of n1", "up to 15"));
     assertThat(RaftFactSummarizer.endOfLog(new Recovered(4, Optional.empty(), 12, 3), N1))
-        .isEqualTo(new Claim("the log of n1", "up to 12"));
+        .isEqualTo(new FactAssertion("the log of n1", "up to 12"));
   }
 
   @Test

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.raft.system;
 
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.simulation.RunResult;
@@ -53,7 +53,7 @@ record Chaos(int nodes, RaftConfig config, Share loss, boolean holes, Duration d
     NodeId node = NodeId.of(voter);
     return new FaultAction(
         "restart-" + voter + "-" + nth,
-        new Anchor.OnEvent(new FactTrigger("Voted"), Optional.of(node), nth, Duration.ZERO),
+        new StartCondition.OnEvent(new FactTrigger("Voted"), Optional.of(node), nth, Duration.ZERO),
         Optional.of(Duration.ofNanos(100_000)),
         new Effect.Crash(new Target.Named(List.of(node)), false));
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.coordination.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryCreated;
@@ -30,9 +30,9 @@ final class BarrierSafetyInvariant extends DataTreeInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof PassedBarrier passed
-        ? Optional.of(new Claim(passed.barrier().text(), "open"))
+        ? Optional.of(new FactAssertion(passed.barrier().text(), "open"))
         : Optional.empty();
   }
 

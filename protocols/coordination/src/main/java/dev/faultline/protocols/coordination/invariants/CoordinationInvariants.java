@@ -1,7 +1,7 @@
 package dev.faultline.protocols.coordination.invariants;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SameRule;
+import dev.faultline.check.InvariantWithIdleOverride;
 import java.util.List;
 
 /**
@@ -34,6 +34,6 @@ public final class CoordinationInvariants {
   }
 
   private static Invariant mayBeIdle(Invariant invariant) {
-    return new SameRule(invariant, true);
+    return new InvariantWithIdleOverride(invariant, true);
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.coordination.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -30,11 +30,12 @@ final class EphemeralCleanupInvariant extends DataTreeInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case EntryCreated created when created.owner() != 0 ->
-          Optional.of(new Claim("session " + created.owner(), "owns " + created.path()));
-      case SessionEnded ended -> Optional.of(new Claim("session " + ended.session(), "ended"));
+          Optional.of(new FactAssertion("session " + created.owner(), "owns " + created.path()));
+      case SessionEnded ended ->
+          Optional.of(new FactAssertion("session " + ended.session(), "ended"));
       default -> Optional.empty();
     };
   }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.coordination.invariants;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -38,7 +38,7 @@ final class FifoGrantInvariant extends DataTreeInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case EntryCreated created when isContender(created.path(), created.owner()) ->
           of(created.path().parent(), created.data() + " in line");
@@ -49,8 +49,8 @@ final class FifoGrantInvariant extends DataTreeInvariant {
     };
   }
 
-  private static Optional<Claim> of(EntryPath queue, String value) {
-    return Optional.of(new Claim(queue.text(), value));
+  private static Optional<FactAssertion> of(EntryPath queue, String value) {
+    return Optional.of(new FactAssertion(queue.text(), value));
   }
 
   private static boolean isContender(EntryPath path, long owner) {

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.coordination.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -30,10 +30,10 @@ final class SessionExpiryInvariant extends DataTreeInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof SessionBegan began
         ? Optional.of(
-            new Claim("the session of " + began.client(), Long.toString(began.revision())))
+            new FactAssertion("the session of " + began.client(), Long.toString(began.revision())))
         : Optional.empty();
   }
 

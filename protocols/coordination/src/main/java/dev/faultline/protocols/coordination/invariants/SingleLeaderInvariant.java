@@ -1,6 +1,6 @@
 package dev.faultline.protocols.coordination.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -27,10 +27,10 @@ final class SingleLeaderInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case CameFirst first -> Optional.of(new Claim(first.line().text(), node.name()));
-      case ActedAsLeader acted -> Optional.of(new Claim(acted.line().text(), node.name()));
+      case CameFirst first -> Optional.of(new FactAssertion(first.line().text(), node.name()));
+      case ActedAsLeader acted -> Optional.of(new FactAssertion(acted.line().text(), node.name()));
       default -> Optional.empty();
     };
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.coordination.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.coordination.CoordinationFact.EntryChanged;
@@ -55,7 +55,7 @@ abstract class WatchInvariant extends DataTreeInvariant {
 
   /** Returns the revision of the tree that a fact shows its node to have reached, if any. */
   @Override
-  public final Optional<Claim> claim(Fact fact, NodeId node) {
+  public final Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case Step step when observes().contains(step.getClass()) -> at(step.revision());
       case Notified heard -> at(heard.revision());
@@ -64,8 +64,8 @@ abstract class WatchInvariant extends DataTreeInvariant {
     };
   }
 
-  private static Optional<Claim> at(long revision) {
-    return Optional.of(new Claim("the tree", "revision " + revision));
+  private static Optional<FactAssertion> at(long revision) {
+    return Optional.of(new FactAssertion("the tree", "revision " + revision));
   }
 
   @Override

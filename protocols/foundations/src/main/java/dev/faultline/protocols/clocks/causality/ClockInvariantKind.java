@@ -1,6 +1,6 @@
 package dev.faultline.protocols.clocks.causality;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.protocols.clocks.ClockFact.Rejected;
 import dev.faultline.protocols.clocks.ClockFact.Stamped;
 import dev.faultline.protocols.clocks.HybridTime;
@@ -34,7 +34,7 @@ enum ClockInvariantKind {
     return "logical-clocks/" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  Optional<Claim> claim(Fact fact) {
+  Optional<FactAssertion> claim(Fact fact) {
     return switch (fact) {
       case Stamped stamped -> Optional.of(claim(stamped.timestamps()));
       case Rejected(long wallMicros) -> Optional.of(wallClockClaim(wallMicros));
@@ -42,18 +42,19 @@ enum ClockInvariantKind {
     };
   }
 
-  private Claim claim(Timestamps of) {
+  private FactAssertion claim(Timestamps of) {
     return switch (this) {
-      case LAMPORT_ORDER -> new Claim("the Lamport clock", Long.toString(of.lamport()));
-      case VECTOR_ORDER -> new Claim("the vector clock", of.vector().toString());
-      case HYBRID_ORDER, HYBRID_TIME -> new Claim("the hybrid clock", of.hybrid().toString());
+      case LAMPORT_ORDER -> new FactAssertion("the Lamport clock", Long.toString(of.lamport()));
+      case VECTOR_ORDER -> new FactAssertion("the vector clock", of.vector().toString());
+      case HYBRID_ORDER, HYBRID_TIME ->
+          new FactAssertion("the hybrid clock", of.hybrid().toString());
       case MINIMAL_COUNTERS ->
-          new Claim("the counters", of.lamport() + " and " + of.hybrid().counter());
+          new FactAssertion("the counters", of.lamport() + " and " + of.hybrid().counter());
       case MAX_OFFSET -> wallClockClaim(of.wallMicros());
     };
   }
 
-  private static Claim wallClockClaim(long micros) {
-    return new Claim("the wall clock", HybridTime.instant(micros).toString());
+  private static FactAssertion wallClockClaim(long micros) {
+    return new FactAssertion("the wall clock", HybridTime.instant(micros).toString());
   }
 }

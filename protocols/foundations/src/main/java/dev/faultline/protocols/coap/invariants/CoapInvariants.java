@@ -1,6 +1,6 @@
 package dev.faultline.protocols.coap.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.check.Sighting;
@@ -35,7 +35,7 @@ public final class CoapInvariants {
         new SyncBeforeAckInvariant("coap", List.of(Acknowledgement.class)));
   }
 
-  private static Optional<Claim> claim(Fact fact, NodeId node) {
+  private static Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case RequestFact copy -> about(copy.client(), copy.messageId(), "reading " + copy.reading());
       case Acknowledged ack -> about(node, ack.messageId(), "reading " + ack.reading());
@@ -44,8 +44,8 @@ public final class CoapInvariants {
     };
   }
 
-  private static Optional<Claim> about(NodeId client, int messageId, String value) {
-    return Optional.of(new Claim("message " + messageId + " of " + client, value));
+  private static Optional<FactAssertion> about(NodeId client, int messageId, String value) {
+    return Optional.of(new FactAssertion("message " + messageId + " of " + client, value));
   }
 
   /** Reports a violation: the last fact of the evidence, followed by what is wrong with it. */

@@ -18,8 +18,8 @@ import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.BuiltInProtocol;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -123,7 +123,7 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
     }
 
     @Override
-    public List<Misfit> misfits(RunSettings run) {
+    public List<ConfigProblem> misfits(RunSettings run) {
       Optional<Duration> timeout = run.workload().map(load -> load.timeout());
       boolean timesOutFirst =
           timeout.filter(limit -> limit.compareTo(config.ackTimeout()) <= 0).isPresent();
@@ -132,7 +132,7 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
           && timeout.equals(Optional.of(usual))
           && usual.compareTo(config.maxTransmitWait()) < 0) {
         return List.of(
-            new Misfit(
+            new ConfigProblem(
                 "MAX_RETRANSMIT",
                 "operations time out after the default of "
                     + Durations.format(usual)
@@ -144,7 +144,7 @@ public final class CoapProtocol extends DeclaredProtocol<CoapConfig> {
           "operations time out before their first retransmission; set workload.timeout above MAX_TRANSMIT_WAIT, which is "
               + Durations.format(config.maxTransmitWait());
       return timesOutFirst && config.maxRetransmit() > 0
-          ? List.of(new Misfit("ACK_TIMEOUT", problem, false))
+          ? List.of(new ConfigProblem("ACK_TIMEOUT", problem, false))
           : List.of();
     }
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.generals.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.Sighting;
@@ -325,7 +325,7 @@ public final class AgreementChecker extends PropertyChecker {
                 joined, joined.node() + " " + joined.fact().inWords() + " and never decided"));
   }
 
-  private static Optional<Claim> claim(Fact fact) {
+  private static Optional<FactAssertion> claim(Fact fact) {
     return switch (fact) {
       case Proposed proposed -> claim(proposed.id(), proposed.order().toString());
       case Received received -> claim(received.id(), received.order().toString());
@@ -335,7 +335,7 @@ public final class AgreementChecker extends PropertyChecker {
     };
   }
 
-  private static Optional<Claim> claim(AgreementId id, String value) {
-    return Optional.of(new Claim("agreement " + id, value));
+  private static Optional<FactAssertion> claim(AgreementId id, String value) {
+    return Optional.of(new FactAssertion("agreement " + id, value));
   }
 }

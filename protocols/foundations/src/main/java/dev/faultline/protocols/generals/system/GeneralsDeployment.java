@@ -17,8 +17,8 @@ import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ByzantineFaults;
 import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.TimingAssumption;
@@ -104,13 +104,13 @@ record GeneralsDeployment(
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     Duration length = config.round().multipliedBy(config.rounds());
     return run
         .workload()
         .filter(load -> load.timeout().compareTo(length) <= 0)
         .map(load ->
-            new Misfit(
+            new ConfigProblem(
                 "round",
                 "an agreement takes more than "
                     + Durations.format(length)

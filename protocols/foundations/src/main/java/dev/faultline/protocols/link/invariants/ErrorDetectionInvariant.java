@@ -1,6 +1,6 @@
 package dev.faultline.protocols.link.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.link.LinkFact.FrameCorrupted;
@@ -29,9 +29,9 @@ public final class ErrorDetectionInvariant extends RootCauseInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof FrameCorrupted frame && !frame.detected()
-        ? Optional.of(new Claim("a corrupt frame", "accepted"))
+        ? Optional.of(new FactAssertion("a corrupt frame", "accepted"))
         : Optional.empty();
   }
 }

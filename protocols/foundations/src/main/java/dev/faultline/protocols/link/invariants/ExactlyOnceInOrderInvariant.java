@@ -1,6 +1,6 @@
 package dev.faultline.protocols.link.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -105,7 +105,7 @@ public final class ExactlyOnceInOrderInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case MessageSent sent -> about(node, sent.position(), sent.text());
       case MessageDelivered delivered ->
@@ -115,7 +115,7 @@ public final class ExactlyOnceInOrderInvariant extends NamedInvariant {
     };
   }
 
-  static Optional<Claim> about(NodeId sender, long position, String value) {
-    return Optional.of(new Claim("message " + position + " of " + sender, value));
+  static Optional<FactAssertion> about(NodeId sender, long position, String value) {
+    return Optional.of(new FactAssertion("message " + position + " of " + sender, value));
   }
 }

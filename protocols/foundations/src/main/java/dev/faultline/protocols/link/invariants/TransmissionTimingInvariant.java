@@ -1,6 +1,6 @@
 package dev.faultline.protocols.link.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -107,13 +107,13 @@ public final class TransmissionTimingInvariant extends RootCauseInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case FrameTransmitted frame ->
           ExactlyOnceInOrderInvariant.about(node, frame.position(), "transmitted");
       case FrameTimedOut frame ->
           ExactlyOnceInOrderInvariant.about(node, frame.position(), "timed out");
-      case SenderIdle idle -> Optional.of(new Claim("the link of " + node, "idle"));
+      case SenderIdle idle -> Optional.of(new FactAssertion("the link of " + node, "idle"));
       default -> Optional.empty();
     };
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.link.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -93,12 +93,12 @@ public final class UnambiguousSequenceNumberInvariant extends RootCauseInvariant
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case MessageSent sent ->
           ExactlyOnceInOrderInvariant.about(node, sent.position(), sent.text());
       case EpochStarted(int epoch) ->
-          Optional.of(new Claim("the epoch of " + node, Integer.toString(epoch)));
+          Optional.of(new FactAssertion("the epoch of " + node, Integer.toString(epoch)));
       default -> Optional.empty();
     };
   }

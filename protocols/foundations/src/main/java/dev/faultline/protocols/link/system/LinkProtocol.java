@@ -30,9 +30,9 @@ import dev.faultline.protocols.link.invariants.UnambiguousSequenceNumberInvarian
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.Recovery;
@@ -70,13 +70,13 @@ public final class LinkProtocol extends DeclaredProtocol<LinkConfig> {
     }
 
     @Override
-    public List<Misfit> misfits(RunSettings run) {
+    public List<ConfigProblem> misfits(RunSettings run) {
       String problem =
           "operations time out before their first retransmission; set workload.timeout to several times "
               + Durations.format(config.timeout());
       return run.workload().stream()
           .filter(load -> load.timeout().compareTo(config.timeout()) <= 0)
-          .map(load -> new Misfit("timeout", problem, false))
+          .map(load -> new ConfigProblem("timeout", problem, false))
           .toList();
     }
   }

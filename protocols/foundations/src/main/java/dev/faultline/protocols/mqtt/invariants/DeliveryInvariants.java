@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mqtt.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.kit.CheckedProperty;
@@ -204,14 +204,14 @@ public final class DeliveryInvariants extends PropertyChecker {
     }
   }
 
-  private static Optional<Claim> claim(Fact fact) {
+  private static Optional<FactAssertion> claim(Fact fact) {
     return switch (fact) {
       case Published(ApplicationMessage message) ->
-          Optional.of(new Claim("message " + message.payload(), "published"));
+          Optional.of(new FactAssertion("message " + message.payload(), "published"));
       case PublishCompleted(ApplicationMessage message) ->
-          Optional.of(new Claim("message " + message.payload(), "completed"));
+          Optional.of(new FactAssertion("message " + message.payload(), "completed"));
       case Delivered delivered ->
-          Optional.of(new Claim("message " + delivered.message().payload(), "delivered"));
+          Optional.of(new FactAssertion("message " + delivered.message().payload(), "delivered"));
       default -> Optional.empty();
     };
   }

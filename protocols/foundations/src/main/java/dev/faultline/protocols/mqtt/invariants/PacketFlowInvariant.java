@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mqtt.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -242,12 +242,12 @@ public final class PacketFlowInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof PacketSent
             || fact instanceof PacketReceived
             || fact instanceof PublishCompleted
             || fact instanceof Connected
-        ? Optional.of(new Claim("the packets of " + node, fact.inWords()))
+        ? Optional.of(new FactAssertion("the packets of " + node, fact.inWords()))
         : Optional.empty();
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mqtt.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -134,9 +134,9 @@ public final class TimeoutsInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof Connecting || fact instanceof BackingOff || fact instanceof Closed
-        ? Optional.of(new Claim("the connections of " + node, fact.inWords()))
+        ? Optional.of(new FactAssertion("the connections of " + node, fact.inWords()))
         : Optional.empty();
   }
 }

@@ -3,7 +3,7 @@ package dev.faultline.protocols.mqtt.system;
 import static dev.faultline.protocols.mqtt.MqttDiagnostics.CLIENT_SESSION;
 import static dev.faultline.protocols.mqtt.MqttDiagnostics.OPEN_FILES;
 import static dev.faultline.protocols.mqtt.MqttDiagnostics.QOS2_LATENCY;
-import static dev.faultline.simulation.Misfit.warningIf;
+import static dev.faultline.simulation.ConfigProblem.warningIf;
 
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
@@ -11,9 +11,9 @@ import dev.faultline.network.RoundTrips;
 import dev.faultline.protocols.mqtt.MosquittoConfig;
 import dev.faultline.protocols.mqtt.MosquittoConfig.Persistence;
 import dev.faultline.protocols.mqtt.MqttConfig;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.FaultTargetMatcher;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
@@ -76,22 +76,22 @@ final class MqttConfigWarnings {
         .flatMap(Function.identity());
   }
 
-  static List<Misfit> unsuitableDefaults(MqttConfig config, RunSettings run) {
+  static List<ConfigProblem> unsuitableDefaults(MqttConfig config, RunSettings run) {
     if (config.cleanSession() || config.qos() == 0) {
       return List.of();
     }
     PlannedFaults faults = PlannedFaults.of(run);
-    List<Misfit> misfits = new ArrayList<>();
+    List<ConfigProblem> misfits = new ArrayList<>();
     if (!faults.isEmpty() || (run.network().isLossy() && run.network().tcp().isEmpty())) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               "cleanSession",
               "it is false here, but true by default in Paho's and Mosquitto's clients, which then lose messages when a connection breaks; state the value that yours use",
               false));
     }
     if (config.mosquitto().persistence() == Persistence.SYNC && mayRestartBroker(run)) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               PERSISTENCE,
               "this broker syncs before it acknowledges, but a restart of Mosquitto loses all sessions by default (false), and a crash those since its last save (true); state false, true or sync",
               false));
@@ -99,7 +99,7 @@ final class MqttConfigWarnings {
     return misfits;
   }
 
-  static Stream<Misfit> missingTcp(RunSettings run) {
+  static Stream<ConfigProblem> missingTcp(RunSettings run) {
     boolean mayLosePackets = run.network().isLossy() || !PlannedFaults.of(run).isEmpty();
     return warningIf(
         mayLosePackets && run.network().tcp().isEmpty(),

@@ -24,8 +24,8 @@ import dev.faultline.protocols.mqtt.invariants.DeliveryInvariants;
 import dev.faultline.protocols.mqtt.invariants.PacketFlowInvariant;
 import dev.faultline.protocols.mqtt.invariants.TimeoutsInvariant;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticProvider;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
@@ -131,13 +131,13 @@ final class MqttDeployment
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
-    List<Misfit> misfits = new ArrayList<>(MqttConfigWarnings.missingTcp(run).toList());
+  public List<ConfigProblem> misfits(RunSettings run) {
+    List<ConfigProblem> misfits = new ArrayList<>(MqttConfigWarnings.missingTcp(run).toList());
     int waiting = Math.min(config.backlog() + 1, run.clients().size() + setup.subscribers().size());
     Duration wait = config.handshakeTime().multipliedBy(waiting);
     if (wait.compareTo(config.connectTimeout()) >= 0) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               "connectTimeout",
               "a client can wait "
                   + Durations.format(wait)

@@ -11,9 +11,9 @@ import dev.faultline.protocols.mqtt.MqttRules;
 import dev.faultline.protocols.mqtt.MqttSetup;
 import dev.faultline.protocols.mqtt.TelemetryWorkloadService;
 import dev.faultline.simulation.BuiltInProtocol;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -85,7 +85,7 @@ public final class MqttProtocol extends DeclaredProtocol<MqttConfig>
   }
 
   @Override
-  public List<Misfit> unsuitableDefaults(MqttConfig config, RunSettings run) {
+  public List<ConfigProblem> unsuitableDefaults(MqttConfig config, RunSettings run) {
     return MqttConfigWarnings.unsuitableDefaults(config, run);
   }
 

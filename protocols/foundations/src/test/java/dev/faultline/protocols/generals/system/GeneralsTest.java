@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.faultline.check.Violation;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.Lie;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.figures.Metric;
 import dev.faultline.protocols.generals.AgreementId;
@@ -107,7 +107,8 @@ class GeneralsTest {
                 }));
     for (Effect fault : faults) {
       simulation.apply(
-          new FaultAction("traitor", new Anchor.At(Duration.ZERO), Optional.empty(), fault));
+          new FaultAction(
+              "traitor", new StartCondition.At(Duration.ZERO), Optional.empty(), fault));
     }
     simulation.runUntil(length.minusMillis(1));
     assertThat(decisions).hasSize(generals);

@@ -7,7 +7,7 @@ import dev.faultline.protocols.mqtt.MqttConfig;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -138,7 +138,7 @@ class MqttScenariosTest {
         scenario("handshakeTime: 10s", "network.tcp=false").prepare(Scenarios.PROTOCOLS);
 
     assertThat(run.deployment().misfits(run.settings()))
-        .map(Misfit::setting)
+        .map(ConfigProblem::setting)
         .containsExactly("network.tcp", "connectTimeout");
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.blocks.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.protocols.blocks.Block;
 import dev.faultline.protocols.blocks.BlockFact.BlockAcknowledged;
@@ -34,7 +34,7 @@ final class BlockFactSummarizer {
 
   private BlockFactSummarizer() {}
 
-  static Optional<Claim> of(Fact fact, NodeId node) {
+  static Optional<FactAssertion> of(Fact fact, NodeId node) {
     return switch (fact) {
       case BlockCommitted commit -> about(commit.block());
       case BlockAcknowledged ack -> about(ack.block());
@@ -51,19 +51,19 @@ final class BlockFactSummarizer {
       case ReplicationScheduled copy -> about(copy.block(), "under-replicated");
       case ReplicationDeferred copy -> about(copy.block(), "under-replicated");
       case ReplicationTimedOut copy -> about(copy.block(), "under-replicated");
-      case ReplicationRound round -> Optional.of(new Claim(node.name(), "repairing"));
-      case SafeModeLeft left -> Optional.of(new Claim(node.name(), "out of safe mode"));
-      case NodeExpired expiry -> Optional.of(new Claim(expiry.node().name(), "dead"));
-      case NodeKeptLive kept -> Optional.of(new Claim(kept.node().name(), "live"));
+      case ReplicationRound round -> Optional.of(new FactAssertion(node.name(), "repairing"));
+      case SafeModeLeft left -> Optional.of(new FactAssertion(node.name(), "out of safe mode"));
+      case NodeExpired expiry -> Optional.of(new FactAssertion(expiry.node().name(), "dead"));
+      case NodeKeptLive kept -> Optional.of(new FactAssertion(kept.node().name(), "live"));
       default -> Optional.empty();
     };
   }
 
-  private static Optional<Claim> about(Block block) {
+  private static Optional<FactAssertion> about(Block block) {
     return about(block.id(), "stamp " + block.stamp());
   }
 
-  private static Optional<Claim> about(int block, String value) {
-    return Optional.of(new Claim("block " + block, value));
+  private static Optional<FactAssertion> about(int block, String value) {
+    return Optional.of(new FactAssertion("block " + block, value));
   }
 }

@@ -17,8 +17,8 @@ import dev.faultline.protocols.blocks.metrics.HdfsDifferenceCollector;
 import dev.faultline.protocols.blocks.metrics.SafeModeCollector;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.FaultTargetMatcher;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
@@ -69,8 +69,8 @@ public final class BlockStoreComponents {
   }
 
   /** Returns the warning of a cluster that is too small. */
-  public static Stream<Misfit> misfits(BlockStoreClusterSetup cluster) {
-    return Misfit.warningIf(
+  public static Stream<ConfigProblem> misfits(BlockStoreClusterSetup cluster) {
+    return ConfigProblem.warningIf(
         cluster.replicas() < cluster.hdfs().replication(),
         "hdfs.dfs.replication",
         "it exceeds the number of data nodes, so HDFS reports every block as under-replicated; the figures count a block with "

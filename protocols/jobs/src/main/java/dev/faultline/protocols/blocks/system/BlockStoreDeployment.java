@@ -28,9 +28,9 @@ import dev.faultline.protocols.blocks.metrics.BlockStoreMetricCollector;
 import dev.faultline.protocols.blocks.namenode.NameNode;
 import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
@@ -110,27 +110,27 @@ record BlockStoreDeployment(
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     boolean fetches = BlockStoreProtocol.performs(run, "fetch") && config.preloadedBlocks() > 0;
     return Stream.of(
             DeclaredDeployment.super.misfits(run).stream(),
             BlockStoreComponents.misfits(cluster),
             fetches
                 ? outlastsTimeout("hdfs.dfs.blocksize", cluster.blockBytes(), run)
-                : Stream.<Misfit>empty(),
+                : Stream.<ConfigProblem>empty(),
             BlockStoreProtocol.performs(run, "write")
                 ? outlastsTimeout("fileSize", config.fileSize().bytes(), run)
-                : Stream.<Misfit>empty())
+                : Stream.<ConfigProblem>empty())
         .flatMap(misfits -> misfits)
         .toList();
   }
 
-  private Stream<Misfit> outlastsTimeout(String setting, long bytes, RunSettings run) {
+  private Stream<ConfigProblem> outlastsTimeout(String setting, long bytes, RunSettings run) {
     Duration transfer = Duration.ofNanos(cluster.config().diskBandwidth().nanos(bytes));
     return run.workload().stream()
         .filter(load -> load.timeout().compareTo(transfer) <= 0)
         .map(load ->
-            new Misfit(
+            new ConfigProblem(
                 setting,
                 "it takes "
                     + Durations.words(transfer)

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.mapreduce.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.protocols.mapreduce.AttemptId;
 import dev.faultline.protocols.mapreduce.MapReduceFact;
@@ -47,12 +47,12 @@ final class JobFactSummarizer {
 
   private JobFactSummarizer() {}
 
-  static Optional<Claim> of(Fact fact) {
+  static Optional<FactAssertion> of(Fact fact) {
     if (fact instanceof MapReduceFact own) {
-      return Optional.of(new Claim(subject(own), fact.inWords()));
+      return Optional.of(new FactAssertion(subject(own), fact.inWords()));
     }
     return CommittedOutputChange.of(fact)
-        .map(change -> new Claim("job " + change.job(), change.inWords()));
+        .map(change -> new FactAssertion("job " + change.job(), change.inWords()));
   }
 
   private static String subject(MapReduceFact fact) {

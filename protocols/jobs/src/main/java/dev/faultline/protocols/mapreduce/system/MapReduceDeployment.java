@@ -45,9 +45,9 @@ import dev.faultline.protocols.mapreduce.metrics.HadoopDifferenceCollector;
 import dev.faultline.protocols.mapreduce.metrics.JobMetricCollector;
 import dev.faultline.protocols.mapreduce.metrics.MapReduceDiagnostics;
 import dev.faultline.protocols.mapreduce.worker.WorkerNode;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
@@ -185,13 +185,13 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     long read = cluster.plan().inputBlocks() * cluster.storage().blockBytes();
-    Stream<Misfit> rounded =
+    Stream<ConfigProblem> rounded =
         cluster.config().job().input().stream()
             .filter(stated -> stated.bytes() != read)
             .map(stated ->
-                new Misfit(
+                new ConfigProblem(
                     "job.input",
                     "it is rounded up to whole blocks, so the job reads " + new DataSize(read),
                     false));
@@ -216,13 +216,13 @@ record MapReduceDeployment(DeploymentSpec<MapReduceMessage> spec, MapReduceClust
                 "a wrong clock does no harm; YARN starts no container on a node that is 10 min ahead of the resource manager"));
   }
 
-  private Stream<Misfit> silentTasks() {
+  private Stream<ConfigProblem> silentTasks() {
     Duration timeout = cluster.hadoop().taskTimeout();
     return cluster.plan().stages().stream()
         .filter(stage -> timeout.isPositive() && !stage.reportsProgress())
         .filter(stage -> stage.longestSilentNanos() > timeout.toNanos())
         .map(stage ->
-            new Misfit(
+            new ConfigProblem(
                 "hadoop." + HadoopConfig.TASK_TIMEOUT,
                 "it is "
                     + Durations.words(timeout)

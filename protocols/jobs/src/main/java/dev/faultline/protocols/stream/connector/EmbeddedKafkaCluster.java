@@ -16,7 +16,7 @@ import dev.faultline.protocols.kafka.rpc.KafkaMessage;
 import dev.faultline.protocols.kafka.system.KafkaDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.random.Sampler;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
@@ -114,7 +114,7 @@ public final class EmbeddedKafkaCluster {
         .dividedBy(Math.max(1, sinkProducer.batchSize() / config.recordBytes()));
   }
 
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     return deployment.misfits(run);
   }
 

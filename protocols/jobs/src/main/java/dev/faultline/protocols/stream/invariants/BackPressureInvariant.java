@@ -1,6 +1,6 @@
 package dev.faultline.protocols.stream.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -105,12 +105,14 @@ final class BackPressureInvariant extends RootCauseInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case RecordEmitted emitted -> Optional.of(new Claim("source " + emitted.source(), "reading"));
+      case RecordEmitted emitted ->
+          Optional.of(new FactAssertion("source " + emitted.source(), "reading"));
       case BackPressured pressure ->
           Optional.of(
-              new Claim("source " + pressure.source(), pressure.blocked() ? "stopped" : "reading"));
+              new FactAssertion(
+                  "source " + pressure.source(), pressure.blocked() ? "stopped" : "reading"));
       default -> Optional.empty();
     };
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.stream.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -65,9 +65,9 @@ abstract class JobManagerInvariant extends RootCauseInvariant {
   }
 
   @Override
-  public final Optional<Claim> claim(Fact fact, NodeId node) {
+  public final Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return observes().contains(fact.getClass()) && !(fact instanceof ClockRead)
-        ? Optional.of(new Claim("the job manager", fact.inWords()))
+        ? Optional.of(new FactAssertion("the job manager", fact.inWords()))
         : Optional.empty();
   }
 

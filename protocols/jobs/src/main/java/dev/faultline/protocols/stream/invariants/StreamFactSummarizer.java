@@ -1,6 +1,6 @@
 package dev.faultline.protocols.stream.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.protocols.kafka.KafkaFact.Committed;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointTriggered;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamFactSummarizer {
   private StreamFactSummarizer() {}
 
-  static @Nullable Claim ofCheckpoint(Fact fact) {
+  static @Nullable FactAssertion ofCheckpoint(Fact fact) {
     return switch (fact) {
       case CheckpointTriggered triggered -> checkpoint(triggered.checkpoint(), false);
       case SourceSnapshot snapshot -> checkpoint(snapshot.checkpoint(), false);
@@ -43,34 +43,37 @@ final class StreamFactSummarizer {
     };
   }
 
-  private static Claim checkpoint(long id, boolean isComplete) {
-    return new Claim("checkpoint " + id, isComplete ? "complete" : "in progress");
+  private static FactAssertion checkpoint(long id, boolean isComplete) {
+    return new FactAssertion("checkpoint " + id, isComplete ? "complete" : "in progress");
   }
 
-  static @Nullable Claim ofLatestCheckpoint(Fact fact) {
+  static @Nullable FactAssertion ofLatestCheckpoint(Fact fact) {
     return switch (fact) {
       case CheckpointCompleted completed ->
-          new Claim("the latest checkpoint", "number " + completed.checkpoint());
+          new FactAssertion("the latest checkpoint", "number " + completed.checkpoint());
       case JobStarted started ->
-          new Claim("the latest checkpoint", "number " + started.checkpoint());
+          new FactAssertion("the latest checkpoint", "number " + started.checkpoint());
       default -> null;
     };
   }
 
-  static @Nullable Claim ofData(Fact fact) {
+  static @Nullable FactAssertion ofData(Fact fact) {
     return switch (fact) {
-      case RecordEmitted emitted -> new Claim(describe(emitted.event()), "emitted");
-      case RecordProcessed processed -> new Claim(describe(processed.event()), "processed");
-      case LateRecord late -> new Claim(describe(late.event()), "late");
+      case RecordEmitted emitted -> new FactAssertion(describe(emitted.event()), "emitted");
+      case RecordProcessed processed -> new FactAssertion(describe(processed.event()), "processed");
+      case LateRecord late -> new FactAssertion(describe(late.event()), "late");
       case WatermarkAdvanced advanced ->
-          new Claim("the watermark of subtask " + advanced.subtask(), advanced.watermark() + " ms");
+          new FactAssertion(
+              "the watermark of subtask " + advanced.subtask(), advanced.watermark() + " ms");
       case WatermarkEmitted emitted ->
-          new Claim("the watermark of source " + emitted.source(), emitted.watermark() + " ms");
+          new FactAssertion(
+              "the watermark of source " + emitted.source(), emitted.watermark() + " ms");
       case StatusEmitted status ->
-          new Claim("source " + status.source(), status.idle() ? "idle" : "active");
-      case PartitionIdle idle -> new Claim("input-" + idle.partition(), "idle");
-      case ResultWritten written -> new Claim(KeyedWindow.of(written.result()).toString(), "fired");
-      case Committed commit -> new Claim(commit.partition().name(), "committed");
+          new FactAssertion("source " + status.source(), status.idle() ? "idle" : "active");
+      case PartitionIdle idle -> new FactAssertion("input-" + idle.partition(), "idle");
+      case ResultWritten written ->
+          new FactAssertion(KeyedWindow.of(written.result()).toString(), "fired");
+      case Committed commit -> new FactAssertion(commit.partition().name(), "committed");
       default -> null;
     };
   }

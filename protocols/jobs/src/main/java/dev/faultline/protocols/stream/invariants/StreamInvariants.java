@@ -1,6 +1,6 @@
 package dev.faultline.protocols.stream.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.PropertyStatus;
 import dev.faultline.check.ViolationMessage;
@@ -111,7 +111,7 @@ public final class StreamInvariants extends PropertyChecker {
   }
 
   private CheckedProperty declare(
-      String name, Function<Fact, @Nullable Claim> claims, String reason) {
+      String name, Function<Fact, @Nullable FactAssertion> claims, String reason) {
     return property("stream/" + name, reason)
         .claims((fact, node) -> Optional.ofNullable(claims.apply(fact)));
   }

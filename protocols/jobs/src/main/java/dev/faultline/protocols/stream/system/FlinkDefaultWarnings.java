@@ -11,8 +11,8 @@ import dev.faultline.protocols.stream.config.RestartStrategy;
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.connector.ConnectorConfig;
 import dev.faultline.protocols.stream.metrics.StreamDiagnostics;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.FaultTargetMatcher;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
@@ -35,7 +35,7 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
 
   private static final Duration SLOT_REQUEST_TIMEOUT = Duration.ofMinutes(5);
 
-  List<Misfit> unsuitableDefaults() {
+  List<ConfigProblem> unsuitableDefaults() {
     return Stream.of(
             transactionTimeout(),
             deliveryGuarantee(),
@@ -59,11 +59,11 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
     return holds ? Stream.of(type.of(text).withSubject(option)) : Stream.empty();
   }
 
-  private Stream<Misfit> transactionTimeout() {
+  private Stream<ConfigProblem> transactionTimeout() {
     ConnectorConfig connector = config.connector();
     Duration timeout = connector.producer().transactionTimeout();
     Duration limit = connector.broker().transactionMaxTimeout();
-    return Misfit.warningIf(
+    return ConfigProblem.warningIf(
         connector.isTransactional() && timeout.equals(ProducerConfig.DEFAULT.transactionTimeout()),
         "producer.transaction.timeout.ms",
         "the run has Kafka's default of "
@@ -76,8 +76,8 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
             + "; state the value that your job sets");
   }
 
-  private Stream<Misfit> deliveryGuarantee() {
-    return Misfit.warningIf(
+  private Stream<ConfigProblem> deliveryGuarantee() {
+    return ConfigProblem.warningIf(
         config.connector().guarantee() == ConnectorConfig.DEFAULT.guarantee()
             && hasCheckpoints()
             && PlannedFaults.of(run).effects().anyMatch(effect -> !(effect instanceof Effect.Slow)),
@@ -85,8 +85,8 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
         "the run has at-least-once, as Flink SQL does, but KafkaSink's default is none, which can lose results at a restart; state yours");
   }
 
-  private Stream<Misfit> offsetReset() {
-    return Misfit.warningIf(
+  private Stream<ConfigProblem> offsetReset() {
+    return ConfigProblem.warningIf(
         config.connector().consumer().autoOffsetReset() == OffsetReset.LATEST
             && config.connector().deletesInputWithin(run.duration(), run.nodes()),
         "consumer.auto.offset.reset",
@@ -114,10 +114,10 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
         "a paused job manager stays the leader; on Kubernetes, Flink's loses its lease within 15s and restarts the job");
   }
 
-  private Stream<Misfit> processingTime() {
+  private Stream<ConfigProblem> processingTime() {
     Predicate<PlannedFault> onlyMultiplies =
         fault -> fault.stated() instanceof Effect.Slow slow && slow.by().isZero();
-    return Misfit.warningIf(
+    return ConfigProblem.warningIf(
         config.processingTime().isZero()
             && durations(onlyMultiplies, StreamConfig.TASK_MANAGERS).findAny().isPresent(),
         "processingTime",
@@ -158,8 +158,8 @@ record FlinkDefaultWarnings(StreamConfig config, RunSettings run) {
         "the run waits for slots without a limit; Flink uses up a restart after each slot.request.timeout, by default every 5m, so the job can fail permanently");
   }
 
-  private Stream<Misfit> restoreTime() {
-    return Misfit.warningIf(
+  private Stream<ConfigProblem> restoreTime() {
+    return ConfigProblem.warningIf(
         hasCheckpoints()
             && config.restoreTime().isZero()
             && Stream.concat(

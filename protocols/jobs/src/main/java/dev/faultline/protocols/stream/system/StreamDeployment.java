@@ -30,8 +30,8 @@ import dev.faultline.protocols.stream.rpc.AttemptConnections;
 import dev.faultline.protocols.stream.rpc.StreamMessage;
 import dev.faultline.protocols.stream.rpc.StreamMessage.KafkaFrame;
 import dev.faultline.protocols.stream.taskmanager.TaskManagerNode;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticProvider;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunDependentDeployment;
@@ -158,12 +158,12 @@ final class StreamDeployment
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
-    List<Misfit> misfits = new ArrayList<>(setup.cluster().misfits(run));
+  public List<ConfigProblem> misfits(RunSettings run) {
+    List<ConfigProblem> misfits = new ArrayList<>(setup.cluster().misfits(run));
     int partitions = setup.cluster().inputPartitions();
     if (setup.parallelism() > partitions && setup.config().idleness().isEmpty()) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               "flink.parallelism.default",
               "it exceeds the number of input partitions ("
                   + partitions
@@ -183,7 +183,7 @@ final class StreamDeployment
                 .compareTo(transactionTimeout)
             >= 0) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               "producer.transaction.timeout.ms",
               "a transaction stays open until the next checkpoint is complete, so Kafka can abort it after "
                   + Durations.format(transactionTimeout)
@@ -193,13 +193,13 @@ final class StreamDeployment
     return misfits;
   }
 
-  private Optional<Misfit> keyGroupsMisfit(RunSettings run) {
+  private Optional<ConfigProblem> keyGroupsMisfit(RunSettings run) {
     String setting = "flink.pipeline.max-parallelism";
     int groups = setup.flink().keyGroups();
     return groups >= setup.parallelism() && groups <= MAX_KEY_GROUPS
         ? Optional.empty()
         : Optional.of(
-            new Misfit(
+            new ConfigProblem(
                 setting,
                 "expected parallelism.default ("
                     + setup.parallelism()
@@ -210,12 +210,12 @@ final class StreamDeployment
                 true));
   }
 
-  private Optional<Misfit> checkpointTimeoutMisfit() {
+  private Optional<ConfigProblem> checkpointTimeoutMisfit() {
     StreamConfig config = setup.config();
     Duration available = setup.flink().checkpointTimeout().minus(config.uploadTime());
     if (!available.isPositive()) {
       return Optional.of(
-          new Misfit(
+          new ConfigProblem(
               "uploadTime",
               "it is not below execution.checkpointing.timeout, so every checkpoint expires",
               false));
@@ -225,7 +225,7 @@ final class StreamDeployment
       return Optional.empty();
     }
     return Optional.of(
-        new Misfit(
+        new ConfigProblem(
             "processingTime",
             "under back pressure a barrier waits behind up to "
                 + records

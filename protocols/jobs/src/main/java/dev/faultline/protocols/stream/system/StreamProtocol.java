@@ -17,9 +17,9 @@ import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.protocols.stream.flawed.StreamFlaws;
 import dev.faultline.protocols.stream.metrics.StreamDiagnostics;
 import dev.faultline.simulation.BuiltInProtocol;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -128,7 +128,7 @@ public final class StreamProtocol extends DeclaredProtocol<StreamConfig>
   }
 
   @Override
-  public List<Misfit> unsuitableDefaults(StreamConfig config, RunSettings run) {
+  public List<ConfigProblem> unsuitableDefaults(StreamConfig config, RunSettings run) {
     return new FlinkDefaultWarnings(config, run).unsuitableDefaults();
   }
 

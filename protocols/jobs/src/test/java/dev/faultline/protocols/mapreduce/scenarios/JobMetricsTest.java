@@ -9,7 +9,7 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.simulation.RunResult;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -77,7 +77,7 @@ class JobMetricsTest {
     assertThat(result.availability().outages()).isEmpty();
     assertThat(result.verdict()).isEqualTo(Verdict.UNDECIDED);
     FaultImpact crash = result.impacts().getFirst();
-    assertThat(crash.recover()).isEqualTo(TimeTo.UNTOLD);
+    assertThat(crash.recover()).isEqualTo(TimeSinceFault.UNTOLD);
     assertThat(crash.detect().measured()).as("noticed after the restart").isPresent();
     assertThat(crash.lost()).isZero();
   }

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.kafka.config;
 
-import static dev.faultline.simulation.Misfit.warningIf;
+import static dev.faultline.simulation.ConfigProblem.warningIf;
 
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
@@ -83,7 +83,7 @@ public final class KafkaConfigWarnings {
     return (replicas == 1 && minIsr == 1) || (replicas == 3 && minIsr == 2);
   }
 
-  public static List<Misfit> misfits(ResolvedClusterConfig plan, RunSettings run) {
+  public static List<ConfigProblem> misfits(ResolvedClusterConfig plan, RunSettings run) {
     KafkaConfig config = plan.config();
     return Stream.of(
             plan.topics().stream().flatMap(topic -> cappedMinimum(config, topic)).distinct(),
@@ -114,27 +114,27 @@ public final class KafkaConfigWarnings {
         .toList();
   }
 
-  private static Stream<Misfit> racks(KafkaConfig config, RunSettings run) {
+  private static Stream<ConfigProblem> racks(KafkaConfig config, RunSettings run) {
     List<NodeId> named = config.racks().values().stream().flatMap(List::stream).toList();
     List<NodeId> brokers = ResolvedClusterConfig.BROKERS.among(run.servers());
-    Stream<Misfit> unknown =
+    Stream<ConfigProblem> unknown =
         named.stream()
             .filter(node -> !brokers.contains(node))
             .map(node ->
-                new Misfit(
+                new ConfigProblem(
                     "racks",
                     "expected a broker from b1 to " + brokers.getLast() + ", got " + node,
                     true));
-    Stream<Misfit> spares =
+    Stream<ConfigProblem> spares =
         run.spares().stream()
             .filter(spare -> !named.isEmpty() && Collections.frequency(named, spare) != 1)
             .map(spare ->
                 named.contains(spare)
-                    ? new Misfit(
+                    ? new ConfigProblem(
                         "racks",
                         "expected each broker in one rack, but " + spare + " is named twice",
                         true)
-                    : new Misfit(
+                    : new ConfigProblem(
                         "racks",
                         "the spare "
                             + spare
@@ -143,7 +143,7 @@ public final class KafkaConfigWarnings {
     return Stream.concat(unknown, spares);
   }
 
-  private static Stream<Misfit> ackMode(ResolvedConsumerGroup group) {
+  private static Stream<ConfigProblem> ackMode(ResolvedConsumerGroup group) {
     ConsumerConfig consumer = group.consumer();
     boolean hasNoEffect =
         consumer
@@ -161,7 +161,7 @@ public final class KafkaConfigWarnings {
             + " does not commit as Spring does: that needs enable.auto.commit: false, and for record neither async nor exactlyOnce");
   }
 
-  private static Stream<Misfit> setupTimeouts(ResolvedClusterConfig plan) {
+  private static Stream<ConfigProblem> setupTimeouts(ResolvedClusterConfig plan) {
     return Stream.concat(
         setupTimeout("producer", plan.config().producer()),
         plan.groups().stream()
@@ -169,7 +169,7 @@ public final class KafkaConfigWarnings {
             .distinct());
   }
 
-  private static Stream<Misfit> setupTimeout(String section, ClientConfig client) {
+  private static Stream<ConfigProblem> setupTimeout(String section, ClientConfig client) {
     return warningIf(
         client.socketConnectionSetupTimeout().compareTo(client.socketConnectionSetupTimeoutMax())
             > 0,
@@ -177,7 +177,7 @@ public final class KafkaConfigWarnings {
         "it exceeds socket.connection.setup.timeout.max.ms, which applies instead, as in Kafka");
   }
 
-  private static Stream<Misfit> combinedRoles(ResolvedClusterConfig plan) {
+  private static Stream<ConfigProblem> combinedRoles(ResolvedClusterConfig plan) {
     KafkaConfig config = plan.config();
     if (plan.isCombined()) {
       return warningIf(
@@ -192,7 +192,7 @@ public final class KafkaConfigWarnings {
         "the controllers are separate nodes in this run, so they survive their brokers; to combine them, set system.nodes.controllers to 0, and name only brokers in faults and zones");
   }
 
-  private static Stream<Misfit> recordSize(ResolvedClusterConfig plan) {
+  private static Stream<ConfigProblem> recordSize(ResolvedClusterConfig plan) {
     int bytes = plan.config().recordBytes();
     if (!plan.config().producer().acceptsRecordOf(bytes)) {
       return warningIf(
@@ -214,7 +214,8 @@ public final class KafkaConfigWarnings {
                     + " accepts (message.max.bytes, max.message.bytes), so brokers refuse it"));
   }
 
-  private static Stream<Misfit> cappedMinimum(KafkaConfig config, ResolvedTopicConfig topic) {
+  private static Stream<ConfigProblem> cappedMinimum(
+      KafkaConfig config, ResolvedTopicConfig topic) {
     if (topic.name().equals(ResolvedClusterConfig.TRANSACTIONS_TOPIC)) {
       return capped(
           "broker.transaction.state.log.min.isr",
@@ -230,7 +231,7 @@ public final class KafkaConfigWarnings {
             () -> capped("broker.min.insync.replicas", config.broker().minInsyncReplicas(), topic));
   }
 
-  private static Stream<Misfit> capped(String path, int stated, ResolvedTopicConfig topic) {
+  private static Stream<ConfigProblem> capped(String path, int stated, ResolvedTopicConfig topic) {
     return warningIf(
         stated > topic.minInSync(),
         path,
@@ -241,14 +242,14 @@ public final class KafkaConfigWarnings {
             + topic.minInSync());
   }
 
-  private static Stream<Misfit> fetchTimeout(ConsumerConfig consumer) {
+  private static Stream<ConfigProblem> fetchTimeout(ConsumerConfig consumer) {
     return warningIf(
         consumer.fetchMaxWait().compareTo(consumer.requestTimeout()) >= 0,
         "consumer.fetch.max.wait.ms",
         "it is not below request.timeout.ms, so fetches from idle partitions time out");
   }
 
-  private static Stream<Misfit> timeouts(KafkaConfig config) {
+  private static Stream<ConfigProblem> timeouts(KafkaConfig config) {
     BrokerConfig broker = config.broker();
     ProducerConfig producer = config.producer();
     return Stream.concat(

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.kafka.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.protocols.kafka.KafkaFact.BecameLeader;
 import dev.faultline.protocols.kafka.KafkaFact.Committed;
 import dev.faultline.protocols.kafka.KafkaFact.LogRecovered;
@@ -21,19 +21,19 @@ final class KafkaFactSummarizer {
   private KafkaFactSummarizer() {}
 
   /** For properties of what was committed, for which two commits do not contradict each other. */
-  static Optional<Claim> ofCommits(Fact fact, NodeId node) {
+  static Optional<FactAssertion> ofCommits(Fact fact, NodeId node) {
     return fact instanceof Committed commit
         ? about(commit.partition(), "committed")
         : Optional.empty();
   }
 
-  static Optional<Claim> ofEvictions(Fact fact, NodeId node) {
+  static Optional<FactAssertion> ofEvictions(Fact fact, NodeId node) {
     return fact instanceof PollIntervalExceeded
-        ? Optional.of(new Claim(node.name(), "evicted"))
+        ? Optional.of(new FactAssertion(node.name(), "evicted"))
         : Optional.empty();
   }
 
-  static Optional<Claim> ofReplicas(Fact fact, NodeId node) {
+  static Optional<FactAssertion> ofReplicas(Fact fact, NodeId node) {
     return switch (fact) {
       case Committed commit -> upTo(commit.partition(), commit.end());
       case Truncated truncation -> upTo(truncation.partition(), truncation.end());
@@ -51,11 +51,11 @@ final class KafkaFactSummarizer {
         : trusted.stream().map(NodeId::name).collect(Collectors.joining(" or ", "the log of ", ""));
   }
 
-  private static Optional<Claim> upTo(TopicPartition partition, LogPosition end) {
+  private static Optional<FactAssertion> upTo(TopicPartition partition, LogPosition end) {
     return about(partition, "the log up to offset " + end.offset());
   }
 
-  private static Optional<Claim> about(TopicPartition partition, String value) {
-    return Optional.of(new Claim(partition.name(), value));
+  private static Optional<FactAssertion> about(TopicPartition partition, String value) {
+    return Optional.of(new FactAssertion(partition.name(), value));
   }
 }

@@ -45,9 +45,9 @@ import dev.faultline.protocols.logs.LogKind;
 import dev.faultline.protocols.logs.LogSettings;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.RandomValues;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PartitionedTopics;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
@@ -283,7 +283,7 @@ public final class KafkaDeployment
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     return Stream.concat(
             KafkaConfigWarnings.misfits(plan, run).stream(),
             ReplicaPlacementCheck.of(setup.layout(), run.placement().sites()).stream())

@@ -4,7 +4,7 @@ import dev.faultline.network.Placement;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.protocols.kit.UnevenPlacementFinder;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
 final class ReplicaPlacementCheck {
   private ReplicaPlacementCheck() {}
 
-  static Optional<Misfit> of(ClusterLayout layout, List<Placement.Site> all) {
+  static Optional<ConfigProblem> of(ClusterLayout layout, List<Placement.Site> all) {
     UnevenPlacementFinder uneven = new UnevenPlacementFinder(layout.plan().brokers(), all);
     boolean isRackAware = !layout.placer().racks().isEmpty();
     return layout.partitions().stream()
@@ -25,7 +25,7 @@ final class ReplicaPlacementCheck {
                     partition + " has " + excess + advice(layout.topic(partition), isRackAware))
                 .stream())
         .findFirst()
-        .map(problem -> new Misfit("topics", problem, false))
+        .map(problem -> new ConfigProblem("topics", problem, false))
         .or(() -> isRackAware ? Optional.empty() : withoutRacks(layout, all, uneven));
   }
 
@@ -33,7 +33,7 @@ final class ReplicaPlacementCheck {
     return isRackAware || !topic.assignment().isEmpty() ? "" : ", which broker.rack would avoid";
   }
 
-  private static Optional<Misfit> withoutRacks(
+  private static Optional<ConfigProblem> withoutRacks(
       ClusterLayout layout, List<Placement.Site> all, UnevenPlacementFinder uneven) {
     if (layout.plan().config().broker().brokerRack().isPresent()) {
       return warning(
@@ -59,7 +59,7 @@ final class ReplicaPlacementCheck {
     return Optional.empty();
   }
 
-  private static Optional<Misfit> warning(String problem) {
-    return Optional.of(new Misfit("broker.broker.rack", problem, false));
+  private static Optional<ConfigProblem> warning(String problem) {
+    return Optional.of(new ConfigProblem("broker.broker.rack", problem, false));
   }
 }

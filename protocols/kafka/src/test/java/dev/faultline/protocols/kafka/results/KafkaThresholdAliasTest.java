@@ -10,9 +10,9 @@ import dev.faultline.figures.LostWritesMetricCollector;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollectorGroup;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.history.LedgerContext;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.history.TypeCounts;
 import dev.faultline.metrics.ImpactThreshold;
 import dev.faultline.metrics.MetricLimit;
@@ -144,14 +144,14 @@ class KafkaThresholdAliasTest {
   }
 
   private static Ending ending(Optional<KafkaRunMetrics> figures, long seconds) {
-    Readings readings =
-        new Readings(
+    RunMeasurements readings =
+        new RunMeasurements(
             new Period(5 * SECOND, 60 * SECOND, SECOND),
             Optional.empty(),
             List.of(),
             List.of(),
             false,
-            Symptoms.NONE,
+            FaultObservations.NONE,
             new TreeMap<>(),
             false,
             LedgerContext.none(),

@@ -9,7 +9,7 @@ import dev.faultline.protocols.kafka.fixtures.Fixtures;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioValidator;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,6 +74,6 @@ class EarlierScenariosTest {
 
   private static List<String> warnings(Scenario scenario) {
     PreparedRun run = scenario.prepare(Scenarios.PROTOCOLS);
-    return run.deployment().misfits(run.settings()).stream().map(Misfit::sentence).toList();
+    return run.deployment().misfits(run.settings()).stream().map(ConfigProblem::sentence).toList();
   }
 }

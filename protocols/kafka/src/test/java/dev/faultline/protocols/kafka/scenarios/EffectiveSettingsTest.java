@@ -15,7 +15,7 @@ import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioSchema;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.List;
@@ -121,7 +121,7 @@ class EffectiveSettingsTest {
     RunSettings run =
         Scenarios.parse(Settings.yaml(config)).prepare(Scenarios.PROTOCOLS).settings();
     assertThat(KafkaConfigWarnings.misfits(Settings.plan(config), run))
-        .extracting(Misfit::setting)
+        .extracting(ConfigProblem::setting)
         .containsExactly("producer.socket.connection.setup.timeout.ms");
   }
 
@@ -132,7 +132,7 @@ class EffectiveSettingsTest {
     Scenario scenario = Scenarios.parse(Settings.yaml(config), "network.loss=1%");
     RunSettings run = scenario.prepare(Scenarios.PROTOCOLS).settings();
     assertThat(KafkaConfigWarnings.misfits(Settings.plan(config), run))
-        .extracting(Misfit::setting)
+        .extracting(ConfigProblem::setting)
         .containsExactly("broker.min.insync.replicas", "producer.request.timeout.ms");
     assertThat(Scenarios.inactiveSettings(scenario))
         .singleElement()

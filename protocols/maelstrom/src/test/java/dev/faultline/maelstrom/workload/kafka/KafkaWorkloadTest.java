@@ -2,8 +2,8 @@ package dev.faultline.maelstrom.workload.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
@@ -351,8 +351,8 @@ class KafkaWorkloadTest {
     FakeCluster cluster = new FakeCluster(node -> losing(2).install(node));
     Scenario found = cluster.load(LOAD, "system.nodes=1", "pacing.rate=5/s");
 
-    Minimal minimal =
-        new Shrinker(cluster.protocols(), "test", Effort.USUAL.withRuns(200))
+    ShrinkResult minimal =
+        new Shrinker(cluster.protocols(), "test", ShrinkLimits.USUAL.withRuns(200))
             .shrink(found)
             .orElseThrow();
 

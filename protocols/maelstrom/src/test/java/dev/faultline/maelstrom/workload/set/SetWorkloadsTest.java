@@ -2,9 +2,9 @@ package dev.faultline.maelstrom.workload.set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.campaign.Shape;
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.FailureSignature;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
@@ -130,7 +130,7 @@ class SetWorkloadsTest {
   @ParameterizedTest
   @ValueSource(strings = {"broadcast", "g-set"})
   void reportsWhatAPartitionLostWithOneSignature(String workload) {
-    List<Shape> shapes = new ArrayList<>();
+    List<FailureSignature> shapes = new ArrayList<>();
     for (int seed = 1; seed <= 3; seed++) {
       RunResult result =
           withoutRetries()
@@ -140,7 +140,7 @@ class SetWorkloadsTest {
           .extracting(Violation::check)
           .containsExactly(workload + "/no-loss");
       assertThat(figure(result, "lostCount")).isPositive();
-      shapes.add(Shape.of(result.violations().getFirst()));
+      shapes.add(FailureSignature.of(result.violations().getFirst()));
     }
     assertThat(shapes).containsOnly(shapes.getFirst());
   }
@@ -249,8 +249,8 @@ class SetWorkloadsTest {
   @Test
   void shrinksALossToOneBroadcastThatAFileReproduces() {
     FakeCluster cluster = withoutRetries();
-    Minimal minimal =
-        new Shrinker(cluster.protocols(), "test", Effort.USUAL.withRuns(200))
+    ShrinkResult minimal =
+        new Shrinker(cluster.protocols(), "test", ShrinkLimits.USUAL.withRuns(200))
             .shrink(cluster.load(BROADCAST + PARTITION))
             .orElseThrow();
     String file = new ScenarioWriter(cluster.protocols()).printBriefly(minimal.scenario());

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
@@ -161,8 +161,8 @@ class TxnWorkloadTest {
   void aFailureShrinksToAFewStepsThatAFileReproduces() {
     Scenario found = UNREPLICATED.load(load("txn-list-append"), "duration=2s");
 
-    Minimal minimal =
-        new Shrinker(UNREPLICATED.protocols(), "test", Effort.USUAL.withRuns(200))
+    ShrinkResult minimal =
+        new Shrinker(UNREPLICATED.protocols(), "test", ShrinkLimits.USUAL.withRuns(200))
             .shrink(found)
             .orElseThrow();
 

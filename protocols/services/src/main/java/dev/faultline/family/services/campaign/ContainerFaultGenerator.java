@@ -3,12 +3,12 @@ package dev.faultline.family.services.campaign;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.campaign.swarm.FaultParameterGenerator;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
-import dev.faultline.fault.Anchor;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
@@ -66,7 +66,7 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, OrchestrationSpec 
           new Fault.Once(
               new FaultAction(
                   kind.word() + "-drawn-" + (i + 1),
-                  new Anchor.At(starts.get(i)),
+                  new StartCondition.At(starts.get(i)),
                   Optional.of(length(own.at("for"))),
                   effect(kind, false, own.at("effect")))));
     }
@@ -109,7 +109,7 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, OrchestrationSpec 
     return new Fault.Once(
         new FaultAction(
             "crash-for-good",
-            new Anchor.At(starts(1, random).getFirst()),
+            new StartCondition.At(starts(1, random).getFirst()),
             Optional.empty(),
             new Effect.Crash(hosts, false)));
   }

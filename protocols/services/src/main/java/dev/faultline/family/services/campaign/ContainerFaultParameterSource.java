@@ -5,8 +5,8 @@ import dev.faultline.fault.Target;
 import dev.faultline.network.BurstLoss;
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.scenario.fault.FaultParameterSource;
-import dev.faultline.scenario.fault.Scene;
 import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -28,7 +28,7 @@ record ContainerFaultParameterSource(
   private static final double SITE_PROBABILITY = 0.3;
 
   @Override
-  public Scene scene() {
+  public FaultGenerationContext scene() {
     return sizes.scene();
   }
 

@@ -13,15 +13,15 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.FuzzSection.Kept;
-import dev.faultline.scenario.Possible;
-import dev.faultline.scenario.Possible.Between;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioDraft;
-import dev.faultline.scenario.fault.Scene;
+import dev.faultline.scenario.ValueRange;
+import dev.faultline.scenario.ValueRange.Between;
+import dev.faultline.scenario.fault.FaultGenerationContext;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.values.Capacity;
 import dev.faultline.values.Rate;
@@ -39,7 +39,7 @@ record ContainerScenarioGenerator(
     Protocols protocols, boolean beyondBudget, PinnedScenarioSections pinned, SeededRandom random) {
 
   /** Long enough for probes, host failure detection and autoscalers to react. */
-  private static final Possible<Duration> DURATION =
+  private static final ValueRange<Duration> DURATION =
       new Between<>(Duration.ofMinutes(1), Duration.ofMinutes(6));
 
   /** The time scale of requests, which is shorter than that of the control plane. */
@@ -75,10 +75,11 @@ record ContainerScenarioGenerator(
     Optional<Service> used = draft.workload.map(load -> service);
     draft.checks =
         pinned.checksOf(draft, AvailableChecks.of(draft.system.protocol(), deployment, used));
-    draft.recovery = draft.recovery == Healing.NONE ? Healing.NONE : Healing.ALL;
+    draft.recovery = draft.recovery == HealingPolicy.NONE ? HealingPolicy.NONE : HealingPolicy.ALL;
     draft.faults = new ArrayList<>(pinned.keptFaults());
     OrchestrationSpec system = OrchestrationSpec.of(deployment).orElseThrow();
-    Scene scene = ScenarioGenerator.scene(draft, deployment).withServices(system.services());
+    FaultGenerationContext scene =
+        ScenarioGenerator.scene(draft, deployment).withServices(system.services());
     SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, USUAL);
     ContainerFaultGenerator faults =
         new ContainerFaultGenerator(

@@ -3,7 +3,7 @@ package dev.faultline.family.services.campaign;
 import dev.faultline.execution.FaultTime;
 import dev.faultline.execution.FaultTimePlugin;
 import dev.faultline.metrics.PagingReport.FaultPage;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.protocols.services.metrics.TimeToPageThreshold;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
@@ -16,15 +16,17 @@ public final class TimeToPageColumn implements FaultTimePlugin {
     return result
         .paging()
         .filter(report -> !report.faults().isEmpty())
-        .map(report -> TimeTo.worst(report.faults().stream().map(TimeToPageColumn::needed)))
+        .map(report -> TimeSinceFault.worst(report.faults().stream().map(TimeToPageColumn::needed)))
         .map(time -> new FaultTime("page", time));
   }
 
-  private static TimeTo needed(FaultPage fault) {
+  private static TimeSinceFault needed(FaultPage fault) {
     if (fault.page().isPresent() || TimeToPageThreshold.shouldPage(fault.impact())) {
       return fault.timeToPage();
     }
     // A dip without losses needs no page either, but must not read "no dip".
-    return fault.impact().recover().equals(TimeTo.NO_DIP) ? TimeTo.NO_DIP : TimeTo.UNTOLD;
+    return fault.impact().recover().equals(TimeSinceFault.NO_DIP)
+        ? TimeSinceFault.NO_DIP
+        : TimeSinceFault.UNTOLD;
   }
 }

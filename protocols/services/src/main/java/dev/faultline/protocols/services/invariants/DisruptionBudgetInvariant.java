@@ -1,6 +1,6 @@
 package dev.faultline.protocols.services.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.ServicesFact;
@@ -34,10 +34,11 @@ public record DisruptionBudgetInvariant(ResolvedCallGraph plan) implements Invar
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof ServicesFact.PodEvicted eviction
         ? Optional.of(
-            new Claim("the budget of " + eviction.service(), eviction.ready() + " pods ready"))
+            new FactAssertion(
+                "the budget of " + eviction.service(), eviction.ready() + " pods ready"))
         : Optional.empty();
   }
 

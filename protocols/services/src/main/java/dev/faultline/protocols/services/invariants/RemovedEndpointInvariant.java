@@ -1,6 +1,6 @@
 package dev.faultline.protocols.services.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -48,15 +48,15 @@ public final class RemovedEndpointInvariant implements Invariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case ServicesFact.EndpointChanged change ->
           Optional.of(
-              new Claim(
+              new FactAssertion(
                   "the endpoint " + change.pod(),
                   change.routing() == Routing.READY ? "present" : "removed"));
       case TrafficFact.AttemptSent sent ->
-          Optional.of(new Claim("the endpoint " + sent.to(), "present"));
+          Optional.of(new FactAssertion("the endpoint " + sent.to(), "present"));
       default -> Optional.empty();
     };
   }

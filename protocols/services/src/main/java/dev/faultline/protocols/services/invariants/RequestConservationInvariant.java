@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.invariants;
 
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.Telemetry;
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.TrafficFact;
@@ -58,19 +58,20 @@ public final class RequestConservationInvariant implements Invariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case TrafficFact.RequestAccepted(int edge) -> claim(edge, 1);
       case TrafficFact.RequestServed(int edge) -> claim(edge, 2);
       case Telemetry.CallEnded call when call.succeeded() -> claim(call.edge(), 3);
       case TrafficFact.CallOverdue open ->
-          Optional.of(new Claim("a request on " + graph.edges().get(open.edge()), "open"));
+          Optional.of(new FactAssertion("a request on " + graph.edges().get(open.edge()), "open"));
       default -> Optional.empty();
     };
   }
 
-  private Optional<Claim> claim(int edge, int stage) {
-    return Optional.of(new Claim("a request on " + graph.edges().get(edge), STAGES.get(stage)));
+  private Optional<FactAssertion> claim(int edge, int stage) {
+    return Optional.of(
+        new FactAssertion("a request on " + graph.edges().get(edge), STAGES.get(stage)));
   }
 
   @Override

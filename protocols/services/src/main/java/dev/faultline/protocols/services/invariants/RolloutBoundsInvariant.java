@@ -1,6 +1,6 @@
 package dev.faultline.protocols.services.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.ServicesFact;
@@ -38,10 +38,10 @@ public record RolloutBoundsInvariant(ResolvedCallGraph plan) implements Invarian
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof ServicesFact.RolloutStepped step
         ? Optional.of(
-            new Claim(
+            new FactAssertion(
                 "the rollout of " + step.service(),
                 step.ready() + " of " + step.pods() + " pods ready"))
         : Optional.empty();

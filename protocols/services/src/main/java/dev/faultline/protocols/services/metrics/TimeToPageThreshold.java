@@ -9,7 +9,7 @@ import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.StatedLimit;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.ThresholdResultBuilder;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.values.About;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +84,7 @@ public record TimeToPageThreshold(Optional<String> fault, Threshold threshold)
 
   /** Returns whether a fault caused a dip and lost operations. */
   public static boolean shouldPage(FaultImpact impact) {
-    return impact.lost() > 0 && !impact.recover().equals(TimeTo.NO_DIP);
+    return impact.lost() > 0 && !impact.recover().equals(TimeSinceFault.NO_DIP);
   }
 
   /** Returns whether a page at the end of the fault phase would have been too late. */

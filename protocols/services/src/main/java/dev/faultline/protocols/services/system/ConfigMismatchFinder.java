@@ -18,7 +18,7 @@ import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.protocols.services.watch.ClusterState;
 import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.servicelevel.ServiceLevelObjective;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -33,8 +33,8 @@ import java.util.stream.IntStream;
 /** Finds the settings that do not suit the hosts, the network or the faults of a run. */
 record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClusterState initial) {
 
-  List<Misfit> all() {
-    List<Misfit> misfits = new ArrayList<>();
+  List<ConfigProblem> all() {
+    List<ConfigProblem> misfits = new ArrayList<>();
     ClusterState state = new ClusterState(initial.objects());
     long zones = zones();
     for (ResolvedService service : plan.services()) {
@@ -48,7 +48,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
       SuspiciousValueWarnings.addBytesOfMemory(service, misfits);
       if (run.placement().sites().stream().anyMatch(site -> site.name().equals(service.name()))) {
         misfits.add(
-            new Misfit(
+            new ConfigProblem(
                 path(service),
                 "a region, zone or rack has the same name, so a fault target would be ambiguous; rename one of them",
                 true));
@@ -59,7 +59,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
       if (isRolledOut(run, service, Release::neverReady)
           && service.spec().pod().readinessProbe().isEmpty()) {
         misfits.add(
-            new Misfit(
+            new ConfigProblem(
                 path(service), "it has no readinessProbe, so neverReady has no effect", false));
       }
     }
@@ -81,7 +81,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
         .filter(scaler -> scaler.minNodes() > run.nodes().size())
         .ifPresent(scaler ->
             misfits.add(
-                new Misfit(
+                new ConfigProblem(
                     "cluster.autoscaler.minNodes",
                     "expected at most system.nodes, which is the largest size of the cluster and is "
                         + run.nodes().size(),
@@ -89,14 +89,14 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
     addAbsentHosts(misfits);
     if (run.service().isPresent()) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               "services",
               "system.serviceTime delays only the kubelets; to make requests take time, set 'cpu' and 'wait' of their endpoint",
               false));
     }
     if (!run.network().checksums()) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               "services",
               "network.checksums must be true, because calls between services use TCP, which has checksums",
               true));
@@ -105,7 +105,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
   }
 
   /** A limit beside a request gets the warning of a setting without effect instead. */
-  private void addMemoryLimits(List<Misfit> misfits) {
+  private void addMemoryLimits(List<ConfigProblem> misfits) {
     plan.services().stream()
         .filter(service -> {
           Resources resources = service.spec().pod().resources();
@@ -114,13 +114,13 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
         .findFirst()
         .ifPresent(service ->
             misfits.add(
-                new Misfit(
+                new ConfigProblem(
                     path(service) + ".resources.limits.memory",
                     "memory use is not simulated, so no pod is killed at its limit, which only counts as its request; the fault kill stands for an OOM kill",
                     false)));
   }
 
-  private Misfit unschedulable(ResolvedService service, long pending, long zones) {
+  private ConfigProblem unschedulable(ResolvedService service, long pending, long zones) {
     ClusterSpec cluster = plan.config().cluster();
     Resources resources = service.spec().pod().resources();
     boolean fitsEmptyHost =
@@ -129,7 +129,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
     String hosts =
         "cluster.hostCpu " + cluster.hostCpu() + " and hostMemory " + cluster.hostMemory();
     if (!fitsEmptyHost) {
-      return new Misfit(
+      return new ConfigProblem(
           path(service) + ".resources",
           "a pod requests cpu "
               + new Cpu(resources.cpuRequest())
@@ -142,7 +142,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
     }
     if (service.spec().pod().podAntiAffinity().equals(Optional.of(TopologyKey.ZONE))
         && service.spec().replicas() > zones) {
-      return new Misfit(
+      return new ConfigProblem(
           path(service) + ".podAntiAffinity",
           "it allows one pod in each zone, so at most "
               + zones
@@ -151,7 +151,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
               + " pods can run; put the hosts in more network.zones, or use kubernetes.io/hostname",
           pending == service.spec().replicas());
     }
-    return new Misfit(
+    return new ConfigProblem(
         path(service) + ".replicas",
         pending
             + " of "
@@ -172,12 +172,13 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
         .count();
   }
 
-  private static void addSpreadingOverOneZone(ResolvedService service, List<Misfit> misfits) {
+  private static void addSpreadingOverOneZone(
+      ResolvedService service, List<ConfigProblem> misfits) {
     PodSpec pod = service.spec().pod();
     String advice = "; set network.zones, or use kubernetes.io/hostname";
     if (pod.podAntiAffinity().equals(Optional.of(TopologyKey.ZONE))) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               path(service) + ".podAntiAffinity",
               "all hosts are in one zone, so no second pod can run, not even in a rollout" + advice,
               false));
@@ -185,14 +186,14 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
     if (pod.topologySpreadConstraints().stream()
         .anyMatch(each -> each.topologyKey() == TopologyKey.ZONE)) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               path(service) + ".topologySpreadConstraints",
               "all hosts are in one zone, so spreading over zones has no effect" + advice,
               false));
     }
   }
 
-  private void addMissingPods(ResolvedService service, List<Misfit> misfits) {
+  private void addMissingPods(ResolvedService service, List<ConfigProblem> misfits) {
     int replicas = service.spec().replicas();
     if (service.spec().autoscaler().isPresent()
         || PlannedFaults.of(run).effects().anyMatch(effect -> mayReplacePods(effect, service))) {
@@ -208,7 +209,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
                 .noneMatch(number -> PodNames.of(service.id(), number).equals(pod)))
         .forEach(pod ->
             misfits.add(
-                new Misfit(
+                new ConfigProblem(
                     path(service) + ".replicas",
                     "a fault names "
                         + pod
@@ -232,7 +233,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
         || PodNames.serviceOf(node.toString()).filter(services::contains).isPresent();
   }
 
-  private void addAbsentHosts(List<Misfit> misfits) {
+  private void addAbsentHosts(List<ConfigProblem> misfits) {
     PlannedFaults.of(run)
         .effects()
         .map(effect -> effect.named().stream().filter(run.nodes()::contains).toList())
@@ -241,7 +242,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
         .distinct()
         .forEach(host ->
             misfits.add(
-                new Misfit(
+                new ConfigProblem(
                     "cluster",
                     "a fault hits "
                         + host
@@ -259,7 +260,7 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
   }
 
   /** Warns if the alerts and the error budget follow different objectives. */
-  private void addOtherObjective(Slo alerts, List<Misfit> misfits) {
+  private void addOtherObjective(Slo alerts, List<ConfigProblem> misfits) {
     ServiceLevelObjective budget = ServiceLevelObjective.of(run.extensions(), Optional.empty());
     budget
         .availability()
@@ -269,10 +270,10 @@ record ConfigMismatchFinder(ResolvedCallGraph plan, RunSettings run, InitialClus
                 + alerts.objective()
                 + ", but the error budget uses slo.availability, "
                 + stated)
-        .ifPresent(problem -> misfits.add(new Misfit("monitoring.slo", problem, false)));
+        .ifPresent(problem -> misfits.add(new ConfigProblem("monitoring.slo", problem, false)));
     if (alerts.latency().isPresent() && !alerts.latency().equals(budget.latency())) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               "monitoring.slo.latency",
               "only the alerts use it; set slo.latency to the same value for the error budget",
               false));

@@ -14,7 +14,7 @@ import dev.faultline.protocols.services.plan.ResolvedCall;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.protocols.services.plan.ResolvedService;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Durations;
@@ -40,7 +40,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
   /** A gRPC server closes the connection at this many early pings since it last sent data. */
   private static final int FATAL_PING_STRIKES = 3;
 
-  List<Misfit> all() {
+  List<ConfigProblem> all() {
     return Stream.of(
             plan.services().stream().flatMap(service -> oversubscribed(service).stream()),
             plan.edges().flatMap(edge -> neverEjects(edge).stream()),
@@ -102,7 +102,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
   }
 
   /** Adds up the pools that have a size, with the most pods that their services can have. */
-  private Optional<Misfit> oversubscribed(ResolvedService database) {
+  private Optional<ConfigProblem> oversubscribed(ResolvedService database) {
     int limit =
         database
             .spec()
@@ -174,7 +174,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
         + (spec.strategy().routesTraffic() ? replicas : spec.strategy().maxSurge(replicas));
   }
 
-  private Optional<Misfit> neverEjects(ResolvedCallEdge edge) {
+  private Optional<ConfigProblem> neverEjects(ResolvedCallEdge edge) {
     int fewest = endpoints(edge, ServiceSpec::minReplicas);
     boolean canGrow = endpoints(edge, ServiceSpec::maxReplicas) > fewest;
     return edge.settings()
@@ -200,7 +200,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
         .sum();
   }
 
-  private Optional<Misfit> uncountedTimeouts(ResolvedCallEdge edge) {
+  private Optional<ConfigProblem> uncountedTimeouts(ResolvedCallEdge edge) {
     CallEdgeSettings settings = edge.settings();
     boolean hasAttemptTimeout = settings.attemptTimeout().isPresent();
     return settings
@@ -217,7 +217,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
   }
 
   /** Without a mesh, the settings of a service's edge apply after a weight has decided. */
-  private Optional<Misfit> splitAboveApplication(ResolvedCallEdge edge) {
+  private Optional<ConfigProblem> splitAboveApplication(ResolvedCallEdge edge) {
     CallEdgeSettings settings = edge.settings();
     RouteSpec route = plan.config().routes().getOrDefault(edge.name(), RouteSpec.DEFAULT);
     boolean isSplit = edge.hasTrafficRouter() || route.weights().size() > 1;
@@ -238,7 +238,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
                 "each weighted service or version has its own pool and breaker, and keeps its retries, as inside a proxy; if these settings are the application's, add mesh: true"));
   }
 
-  private Optional<Misfit> bypassesKubeProxy(ResolvedCallEdge edge) {
+  private Optional<ConfigProblem> bypassesKubeProxy(ResolvedCallEdge edge) {
     return Optional.of(edge)
         .filter(any ->
             edge.isOfIngressProxy() && plan.config().ingress().via() == IngressSpec.Via.KUBE_PROXY)
@@ -289,7 +289,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
             .anyMatch(call -> call.timeoutNanos() > time.toNanos());
   }
 
-  private Stream<Misfit> bypassesTrafficRouter(ResolvedCallEdge edge) {
+  private Stream<ConfigProblem> bypassesTrafficRouter(ResolvedCallEdge edge) {
     return edge.backends().stream()
         .map(backend -> plan.service(backend.service()))
         .filter(service -> service.spec().strategy().routesTraffic() && !edge.hasTrafficRouter())
@@ -301,7 +301,7 @@ record EdgeWarnings(ResolvedCallGraph plan, RunSettings run) {
                     + " ignore the canary's weight, because its backends share them by their pods"));
   }
 
-  private static Misfit warning(String setting, String problem) {
-    return new Misfit(setting, problem, false);
+  private static ConfigProblem warning(String setting, String problem) {
+    return new ConfigProblem(setting, problem, false);
   }
 }

@@ -43,10 +43,10 @@ import dev.faultline.protocols.services.watch.InitialClusterState;
 import dev.faultline.random.Distribution;
 import dev.faultline.servicelevel.ServiceLevelObjective;
 import dev.faultline.simulation.ClockAssumption;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.OrchestrationSpec;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
@@ -249,7 +249,7 @@ final class ServicesDeployment
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     return new ConfigMismatchFinder(
             plan, run, InitialPlacement.of(plan, hosts, run.placement()::locality))
         .all();

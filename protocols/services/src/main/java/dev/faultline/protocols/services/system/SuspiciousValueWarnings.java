@@ -6,7 +6,7 @@ import dev.faultline.protocols.services.config.Slo;
 import dev.faultline.protocols.services.monitoring.Prometheus;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.random.Distribution;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.values.Durations;
 import dev.faultline.values.MistypedAvailability;
 import dev.faultline.values.NumberFormats;
@@ -27,11 +27,11 @@ final class SuspiciousValueWarnings {
   }
 
   /** Kubernetes reads {@code 512} as bytes and {@code 512m} as thousandths of a byte. */
-  static void addBytesOfMemory(ResolvedService service, List<Misfit> misfits) {
+  static void addBytesOfMemory(ResolvedService service, List<ConfigProblem> misfits) {
     long bytes = service.spec().pod().resources().memoryRequest();
     if (bytes > 0 && bytes < 100_000) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               path(service) + ".resources",
               "a pod requests only " + bytes + " B of memory; write mebibytes as in 512Mi",
               false));
@@ -41,7 +41,7 @@ final class SuspiciousValueWarnings {
   /**
    * Under {@code resources}, {@code 5m} means millicores, so users write it for an endpoint too.
    */
-  static void addMinutesOfCpu(ResolvedService service, List<Misfit> misfits) {
+  static void addMinutesOfCpu(ResolvedService service, List<ConfigProblem> misfits) {
     service
         .spec()
         .endpoints()
@@ -51,7 +51,7 @@ final class SuspiciousValueWarnings {
               && time.toSeconds() >= 60
               && time.toSecondsPart() == 0) {
             misfits.add(
-                new Misfit(
+                new ConfigProblem(
                     path(service) + ".endpoints." + name + ".cpu",
                     "each request takes "
                         + NumberFormats.count(time.toMinutes(), "minute")
@@ -61,7 +61,7 @@ final class SuspiciousValueWarnings {
         });
   }
 
-  static void addReplicasOutsideAutoscaler(ResolvedService service, List<Misfit> misfits) {
+  static void addReplicasOutsideAutoscaler(ResolvedService service, List<ConfigProblem> misfits) {
     int replicas = service.spec().replicas();
     service
         .spec()
@@ -70,7 +70,7 @@ final class SuspiciousValueWarnings {
             replicas > 0 && (replicas < scaler.lowestReplicas() || replicas > scaler.maxReplicas()))
         .ifPresent(scaler ->
             misfits.add(
-                new Misfit(
+                new ConfigProblem(
                     path(service) + ".replicas",
                     "the run starts with "
                         + NumberFormats.count(replicas, "pod")
@@ -84,7 +84,7 @@ final class SuspiciousValueWarnings {
                     false)));
   }
 
-  static void addShortWindows(MonitoringSpec monitoring, List<Misfit> misfits) {
+  static void addShortWindows(MonitoringSpec monitoring, List<ConfigProblem> misfits) {
     Duration twoScrapes = monitoring.scrapeInterval().multipliedBy(2);
     String problem =
         "a window shorter than two scrape intervals, "
@@ -95,25 +95,25 @@ final class SuspiciousValueWarnings {
         .forEach((name, rule) -> {
           if (rule.metric().isOfRequests() && rule.windows().getLast().compareTo(twoScrapes) < 0) {
             String key = rule.shortWindow().isPresent() ? ".shortWindow" : ".window";
-            misfits.add(new Misfit("monitoring.alerts." + name + key, problem, false));
+            misfits.add(new ConfigProblem("monitoring.alerts." + name + key, problem, false));
           }
         });
     if (monitoring.slo().isPresent() && twoScrapes.compareTo(Duration.ofMinutes(5)) > 0) {
-      misfits.add(new Misfit("monitoring.slo", problem, false));
+      misfits.add(new ConfigProblem("monitoring.slo", problem, false));
     }
   }
 
-  static void addLowObjective(MonitoringSpec monitoring, List<Misfit> misfits) {
+  static void addLowObjective(MonitoringSpec monitoring, List<ConfigProblem> misfits) {
     Optional<String> mistyped =
         monitoring.slo().map(Slo::objective).flatMap(MistypedAvailability::ofObjective);
     if (mistyped.isPresent()) {
-      misfits.add(new Misfit("monitoring.slo", mistyped.get(), true));
+      misfits.add(new ConfigProblem("monitoring.slo", mistyped.get(), true));
     } else if (monitoring
         .slo()
         .filter(slo -> Prometheus.FAST_BURN_RATE * (1 - slo.objective().value()) >= 1)
         .isPresent()) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               "monitoring.slo",
               "with so low an objective, even a total outage cannot fire the alert slo/FastBurn",
               false));

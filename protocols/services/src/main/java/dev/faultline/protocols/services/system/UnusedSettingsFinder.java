@@ -15,7 +15,7 @@ import dev.faultline.protocols.services.config.ServicesConfig;
 import dev.faultline.protocols.services.plan.ReachableEndpointFinder;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.RunSettings;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ record UnusedSettingsFinder(ServicesConfig config, RunSettings run) {
     found.add(UnusedCallSettingsFinder.of(plan, run));
     found.add(ofRoutes(plan));
     config.cluster().autoscaler().ifPresent(spec -> found.add(ofClusterAutoscaler(spec)));
-    found.add(unless(run.recovery() != Healing.NONE, "recovery: true", "recoverWithin"));
+    found.add(unless(run.recovery() != HealingPolicy.NONE, "recovery: true", "recoverWithin"));
     config.monitoring().ifPresent(spec -> found.add(within("monitoring", ofMonitoring(spec))));
     return found.stream().flatMap(each -> each).toList();
   }

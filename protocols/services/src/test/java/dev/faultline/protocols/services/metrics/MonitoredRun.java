@@ -11,11 +11,11 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.figures.MetricCollectorGroup;
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.history.FaultObservations;
 import dev.faultline.history.LedgerContext;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
-import dev.faultline.history.Readings;
-import dev.faultline.history.Symptoms;
+import dev.faultline.history.RunMeasurements;
 import dev.faultline.history.TypeCounts;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -137,14 +137,14 @@ final class MonitoredRun {
               millis(time + 1)));
     }
     long end = seconds(DURATION);
-    Readings readings =
-        new Readings(
+    RunMeasurements readings =
+        new RunMeasurements(
             new Period(seconds(warmUp), end, seconds(1)),
             Optional.empty(),
             List.of(),
             List.of(),
             false,
-            Symptoms.NONE,
+            FaultObservations.NONE,
             new TreeMap<>(),
             false,
             LedgerContext.none(),

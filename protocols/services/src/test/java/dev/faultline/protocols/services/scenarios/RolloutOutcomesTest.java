@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.protocols.services.ServicesFact.PodEvicted;
 import dev.faultline.protocols.services.ServicesFact.PodTerminating;
 import dev.faultline.protocols.services.ServicesFact.RolloutCompleted;
@@ -78,7 +78,7 @@ class RolloutOutcomesTest {
     assertThat(run.failures().getLast()).isGreaterThan(impact.fault().to() / 1e9 + 5);
     assertThat(impact.lost()).isEqualTo(run.failures().size());
     assertThat(impact.until() / 1e9).isEqualTo(Math.ceil(run.failures().getLast()));
-    assertThat(impact.recover().kind()).isNotEqualTo(TimeTo.Kind.NEVER);
+    assertThat(impact.recover().kind()).isNotEqualTo(TimeSinceFault.Kind.NEVER);
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.cache.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.protocols.cache.BackingStoreAdapter;
@@ -36,13 +36,16 @@ public final class CacheInvariants {
   }
 
   /** The facts of a cache node are about a key, and those of a client about its request. */
-  private static Optional<Claim> claim(Fact fact, NodeId node) {
+  private static Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case CacheFact.EntryStored stored -> Optional.of(new Claim(stored.key(), "cached"));
-      case CacheFact.EntryServed served -> Optional.of(new Claim(served.key(), "cached"));
-      case CacheFact.EntryMissed missed -> Optional.of(new Claim(missed.key(), "not cached"));
-      case CacheFact.EntryInvalidated entry -> Optional.of(new Claim(entry.key(), "not cached"));
-      case CacheFact.EntryEvicted evicted -> Optional.of(new Claim(evicted.key(), "not cached"));
+      case CacheFact.EntryStored stored -> Optional.of(new FactAssertion(stored.key(), "cached"));
+      case CacheFact.EntryServed served -> Optional.of(new FactAssertion(served.key(), "cached"));
+      case CacheFact.EntryMissed missed ->
+          Optional.of(new FactAssertion(missed.key(), "not cached"));
+      case CacheFact.EntryInvalidated entry ->
+          Optional.of(new FactAssertion(entry.key(), "not cached"));
+      case CacheFact.EntryEvicted evicted ->
+          Optional.of(new FactAssertion(evicted.key(), "not cached"));
       case CacheFact.DatabaseCalled call -> about(call.id(), "running");
       case CacheFact.InvalidationIssued issued -> about(issued.write(), "running");
       case CacheFact.DatabaseReturned call -> about(call.id(), "running");
@@ -51,7 +54,8 @@ public final class CacheInvariants {
     };
   }
 
-  private static Optional<Claim> about(RequestId id, String state) {
-    return Optional.of(new Claim("request " + id.number() + " of " + id.session().client(), state));
+  private static Optional<FactAssertion> about(RequestId id, String state) {
+    return Optional.of(
+        new FactAssertion("request " + id.number() + " of " + id.session().client(), state));
   }
 }

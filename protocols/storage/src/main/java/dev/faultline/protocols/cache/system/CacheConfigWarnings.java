@@ -5,8 +5,8 @@ import static dev.faultline.simulation.InactiveSetting.unless;
 import dev.faultline.protocols.cache.CacheConfig;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.Share;
 import dev.faultline.workload.WorkloadSettings;
@@ -36,11 +36,11 @@ record CacheConfigWarnings(CacheConfig config, RunSettings run) {
         .flatMap(Function.identity());
   }
 
-  List<Misfit> misfits() {
+  List<ConfigProblem> misfits() {
     return run.workload().stream()
         .filter(load -> load.timeout().compareTo(config.timeout()) <= 0)
         .map(load ->
-            new Misfit(
+            new ConfigProblem(
                 "cache.timeout",
                 "it is not below workload.timeout, so reads of a silent cache node time out instead of going to the database",
                 /* refused= */ false))

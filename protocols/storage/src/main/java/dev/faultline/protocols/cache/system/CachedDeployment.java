@@ -21,12 +21,12 @@ import dev.faultline.protocols.cache.metrics.DatabaseLoadMetricCollector;
 import dev.faultline.protocols.cache.metrics.StaleEntryMetricCollector;
 import dev.faultline.service.ConsistencyCheckLookup;
 import dev.faultline.service.Service;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.ForwardingDeployment;
 import dev.faultline.simulation.GuaranteedConsistencyModels;
 import dev.faultline.simulation.LayeredDeployment;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
@@ -209,7 +209,7 @@ record CachedDeployment(Deployment<Object> backend, List<NodeId> storeNodes, Cac
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     return concat(backend.misfits(run), new CacheConfigWarnings(cache.config(), run).misfits());
   }
 

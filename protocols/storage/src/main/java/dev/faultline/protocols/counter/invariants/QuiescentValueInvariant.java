@@ -1,6 +1,6 @@
 package dev.faultline.protocols.counter.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -40,11 +40,11 @@ abstract class QuiescentValueInvariant extends NamedInvariant {
   }
 
   @Override
-  public final Optional<Claim> claim(Fact fact, NodeId node) {
+  public final Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
-      case CounterIs is -> Optional.of(new Claim(is.counter(), Long.toString(is.value())));
+      case CounterIs is -> Optional.of(new FactAssertion(is.counter(), Long.toString(is.value())));
       case ChangeConfirmed confirmed ->
-          Optional.of(new Claim(confirmed.counter(), Long.toString(confirmed.value())));
+          Optional.of(new FactAssertion(confirmed.counter(), Long.toString(confirmed.value())));
       default -> Optional.empty();
     };
   }

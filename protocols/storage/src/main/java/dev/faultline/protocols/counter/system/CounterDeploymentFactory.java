@@ -20,8 +20,8 @@ import dev.faultline.protocols.kit.DeclaredDeployment;
 import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.logs.InnerLog;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -123,9 +123,11 @@ final class CounterDeploymentFactory {
     }
 
     @Override
-    public List<Misfit> misfits(RunSettings run) {
+    public List<ConfigProblem> misfits(RunSettings run) {
       String problem = "a g-counter only grows, so every decrement fails; a pn-counter can do both";
-      return onlyGrows && decrements(run) ? List.of(new Misfit("kind", problem, false)) : List.of();
+      return onlyGrows && decrements(run)
+          ? List.of(new ConfigProblem("kind", problem, false))
+          : List.of();
     }
 
     private static boolean decrements(RunSettings run) {

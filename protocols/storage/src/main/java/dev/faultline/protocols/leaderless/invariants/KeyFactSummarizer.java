@@ -1,6 +1,6 @@
 package dev.faultline.protocols.leaderless.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.protocols.leaderless.AuditFact;
 import dev.faultline.protocols.leaderless.QuorumFact;
 import dev.faultline.trace.Fact;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 final class KeyFactSummarizer {
   private KeyFactSummarizer() {}
 
-  static Optional<Claim> of(Fact fact) {
+  static Optional<FactAssertion> of(Fact fact) {
     return switch (fact) {
       case QuorumFact.WriteAcknowledged write -> about(write.key(), List.of(write.edit()));
       case QuorumFact.ReadReturned read -> about(read.key(), read.siblings());
@@ -23,8 +23,8 @@ final class KeyFactSummarizer {
     };
   }
 
-  private static Optional<Claim> about(String key, List<?> versions) {
+  private static Optional<FactAssertion> about(String key, List<?> versions) {
     String value = versions.stream().map(Object::toString).collect(Collectors.joining(", "));
-    return Optional.of(new Claim(key, versions.isEmpty() ? "nothing" : value));
+    return Optional.of(new FactAssertion(key, versions.isEmpty() ? "nothing" : value));
   }
 }

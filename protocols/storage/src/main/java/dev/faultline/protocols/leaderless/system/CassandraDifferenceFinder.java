@@ -4,7 +4,7 @@ import static dev.faultline.protocols.leaderless.QuorumDiagnostics.CLOCK_SKEW;
 import static dev.faultline.protocols.leaderless.QuorumDiagnostics.DISK_FAULT;
 import static dev.faultline.protocols.leaderless.QuorumDiagnostics.DYNAMIC_SNITCH;
 import static dev.faultline.protocols.leaderless.QuorumDiagnostics.WRITE_SIZE;
-import static dev.faultline.simulation.Misfit.warningIf;
+import static dev.faultline.simulation.ConfigProblem.warningIf;
 
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
@@ -14,7 +14,7 @@ import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.invariants.ConfiguredQuorumGuarantees;
 import dev.faultline.protocols.leaderless.service.QuorumKvService;
 import dev.faultline.simulation.ClockSkewEstimate;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.PlannedFault;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
@@ -34,7 +34,7 @@ final class CassandraDifferenceFinder {
 
   private CassandraDifferenceFinder() {}
 
-  static List<Misfit> unsuitableDefaults(QuorumConfig config, RunSettings run) {
+  static List<ConfigProblem> unsuitableDefaults(QuorumConfig config, RunSettings run) {
     if (config.isDynamo()) {
       return List.of();
     }

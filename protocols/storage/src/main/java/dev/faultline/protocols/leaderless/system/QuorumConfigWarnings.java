@@ -13,9 +13,9 @@ import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.config.QuorumGuarantee;
 import dev.faultline.protocols.leaderless.service.QuorumKvOperation;
 import dev.faultline.random.Distribution;
-import dev.faultline.simulation.Healing;
+import dev.faultline.simulation.ConfigProblem;
+import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -158,37 +158,37 @@ final class QuorumConfigWarnings {
         .map(QuorumKvOperation.class::cast);
   }
 
-  static List<Misfit> misfits(QuorumClusterSetup setup, RunSettings run) {
+  static List<ConfigProblem> misfits(QuorumClusterSetup setup, RunSettings run) {
     QuorumConfig config = setup.config();
     Placement placement = run.placement();
     SortedMap<String, Integer> servers = new TreeMap<>();
     setup
         .members()
         .forEach(node -> servers.merge(placement.locality(node).region(), 1, Integer::sum));
-    List<Misfit> misfits = new ArrayList<>();
+    List<ConfigProblem> misfits = new ArrayList<>();
     config
         .replicasByRegion()
         .forEach((region, factor) ->
             regionProblem(region, factor, servers)
-                .ifPresent(
-                    problem -> misfits.add(new Misfit("replication." + region, problem, true))));
+                .ifPresent(problem ->
+                    misfits.add(new ConfigProblem("replication." + region, problem, true))));
     if (!config.isDynamo() && config.replicasByRegion().isEmpty()) {
       strategyProblem(setup, run, servers).ifPresent(misfits::add);
     }
     BiConsumer<String, ConsistencyLevel> check =
         (setting, level) ->
             levelProblem(level, config, servers.size())
-                .ifPresent(problem -> misfits.add(new Misfit(setting, problem, true)));
+                .ifPresent(problem -> misfits.add(new ConfigProblem(setting, problem, true)));
     config.readLevel().ifPresent(level -> check.accept("readConsistency", level));
     config.writeLevel().ifPresent(level -> check.accept("writeConsistency", level));
     operations(run)
         .flatMap(operation -> operation.consistency().stream())
         .distinct()
         .forEach(level -> check.accept(config.replicasSetting(), level));
-    if (run.recovery() == Healing.NONE
+    if (run.recovery() == HealingPolicy.NONE
         && config.require().stream().anyMatch(QuorumGuarantee::needsQuiescence)) {
       misfits.add(
-          new Misfit(
+          new ConfigProblem(
               "require",
               "lost writes, lost updates and convergence are checked in the recovery phase, and this run has none; set 'recovery: true'",
               true));
@@ -197,7 +197,7 @@ final class QuorumConfigWarnings {
   }
 
   /** Cassandra has no default strategy. */
-  private static Optional<Misfit> strategyProblem(
+  private static Optional<ConfigProblem> strategyProblem(
       QuorumClusterSetup setup, RunSettings run, SortedMap<String, Integer> regions) {
     QuorumConfig config = setup.config();
     if (!config.spreadsReplicas()) {
@@ -207,7 +207,7 @@ final class QuorumConfigWarnings {
         "replication: { " + regions.firstKey() + ": 3, " + regions.lastKey() + ": 3 }";
     if (config.cassandra().strategy().isPresent()) {
       return Optional.of(
-              new Misfit(
+              new ConfigProblem(
                   "class",
                   "with several regions, NetworkTopologyStrategy needs a factor for each, as in "
                       + perRegion,
@@ -219,7 +219,7 @@ final class QuorumConfigWarnings {
       return Optional.empty();
     }
     return Optional.of(
-        new Misfit(
+        new ConfigProblem(
             "class",
             regions.size() == 1
                 ? "not set, so replicas are spread over zones and racks; set NetworkTopologyStrategy to confirm that, or SimpleStrategy to ignore them"

@@ -37,8 +37,8 @@ import dev.faultline.protocols.leaderless.server.QuorumNode;
 import dev.faultline.protocols.leaderless.staleness.ReadFreshnessMetricCollector;
 import dev.faultline.protocols.leaderless.staleness.RequestLatencyMetricCollector;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticProvider;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlacedReplicaSets;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
@@ -159,7 +159,7 @@ final class QuorumDeployment
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     return QuorumConfigWarnings.misfits(setup, run);
   }
 

@@ -15,9 +15,9 @@ import dev.faultline.protocols.leaderless.config.QuorumConfig;
 import dev.faultline.protocols.leaderless.flawed.QuorumFlaws;
 import dev.faultline.protocols.leaderless.service.QuorumKvService;
 import dev.faultline.simulation.BuiltInProtocol;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
@@ -87,7 +87,7 @@ public final class QuorumProtocol extends DeclaredProtocol<QuorumConfig>
   }
 
   @Override
-  public List<Misfit> unsuitableDefaults(QuorumConfig config, RunSettings run) {
+  public List<ConfigProblem> unsuitableDefaults(QuorumConfig config, RunSettings run) {
     return CassandraDifferenceFinder.unsuitableDefaults(config, run);
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.primarybackup.flawed;
 
+import dev.faultline.protocols.primarybackup.GroupConfiguration;
 import dev.faultline.protocols.primarybackup.PrimaryBackupRules;
-import dev.faultline.protocols.primarybackup.Roster;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.values.NodeId;
@@ -41,7 +41,7 @@ public enum PrimaryBackupFlaw implements KnownFlaw<PrimaryBackupRules> {
     public PrimaryBackupRules rules() {
       return new PrimaryBackupRules() {
         @Override
-        protected boolean mayTakeOver(NodeId server, Roster roster) {
+        protected boolean mayTakeOver(NodeId server, GroupConfiguration roster) {
           return server.equals(roster.primary());
         }
       };

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -30,7 +30,7 @@ final class NoDuplicateWriteInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof Executed(WriteId write, Position position)
         ? ReplicationFactSummarizer.ofWrite(write, position.toString())
         : Optional.empty();

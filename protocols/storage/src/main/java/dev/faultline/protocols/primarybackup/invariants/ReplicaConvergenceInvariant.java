@@ -1,6 +1,6 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.ReplicationLagAwareInvariant;
 import dev.faultline.check.Sighting;
@@ -31,7 +31,7 @@ final class ReplicaConvergenceInvariant extends NamedInvariant
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof Holds holds
         ? ReplicationFactSummarizer.ofLog(holds.group(), holds.end())
         : Optional.empty();

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.protocols.primarybackup.Position;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Acknowledged;
@@ -18,7 +18,7 @@ final class ReplicationFactSummarizer {
   private ReplicationFactSummarizer() {}
 
   /** Returns the position in a group's log that a promotion or an acknowledgement implies. */
-  private static Optional<Claim> of(Fact fact, NodeId node) {
+  private static Optional<FactAssertion> of(Fact fact, NodeId node) {
     return switch (fact) {
       case Promoted promoted -> ofLog(promoted.group(), promoted.base());
       case Acknowledged write -> ofLog(write.write().group(), write.position());
@@ -26,11 +26,11 @@ final class ReplicationFactSummarizer {
     };
   }
 
-  static Optional<Claim> ofLog(int group, Position end) {
-    return Optional.of(new Claim("the log of group " + group, "up to " + end));
+  static Optional<FactAssertion> ofLog(int group, Position end) {
+    return Optional.of(new FactAssertion("the log of group " + group, "up to " + end));
   }
 
-  static Optional<Claim> ofWrite(WriteId write, String value) {
-    return Optional.of(new Claim(write + " to group " + write.group(), value));
+  static Optional<FactAssertion> ofWrite(WriteId write, String value) {
+    return Optional.of(new FactAssertion(write + " to group " + write.group(), value));
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.primarybackup.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -30,7 +30,7 @@ final class SameLogSameDataInvariant extends RootCauseInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case Holds holds -> ReplicationFactSummarizer.ofLog(holds.group(), holds.end());
       case Promoted promoted -> ReplicationFactSummarizer.ofLog(promoted.group(), promoted.base());

@@ -23,7 +23,7 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupNode;
 import dev.faultline.protocols.primarybackup.Setup;
 import dev.faultline.protocols.primarybackup.invariants.PrimaryBackupInvariants;
 import dev.faultline.random.Distribution;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -159,7 +159,7 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
+  public List<ConfigProblem> misfits(RunSettings run) {
     UnevenPlacementFinder uneven =
         new UnevenPlacementFinder(Tier.SERVERS.among(run.nodes()), run.placement().sites());
     return layout
@@ -173,7 +173,7 @@ final class PrimaryBackupDeployment implements DeclaredDeployment<PrimaryBackupM
                 .stream())
         .limit(1)
         .map(problem ->
-            new Misfit(
+            new ConfigProblem(
                 "groups",
                 problem
                     + "; groups take the servers in order, so put consecutive servers in different failure domains",

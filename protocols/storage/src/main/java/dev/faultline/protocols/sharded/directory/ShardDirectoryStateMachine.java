@@ -38,14 +38,14 @@ final class ShardDirectoryStateMachine
   private ShardRoutingCatalog catalog;
   private ShardSplitMergePlanner resizer;
   private Rebalancer rebalancer;
-  private Roster roster;
+  private StorageNodeMembership roster;
   private MembersChanged inUse;
 
   private record State(
       ShardRoutingCatalog.State catalog,
       ShardSplitMergePlanner.State resizer,
       Rebalancer.State rebalancer,
-      Roster roster,
+      StorageNodeMembership roster,
       MembersChanged inUse) {}
 
   ShardDirectoryStateMachine(
@@ -62,7 +62,7 @@ final class ShardDirectoryStateMachine
             ShardRoutingCatalog.State.initial(cluster.initialShards(topology)),
             ShardSplitMergePlanner.State.INITIAL,
             Rebalancer.State.INITIAL,
-            Roster.initial(cluster.servers()),
+            StorageNodeMembership.initial(cluster.servers()),
             membership(0, cluster.servers().stream())));
   }
 

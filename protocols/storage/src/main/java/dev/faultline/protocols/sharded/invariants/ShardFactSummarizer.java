@@ -1,6 +1,6 @@
 package dev.faultline.protocols.sharded.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.protocols.sharded.ShardAudit;
 import dev.faultline.protocols.sharded.ShardFact;
@@ -16,7 +16,7 @@ final class ShardFactSummarizer {
 
   private ShardFactSummarizer() {}
 
-  private static Optional<Claim> of(Fact fact, NodeId node) {
+  private static Optional<FactAssertion> of(Fact fact, NodeId node) {
     return switch (fact) {
       case ShardFact.MoveStarted started -> about(started.shard(), "moving");
       case ShardFact.ShardFenced fenced -> about(fenced.shard(), "fenced");
@@ -32,7 +32,7 @@ final class ShardFactSummarizer {
     };
   }
 
-  private static Optional<Claim> about(Shard shard, String state) {
-    return Optional.of(new Claim("shard " + shard.id(), state));
+  private static Optional<FactAssertion> about(Shard shard, String state) {
+    return Optional.of(new FactAssertion("shard " + shard.id(), state));
   }
 }

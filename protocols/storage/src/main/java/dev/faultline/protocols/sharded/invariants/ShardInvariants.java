@@ -1,7 +1,7 @@
 package dev.faultline.protocols.sharded.invariants;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.check.SameRule;
+import dev.faultline.check.InvariantWithIdleOverride;
 import dev.faultline.protocols.sharded.ShardedClusterSetup;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,11 +16,12 @@ public final class ShardInvariants {
         Stream.of(
             new KeyRangeCoverageInvariant(cluster.partitioner().groups().size()),
             new SingleShardOwnerInvariant(cluster.partitioner()),
-            new SameRule(new ShardDataIntegrityInvariant(cluster), true),
-            new SameRule(new AtMostOnceWriteInvariant(), true),
-            new SameRule(new CommitBeforeAckInvariant(), true),
-            new SameRule(new DeleteAfterCopyInvariant(), true),
-            new SameRule(new MoveThrottleInvariant(cluster.config().moves()), true),
+            new InvariantWithIdleOverride(new ShardDataIntegrityInvariant(cluster), true),
+            new InvariantWithIdleOverride(new AtMostOnceWriteInvariant(), true),
+            new InvariantWithIdleOverride(new CommitBeforeAckInvariant(), true),
+            new InvariantWithIdleOverride(new DeleteAfterCopyInvariant(), true),
+            new InvariantWithIdleOverride(
+                new MoveThrottleInvariant(cluster.config().moves()), true),
             new PlacementConvergenceInvariant(cluster).property.invariant(),
             new PerShardRaftSafetyInvariant(
                 replicas -> cluster.log(replicas).system().invariants()));

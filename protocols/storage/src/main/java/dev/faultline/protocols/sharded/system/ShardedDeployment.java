@@ -35,8 +35,8 @@ import dev.faultline.protocols.sharded.server.StorageNode;
 import dev.faultline.protocols.sharded.table.TableService;
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceConfigurer;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticProvider;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.PlacedReplicaSets;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
@@ -143,15 +143,16 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedClusterSetup 
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
-    List<Misfit> found = new ArrayList<>(WorkloadTableMismatchFinder.of(cluster.config(), run));
+  public List<ConfigProblem> misfits(RunSettings run) {
+    List<ConfigProblem> found =
+        new ArrayList<>(WorkloadTableMismatchFinder.of(cluster.config(), run));
     List<NodeId> storage = cluster.servers();
     List<ScheduledShardChange> schedule = cluster.config().schedule();
     for (int i = 0; i < schedule.size(); i++) {
       List<NodeId> to = schedule.get(i).to().orElse(List.of());
       if (!storage.containsAll(to)) {
         found.add(
-            new Misfit(
+            new ConfigProblem(
                 "schedule[" + i + "].to",
                 "expected storage servers, "
                     + storage.getFirst()
@@ -162,7 +163,7 @@ record ShardedDeployment(DeploymentSpec<ShardMessage> spec, ShardedClusterSetup 
                 true));
       } else if (schedule.get(i).at().compareTo(run.duration()) >= 0) {
         found.add(
-            new Misfit(
+            new ConfigProblem(
                 "schedule[" + i + "].at",
                 "the load ends before this time; choose an earlier one, or raise 'duration'",
                 false));

@@ -17,9 +17,9 @@ import dev.faultline.protocols.sharded.config.UnusedSettingsFinder;
 import dev.faultline.protocols.sharded.flawed.ShardFlaws;
 import dev.faultline.protocols.sharded.table.TableService;
 import dev.faultline.simulation.BuiltInProtocol;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
@@ -96,7 +96,7 @@ public final class ShardedProtocol extends DeclaredProtocol<ShardedConfig>
   }
 
   @Override
-  public List<Misfit> unsuitableDefaults(ShardedConfig config, RunSettings run) {
+  public List<ConfigProblem> unsuitableDefaults(ShardedConfig config, RunSettings run) {
     return WorkloadTableMismatchFinder.ofDefaults(config, run);
   }
 

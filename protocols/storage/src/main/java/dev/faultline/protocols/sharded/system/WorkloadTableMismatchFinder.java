@@ -5,7 +5,7 @@ import dev.faultline.protocols.sharded.config.TableSettings;
 import dev.faultline.protocols.sharded.table.TableOperation.MultiGet;
 import dev.faultline.protocols.sharded.table.TableOperation.Point;
 import dev.faultline.protocols.sharded.table.TableOperation.Scan;
-import dev.faultline.simulation.Misfit;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.RunSettings;
 import java.util.List;
 import java.util.Optional;
@@ -14,14 +14,14 @@ import java.util.Optional;
 final class WorkloadTableMismatchFinder {
   private WorkloadTableMismatchFinder() {}
 
-  static List<Misfit> of(ShardedConfig config, RunSettings run) {
+  static List<ConfigProblem> of(ShardedConfig config, RunSettings run) {
     TableSettings table = config.table();
     return run.operations().stream()
         .flatMap(planned -> column(planned.operation()).stream())
         .filter(column -> !table.columns().contains(column))
         .limit(1)
         .map(column ->
-            new Misfit(
+            new ConfigProblem(
                 "table.columns",
                 "an operation uses the column '" + column + "', which is not in " + table.columns(),
                 true))
@@ -29,14 +29,14 @@ final class WorkloadTableMismatchFinder {
   }
 
   /** Warns if the default number of rows puts most of the workload's keys into the last range. */
-  static List<Misfit> ofDefaults(ShardedConfig config, RunSettings run) {
+  static List<ConfigProblem> ofDefaults(ShardedConfig config, RunSettings run) {
     int rows = config.table().rows();
     int keys = run.workload().map(load -> load.keys().count()).orElse(0);
     if (!config.partitioning().isOrdered() || !config.ranges().isEmpty() || keys <= rows) {
       return List.of();
     }
     return List.of(
-        new Misfit(
+        new ConfigProblem(
             "table.rows",
             "the key ranges are sized for "
                 + rows

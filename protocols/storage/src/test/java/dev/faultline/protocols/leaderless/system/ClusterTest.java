@@ -6,7 +6,7 @@ import static dev.faultline.protocols.leaderless.config.ConsistencyLevel.QUORUM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.fault.Effect;
 import dev.faultline.fault.Target;
 import dev.faultline.network.Bandwidth;
@@ -165,7 +165,11 @@ class ClusterTest {
     store.rules = rules;
     IntStream.range(0, 60).forEach(i -> store.put(20 * i, "k" + i, QUORUM));
     IntStream.range(0, 60).forEach(i -> store.get(5000 + 10 * i, "k" + i, ALL));
-    return store.begin().runUntil(800).order(9000, new Ask.Add(false), "n4").runUntil(6000);
+    return store
+        .begin()
+        .runUntil(800)
+        .order(9000, new AdminRequest.Add(false), "n4")
+        .runUntil(6000);
   }
 
   @Test
@@ -192,7 +196,8 @@ class ClusterTest {
 
   @Test
   void aDecommissionBelowTheReplicationFactorIsRefused() {
-    Store store = new Store(4).begin().order(1000, new Ask.Remove(), "n1", "n2").runUntil(2000);
+    Store store =
+        new Store(4).begin().order(1000, new AdminRequest.Remove(), "n1", "n2").runUntil(2000);
     assertThat(store.facts(RingChanged.class).getLast().members()).hasSize(3);
     assertThat(store.labels().getFirst()).contains("fewer servers than replicas");
   }
@@ -239,7 +244,7 @@ class ClusterTest {
         .runUntil(100)
         .slowDisk(900, "n2", 100)
         .slowDisk(900, "n3", 100)
-        .order(900, new Ask.Add(false), "n4")
+        .order(900, new AdminRequest.Add(false), "n4")
         .runUntil(1000);
   }
 

@@ -3,6 +3,7 @@ package dev.faultline.protocols.primarybackup.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
+import dev.faultline.protocols.primarybackup.GroupConfiguration;
 import dev.faultline.protocols.primarybackup.Mode;
 import dev.faultline.protocols.primarybackup.Position;
 import dev.faultline.protocols.primarybackup.PrimaryBackupConfig;
@@ -13,7 +14,6 @@ import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Promoted;
 import dev.faultline.protocols.primarybackup.PrimaryBackupFact.Rewound;
 import dev.faultline.protocols.primarybackup.PrimaryBackupMessage;
 import dev.faultline.protocols.primarybackup.PrimaryBackupRules;
-import dev.faultline.protocols.primarybackup.Roster;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.Optional;
@@ -174,7 +174,7 @@ class FailoverTest {
                 .runUntil(4000),
         new PrimaryBackupRules() {
           @Override
-          protected boolean mayTakeOver(NodeId server, Roster roster) {
+          protected boolean mayTakeOver(NodeId server, GroupConfiguration roster) {
             return true;
           }
         });

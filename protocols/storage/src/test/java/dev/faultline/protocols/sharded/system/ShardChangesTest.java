@@ -2,7 +2,7 @@ package dev.faultline.protocols.sharded.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.fault.Ask;
+import dev.faultline.fault.AdminRequest;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.kit.FoundDamage;
 import dev.faultline.protocols.sharded.ShardFact.ChunkSent;
@@ -111,9 +111,9 @@ class ShardChangesTest {
         .set("shards", 4)
         .begin()
         .crash("n5")
-        .order(1000, new Ask.Add(false), "n5")
+        .order(1000, new AdminRequest.Add(false), "n5")
         .runUntil(1000)
-        .order(1000, new Ask.Remove(), "n5")
+        .order(1000, new AdminRequest.Remove(), "n5")
         .runUntil(2000);
     assertThat(story.facts(MoveFinished.class)).isNotEmpty().allMatch(MoveFinished::aborted);
     Long uploads = story.sent().get("Upload");
@@ -125,7 +125,7 @@ class ShardChangesTest {
     story
         .begin()
         .crash("n1")
-        .order(1000, new Ask.Replace(Optional.of(NodeId.of("n5"))), "n1")
+        .order(1000, new AdminRequest.Replace(Optional.of(NodeId.of("n5"))), "n1")
         .runUntil(3000);
     assertThat(story.facts(MembersChanged.class))
         .map(MembersChanged::members)
@@ -138,7 +138,7 @@ class ShardChangesTest {
 
   @Test
   void theLastReplicasCannotBeRemoved() {
-    assertThat(story.begin().order(1000, new Ask.Remove(), "n1").runUntil(1000).labels())
+    assertThat(story.begin().order(1000, new AdminRequest.Remove(), "n1").runUntil(1000).labels())
         .singleElement()
         .asString()
         .contains("fewer servers would remain");

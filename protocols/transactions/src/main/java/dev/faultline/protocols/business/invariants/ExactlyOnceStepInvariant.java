@@ -1,6 +1,6 @@
 package dev.faultline.protocols.business.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -38,7 +38,7 @@ final class ExactlyOnceStepInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return SagaFactSummarizer.step(fact);
   }
 

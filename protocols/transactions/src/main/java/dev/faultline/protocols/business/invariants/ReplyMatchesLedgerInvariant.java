@@ -1,6 +1,6 @@
 package dev.faultline.protocols.business.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -68,10 +68,10 @@ public final class ReplyMatchesLedgerInvariant<R> extends RootCauseInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     Optional<Line> line =
         fact instanceof OfService report ? Optional.of(line(report)) : claimedLine(fact);
-    return line.map(its -> new Claim(its.step() + " for " + its.id(), its.state().words));
+    return line.map(its -> new FactAssertion(its.step() + " for " + its.id(), its.state().words));
   }
 
   @Override

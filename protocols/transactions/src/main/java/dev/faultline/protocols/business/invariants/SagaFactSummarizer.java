@@ -1,7 +1,6 @@
 package dev.faultline.protocols.business.invariants;
 
-import dev.faultline.check.Claim;
-import dev.faultline.protocols.business.Books.Shift;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
@@ -17,19 +16,20 @@ import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.BusinessFact.Unmatched;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
+import dev.faultline.protocols.business.StepLedger.Shift;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.util.Optional;
 
 /**
- * Converts saga facts to {@link Claim}s, the subject-value pairs with which reports show a
+ * Converts saga facts to {@link FactAssertion}s, the subject-value pairs with which reports show a
  * contradiction.
  */
 final class SagaFactSummarizer {
   private SagaFactSummarizer() {}
 
-  static Optional<Claim> order(Fact fact) {
+  static Optional<FactAssertion> order(Fact fact) {
     return switch (fact) {
       case Recorded(Txid id) -> order(id, "recorded");
       case OfService report -> order(report.id(), report.step() + " " + state(report));
@@ -41,12 +41,12 @@ final class SagaFactSummarizer {
     };
   }
 
-  private static Optional<Claim> order(Txid id, String value) {
-    return Optional.of(new Claim("order " + id, value));
+  private static Optional<FactAssertion> order(Txid id, String value) {
+    return Optional.of(new FactAssertion("order " + id, value));
   }
 
   /** Returns the claim about the state of a step; a request implies that it is not done. */
-  static Optional<Claim> step(Fact fact) {
+  static Optional<FactAssertion> step(Fact fact) {
     return switch (fact) {
       case Asked(Txid id, String step) -> step(id, step, "not done");
       case OfService report -> step(report.id(), report.step(), state(report));
@@ -55,8 +55,8 @@ final class SagaFactSummarizer {
     };
   }
 
-  private static Optional<Claim> step(Txid id, String step, String value) {
-    return Optional.of(new Claim(step + " for " + id, value));
+  private static Optional<FactAssertion> step(Txid id, String step, String value) {
+    return Optional.of(new FactAssertion(step + " for " + id, value));
   }
 
   private static String state(OfService report) {
@@ -69,7 +69,7 @@ final class SagaFactSummarizer {
   }
 
   /** Returns the claim about which steps or compensations were requested. */
-  static Optional<Claim> request(Fact fact) {
+  static Optional<FactAssertion> request(Fact fact) {
     return switch (fact) {
       case Asked(Txid id, String step) -> request(id, step);
       case AskedToUndo(Txid id, String step) -> request(id, step);
@@ -77,12 +77,12 @@ final class SagaFactSummarizer {
     };
   }
 
-  private static Optional<Claim> request(Txid id, String step) {
-    return Optional.of(new Claim("the steps of " + id, step));
+  private static Optional<FactAssertion> request(Txid id, String step) {
+    return Optional.of(new FactAssertion("the steps of " + id, step));
   }
 
-  static Optional<Claim> left(Fact fact) {
-    return shift(fact).map(shift -> new Claim(shift.shelf(), shift.left() + " left"));
+  static Optional<FactAssertion> left(Fact fact) {
+    return shift(fact).map(shift -> new FactAssertion(shift.shelf(), shift.left() + " left"));
   }
 
   /** Returns the change of a balance that a fact reports. */
@@ -95,9 +95,9 @@ final class SagaFactSummarizer {
   }
 
   /** Returns the claim about the amount that a server holds for compensations. */
-  static Optional<Claim> held(Fact fact, NodeId node) {
+  static Optional<FactAssertion> held(Fact fact, NodeId node) {
     return fact instanceof Count(Gauge gauge, long value) && gauge == Gauge.HELD
-        ? Optional.of(new Claim("what " + node + " holds", value + " held"))
+        ? Optional.of(new FactAssertion("what " + node + " holds", value + " held"))
         : Optional.empty();
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.choreography.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
@@ -38,7 +38,7 @@ public final class DurableBeforePublishInvariant extends NamedInvariant implemen
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return switch (fact) {
       case OfService report -> claim(report.id(), report.step(), "safe");
       case Heard(Event.OfService event) -> claim(event.id(), event.step(), "told");
@@ -46,8 +46,8 @@ public final class DurableBeforePublishInvariant extends NamedInvariant implemen
     };
   }
 
-  private static Optional<Claim> claim(Txid id, String step, String value) {
-    return Optional.of(new Claim(step + " for " + id, value));
+  private static Optional<FactAssertion> claim(Txid id, String step, String value) {
+    return Optional.of(new FactAssertion(step + " for " + id, value));
   }
 
   @Override

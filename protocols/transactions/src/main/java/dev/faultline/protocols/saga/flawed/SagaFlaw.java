@@ -1,9 +1,9 @@
 package dev.faultline.protocols.saga.flawed;
 
-import dev.faultline.protocols.business.Books.State;
 import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.tcc.flawed;
 
-import dev.faultline.protocols.business.Books.State;
+import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.tcc.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.business.BusinessFact.OfService;
@@ -72,11 +72,11 @@ public final class TccInvariants {
         });
   }
 
-  private static Optional<Claim> claim(Fact fact) {
+  private static Optional<FactAssertion> claim(Fact fact) {
     return switch (fact) {
-      case Recorded(Txid id) -> Optional.of(new Claim("order " + id, "recorded"));
+      case Recorded(Txid id) -> Optional.of(new FactAssertion("order " + id, "recorded"));
       case TccFact.Confirmed(Txid id, String step) ->
-          Optional.of(new Claim("order " + id, "confirmed " + step));
+          Optional.of(new FactAssertion("order " + id, "confirmed " + step));
       default -> Optional.empty();
     };
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.threephase.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -43,7 +43,7 @@ final class NonBlockingCommitInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return AtomicCommitFactSummarizer.knowledge(fact);
   }
 

@@ -17,7 +17,7 @@ import dev.faultline.protocols.threephase.ThreePhaseMessage;
 import dev.faultline.protocols.threephase.ThreePhaseNode;
 import dev.faultline.protocols.threephase.ThreePhaseRules;
 import dev.faultline.protocols.threephase.invariants.ThreePhaseInvariants;
-import dev.faultline.protocols.transactions.Translation;
+import dev.faultline.protocols.transactions.TransactionMapper;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.InDoubtTimeCollector;
@@ -89,7 +89,7 @@ record ThreePhaseDeployment(
             servers,
             new ThreePhaseClientCodec(),
             ThreePhaseClientCodec.timeouts(config),
-            Translation.of(service, ThreePhaseProtocol.NAME))
+            TransactionMapper.of(service, ThreePhaseProtocol.NAME))
         .withParticipants(service, shards);
   }
 

@@ -8,7 +8,7 @@ import dev.faultline.protocols.threephase.FlawTrackingThreePhaseRules;
 import dev.faultline.protocols.threephase.ThreePhaseConfig;
 import dev.faultline.protocols.threephase.ThreePhaseRules;
 import dev.faultline.protocols.threephase.flawed.ThreePhaseFlaw;
-import dev.faultline.protocols.transactions.Translation;
+import dev.faultline.protocols.transactions.TransactionMapper;
 import dev.faultline.protocols.transactions.commitment.InDoubtTimeCollector;
 import dev.faultline.protocols.transactions.commitment.LockWaitCollector;
 import dev.faultline.simulation.BuiltInProtocol;
@@ -35,7 +35,7 @@ public final class ThreePhaseProtocol extends DeclaredProtocol<ThreePhaseConfig>
                 "Distributed transactions by three-phase commit: a failed coordinator does not block them, as long as"
                     + " message delays are bounded (Skeen, SIGMOD 1981; Bernstein, Hadzilacos and Goodman"
                     + " 1987).")
-            .services(Translation.SERVICES.toArray(String[]::new))
+            .services(TransactionMapper.SERVICES.toArray(String[]::new))
             .flaws(ThreePhaseFlaw.values(), ThreePhaseFlaw::flaw, ThreePhaseFlaw::rules));
   }
 

@@ -44,7 +44,7 @@ public sealed interface CommitmentFact extends Fact {
   }
 
   /** A participant sent a yes vote. */
-  record VotedYes(Txid id) implements CommitmentFact, Stance {
+  record VotedYes(Txid id) implements CommitmentFact, OutcomeFact {
     @Override
     public boolean commit() {
       return true;
@@ -62,7 +62,7 @@ public sealed interface CommitmentFact extends Fact {
   }
 
   /** A coordinator's commit decision is durable. */
-  record Recorded(Txid id) implements CommitmentFact, Stance {
+  record Recorded(Txid id) implements CommitmentFact, OutcomeFact {
     @Override
     public boolean commit() {
       return true;
@@ -81,7 +81,7 @@ public sealed interface CommitmentFact extends Fact {
    * @param votes the participants whose yes votes it has received
    */
   record Decided(Txid id, boolean commit, List<NodeId> participants, List<NodeId> votes)
-      implements CommitmentFact, Stance, CommitTimes.Decision {
+      implements CommitmentFact, OutcomeFact, CommitTimes.Decision {
     public Decided {
       participants = List.copyOf(participants);
       votes = List.copyOf(votes);
@@ -104,7 +104,7 @@ public sealed interface CommitmentFact extends Fact {
    * @param money the change in the sum of its balances if the transaction commits
    */
   record Finished(Txid id, boolean commit, long money)
-      implements CommitmentFact, Stance, CommitTimes.Decision {
+      implements CommitmentFact, OutcomeFact, CommitTimes.Decision {
     @Override
     public String inWords() {
       return (commit ? "committed " : "aborted ") + id;

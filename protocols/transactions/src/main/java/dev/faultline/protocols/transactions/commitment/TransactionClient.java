@@ -6,7 +6,7 @@ import dev.faultline.protocols.client.FailoverRetryLoop;
 import dev.faultline.protocols.client.NodeSetSubjects;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.replicated.Session;
-import dev.faultline.protocols.transactions.Translation;
+import dev.faultline.protocols.transactions.TransactionMapper;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.AskElsewhere;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.Busy;
@@ -35,7 +35,7 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   private final FailoverRetryLoop<M> retryLoop;
   private final TransactionWire<M> wire;
   private final Patience timeouts;
-  private final Translation<O, R> translation;
+  private final TransactionMapper<O, R> translation;
 
   private final NodeSetSubjects participantSets = new NodeSetSubjects("participant set");
   private @Nullable Shards shards;
@@ -62,7 +62,7 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
       List<NodeId> coordinators,
       TransactionWire<M> wire,
       Patience timeouts,
-      Translation<O, R> translation) {
+      TransactionMapper<O, R> translation) {
     this.context = context;
     this.retryLoop = new FailoverRetryLoop<>(context, coordinators, timeouts.silence());
     this.wire = wire;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.transactions.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
@@ -25,7 +25,7 @@ final class CommitIfAllVoteYesInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return AtomicCommitFactSummarizer.end(fact);
   }
 

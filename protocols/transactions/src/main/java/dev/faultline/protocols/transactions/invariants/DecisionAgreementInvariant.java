@@ -1,13 +1,13 @@
 package dev.faultline.protocols.transactions.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
-import dev.faultline.protocols.transactions.commitment.Stance;
+import dev.faultline.protocols.transactions.commitment.OutcomeFact;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -37,16 +37,16 @@ final class DecisionAgreementInvariant extends NamedInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return AtomicCommitFactSummarizer.end(fact);
   }
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    Stance outcome = (Stance) fact;
+    OutcomeFact outcome = (OutcomeFact) fact;
     Sighting first = firstOutcomes.putIfAbsent(outcome.id(), verdicts.sighting());
     if (first != null
-        && ((Stance) first.fact()).commit() != outcome.commit()
+        && ((OutcomeFact) first.fact()).commit() != outcome.commit()
         && split.add(outcome.id())) {
       verdicts.violated(
           List.of(first, verdicts.sighting()),

@@ -1,16 +1,16 @@
 package dev.faultline.protocols.transactions.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.kit.RequestId;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
+import dev.faultline.protocols.transactions.commitment.OutcomeFact;
 import dev.faultline.protocols.transactions.commitment.RequestFact;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
-import dev.faultline.protocols.transactions.commitment.Stance;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
@@ -49,7 +49,7 @@ final class NoAcknowledgedAbortInvariant extends RootCauseInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return AtomicCommitFactSummarizer.end(fact);
   }
 
@@ -66,7 +66,7 @@ final class NoAcknowledgedAbortInvariant extends RootCauseInvariant {
         request.success = verdicts.sighting();
         check(request, verdicts);
       }
-      case Stance outcome -> decide(outcome, verdicts);
+      case OutcomeFact outcome -> decide(outcome, verdicts);
       default -> {}
     }
   }
@@ -76,7 +76,7 @@ final class NoAcknowledgedAbortInvariant extends RootCauseInvariant {
         new RequestId(fact.session(), fact.number()), id -> new Request());
   }
 
-  private void decide(Stance outcome, Verdicts verdicts) {
+  private void decide(OutcomeFact outcome, Verdicts verdicts) {
     Request request = attempts.get(outcome.id());
     if (request == null) {
       return;
@@ -108,6 +108,6 @@ final class NoAcknowledgedAbortInvariant extends RootCauseInvariant {
   }
 
   private static Txid attempt(Sighting abort) {
-    return ((Stance) abort.fact()).id();
+    return ((OutcomeFact) abort.fact()).id();
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.transactions.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.RootCauseInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
@@ -84,11 +84,12 @@ public final class RequestIdempotencyInvariant extends RootCauseInvariant {
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return progress
         .apply(fact)
         .map(its ->
-            new Claim(its.id().toString(), its.stage() == Stage.UNDONE ? "no effect" : "effect"));
+            new FactAssertion(
+                its.id().toString(), its.stage() == Stage.UNDONE ? "no effect" : "effect"));
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.transactions.invariants;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -20,7 +20,7 @@ import java.util.function.Function;
  * @param <A> the fact that a node acted
  */
 public final class WriteAheadInvariant<R extends Fact, A extends Fact> extends NamedInvariant {
-  private final Function<Fact, Optional<Claim>> claims;
+  private final Function<Fact, Optional<FactAssertion>> claims;
   private final Class<R> record;
   private final Function<R, Txid> id;
   private final Class<A> action;
@@ -37,7 +37,7 @@ public final class WriteAheadInvariant<R extends Fact, A extends Fact> extends N
   public WriteAheadInvariant(
       String name,
       String reason,
-      Function<Fact, Optional<Claim>> claims,
+      Function<Fact, Optional<FactAssertion>> claims,
       Class<R> record,
       Function<R, Txid> id,
       Class<A> action,
@@ -51,7 +51,7 @@ public final class WriteAheadInvariant<R extends Fact, A extends Fact> extends N
   }
 
   @Override
-  public Optional<Claim> claim(Fact fact, NodeId node) {
+  public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return claims.apply(fact);
   }
 

@@ -17,7 +17,7 @@ import dev.faultline.protocols.kit.DeploymentSpec;
 import dev.faultline.protocols.kit.UnevenPlacementFinder;
 import dev.faultline.protocols.orders.OrdersService;
 import dev.faultline.protocols.transactions.BankService;
-import dev.faultline.protocols.transactions.Translation;
+import dev.faultline.protocols.transactions.TransactionMapper;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.InDoubtTimeCollector;
@@ -33,10 +33,10 @@ import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.WorkflowTransactionMapper;
 import dev.faultline.protocols.twophase.invariants.TwoPhaseInvariants;
 import dev.faultline.random.Distribution;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.ConsistencyGuarantees;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.DiagnosticProvider;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunDependentDeployment;
 import dev.faultline.simulation.RunSettings;
@@ -167,8 +167,8 @@ record TwoPhaseDeployment(
   }
 
   @Override
-  public List<Misfit> misfits(RunSettings run) {
-    List<Misfit> misfits =
+  public List<ConfigProblem> misfits(RunSettings run) {
+    List<ConfigProblem> misfits =
         new ArrayList<>(
             workflow
                 .filter(own -> !run.replayed())
@@ -179,7 +179,7 @@ record TwoPhaseDeployment(
     new UnevenPlacementFinder(run.nodes(), run.placement().sites())
         .describe(coordinators)
         .map(excess ->
-            new Misfit(
+            new ConfigProblem(
                 "replicas",
                 "the coordinator has "
                     + excess
@@ -200,10 +200,10 @@ record TwoPhaseDeployment(
         .withParticipants(service, shards);
   }
 
-  private Translation<?, ?> translation(String service) {
+  private TransactionMapper<?, ?> translation(String service) {
     return workflow.isPresent() && service.equals(OrdersService.NAME)
         ? workflow.get()
-        : Translation.of(service, TwoPhaseProtocol.NAME);
+        : TransactionMapper.of(service, TwoPhaseProtocol.NAME);
   }
 
   /**

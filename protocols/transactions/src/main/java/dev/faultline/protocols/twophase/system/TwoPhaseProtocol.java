@@ -7,7 +7,7 @@ import dev.faultline.protocols.business.WorkflowDiagnostics;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.orders.OrdersService;
-import dev.faultline.protocols.transactions.Translation;
+import dev.faultline.protocols.transactions.TransactionMapper;
 import dev.faultline.protocols.transactions.commitment.InDoubtTimeCollector;
 import dev.faultline.protocols.transactions.commitment.LockWaitCollector;
 import dev.faultline.protocols.twophase.Coordination;
@@ -18,9 +18,9 @@ import dev.faultline.protocols.twophase.TwoPhaseConfig;
 import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.flawed.TwoPhaseFlaw;
 import dev.faultline.simulation.BuiltInProtocol;
+import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
-import dev.faultline.simulation.Misfit;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
@@ -43,7 +43,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
                 "Distributed transactions by two-phase commit with presumed abort: the coordinator"
                     + " is n1, or the leader of a replicated log (Gray 1978; Mohan, Lindsay and Obermarck,"
                     + " TODS 1986).")
-            .services(Translation.SERVICES.toArray(String[]::new))
+            .services(TransactionMapper.SERVICES.toArray(String[]::new))
             .flaws(TwoPhaseFlaw.values(), TwoPhaseFlaw::flaw, TwoPhaseFlaw::rules));
   }
 
@@ -98,7 +98,7 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
   }
 
   @Override
-  public List<Misfit> unsuitableDefaults(TwoPhaseConfig config, RunSettings run) {
+  public List<ConfigProblem> unsuitableDefaults(TwoPhaseConfig config, RunSettings run) {
     return config
         .business()
         .filter(business -> placesOrders(run))

@@ -7,8 +7,8 @@ import static dev.faultline.protocols.business.invariants.Reports.gaveBack;
 import static dev.faultline.protocols.business.invariants.Reports.stuck;
 import static dev.faultline.protocols.business.invariants.Reports.took;
 
-import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.protocols.business.StepLedger.Shift;
 import dev.faultline.testkit.InvariantHarness;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;

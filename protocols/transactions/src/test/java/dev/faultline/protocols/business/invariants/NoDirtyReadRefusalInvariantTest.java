@@ -7,10 +7,10 @@ import static dev.faultline.protocols.business.invariants.Reports.gaveBack;
 import static dev.faultline.protocols.business.invariants.Reports.lacked;
 import static dev.faultline.protocols.business.invariants.Reports.took;
 
-import dev.faultline.protocols.business.Books.Shift;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Undone;
+import dev.faultline.protocols.business.StepLedger.Shift;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.testkit.InvariantHarness;
 import java.util.Optional;

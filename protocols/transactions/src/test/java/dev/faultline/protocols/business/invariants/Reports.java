@@ -1,14 +1,14 @@
 package dev.faultline.protocols.business.invariants;
 
 import dev.faultline.protocols.business.Amount;
-import dev.faultline.protocols.business.Books.Shift;
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.BusinessFact.CannotUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Declined;
 import dev.faultline.protocols.business.BusinessFact.Undone;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.StepLedger.Shift;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.testkit.ConfigOverrides;
 import java.util.ArrayList;
@@ -28,9 +28,9 @@ final class Reports {
   private Reports() {}
 
   private static Plan plan() {
-    List<Step> steps = new ArrayList<>(Business.STEPS);
+    List<Step> steps = new ArrayList<>(WorkflowDefinition.STEPS);
     steps.set(1, ConfigOverrides.with(steps.get(1), "take", Optional.of(new Amount(5, "money"))));
-    return new Plan(steps, Business.SERVICES);
+    return new Plan(steps, WorkflowDefinition.SERVICES);
   }
 
   static CarriedOut did(long line, Txid id, String step) {

@@ -14,8 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.faultline.check.Invariant;
-import dev.faultline.protocols.business.Books.Shift;
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.BusinessFact.Asked;
 import dev.faultline.protocols.business.BusinessFact.Count;
 import dev.faultline.protocols.business.BusinessFact.Ended;
@@ -25,7 +23,9 @@ import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.BusinessFact.SetAside;
 import dev.faultline.protocols.business.BusinessFact.UnmatchedEffect;
 import dev.faultline.protocols.business.Step;
+import dev.faultline.protocols.business.StepLedger.Shift;
 import dev.faultline.protocols.business.TestWorkflows;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
@@ -191,7 +191,7 @@ abstract class WorkflowSoleViolationContract extends SoleViolationContract {
   void atomicityNeedsQuiescenceOnlyIfStepsCanBeLateOrDuplicated() {
     assertThat(those(Invariant::judgesRest))
         .containsOnly("exactly-once", "all-or-nothing", "all-end", "conserved", "nothing-held");
-    assertThat(TestWorkflows.deploy(system, Business.STEPS, OPENING).invariants())
+    assertThat(TestWorkflows.deploy(system, WorkflowDefinition.STEPS, OPENING).invariants())
         .filteredOn(Invariant::judgesRest)
         .map(each -> each.name().split("/", 2)[1])
         .containsOnly("all-end", "conserved", "nothing-held");

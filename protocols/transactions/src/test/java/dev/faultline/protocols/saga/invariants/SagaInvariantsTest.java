@@ -1,11 +1,11 @@
 package dev.faultline.protocols.saga.invariants;
 
-import dev.faultline.protocols.business.Business;
 import dev.faultline.protocols.business.BusinessFact.AskedToUndo;
 import dev.faultline.protocols.business.BusinessFact.CarriedOut;
 import dev.faultline.protocols.business.BusinessFact.Ended;
 import dev.faultline.protocols.business.BusinessFact.Recorded;
 import dev.faultline.protocols.business.Plan;
+import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.saga.SagaMessage;
@@ -23,9 +23,9 @@ class SagaInvariantsTest {
   private static final Txid SECOND = new Txid(2, 1);
 
   private static FilteringInvariantHarness rule(String name) {
-    Plan plan = new Plan(Business.STEPS, Business.SERVICES);
+    Plan plan = new Plan(WorkflowDefinition.STEPS, WorkflowDefinition.SERVICES);
     return new FilteringInvariantHarness(
-        SagaInvariants.of("saga", plan, Business.OPENING), "saga/" + name);
+        SagaInvariants.of("saga", plan, WorkflowDefinition.OPENING), "saga/" + name);
   }
 
   @Test

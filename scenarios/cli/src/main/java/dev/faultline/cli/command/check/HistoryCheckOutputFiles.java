@@ -2,19 +2,19 @@ package dev.faultline.cli.command.check;
 
 import dev.faultline.campaign.publish.JUnitXml;
 import dev.faultline.check.HistoryReport;
-import dev.faultline.cli.check.CompletedHistoryCheck;
-import dev.faultline.cli.check.HistoryCheckJson;
-import dev.faultline.cli.check.HistoryCheckOutcome;
-import dev.faultline.cli.check.HistorySource;
-import dev.faultline.cli.record.ChecksumComment;
-import dev.faultline.cli.record.OutputFiles;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.BrowserLauncher;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.terminal.HistoryCheckSummary;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.NextSteps;
+import dev.faultline.output.check.CompletedHistoryCheck;
+import dev.faultline.output.check.HistoryCheckJson;
+import dev.faultline.output.check.HistoryCheckOutcome;
+import dev.faultline.output.check.HistorySource;
+import dev.faultline.output.record.ChecksumComment;
+import dev.faultline.output.record.OutputFiles;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.BrowserLauncher;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.terminal.HistoryCheckSummary;
+import dev.faultline.output.terminal.NextSteps;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.reports.page.ReportPage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -145,7 +145,7 @@ final class HistoryCheckOutputFiles {
   }
 
   private static JUnitXml.Case testCase(CompletedHistoryCheck check, HistoryReport report) {
-    String details = HistoryCheckSummary.of(check.viewOf(report), new Ink(false, true));
+    String details = HistoryCheckSummary.of(check.viewOf(report), new TerminalStyle(false, true));
     return new JUnitXml.Case(
         report.model().key(),
         report.verdict(),

@@ -1,12 +1,12 @@
 package dev.faultline.cli.command.check;
 
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.VirtualTimeConverter;
 import dev.faultline.histories.EventOrder;
 import dev.faultline.histories.HistoryFormat;
 import dev.faultline.histories.HistoryReader;
 import dev.faultline.isolation.VersionOrderAssumption;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.VirtualTimeConverter;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import java.time.Duration;

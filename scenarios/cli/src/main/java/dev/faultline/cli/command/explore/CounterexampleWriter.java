@@ -1,18 +1,18 @@
 package dev.faultline.cli.command.explore;
 
 import dev.faultline.cli.command.run.RunOutputFiles;
-import dev.faultline.cli.record.ChecksumComment;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.explore.Counterexample;
+import dev.faultline.output.record.ChecksumComment;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.RunRecorder;
+import dev.faultline.output.terminal.NextSteps;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.page.ReportPage;

@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.explore;
 
-import dev.faultline.cli.support.TimeLimitConverter;
 import dev.faultline.explore.search.SearchLimits;
+import dev.faultline.output.support.TimeLimitConverter;
 import dev.faultline.values.DataSize;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package dev.faultline.cli.command.explore;
 
 import dev.faultline.campaign.WatchdogTaskRunner;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.RunOptions;
-import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.SelectedScenario;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.explore.model.NotExplorableException;
 import dev.faultline.explore.prefix.PrefixConverter;
 import dev.faultline.explore.prefix.RunPrefix;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.RunOptions;
+import dev.faultline.output.support.ScenarioOptions;
+import dev.faultline.output.support.SelectedScenario;
 import dev.faultline.scenario.ExploreSection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;

@@ -1,16 +1,16 @@
 package dev.faultline.cli.command.find;
 
-import dev.faultline.cli.bisect.Bisection;
-import dev.faultline.cli.bisect.Bisection.Answer;
-import dev.faultline.cli.bisect.Git;
-import dev.faultline.cli.bisect.Trial;
-import dev.faultline.cli.bisect.WorkTree;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.bisect.Bisection;
+import dev.faultline.bisect.Bisection.Answer;
+import dev.faultline.bisect.Git;
+import dev.faultline.bisect.Trial;
+import dev.faultline.bisect.WorkTree;
 import dev.faultline.execution.DeterminismCheckJvm;
 import dev.faultline.execution.JavaExecutable;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.terminal.Rows;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;

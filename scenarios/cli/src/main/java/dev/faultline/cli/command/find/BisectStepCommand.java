@@ -1,9 +1,9 @@
 package dev.faultline.cli.command.find;
 
-import dev.faultline.cli.bisect.Bisection;
-import dev.faultline.cli.bisect.Outcome;
-import dev.faultline.cli.bisect.Trial;
-import dev.faultline.cli.support.CliEnvironment;
+import dev.faultline.bisect.Bisection;
+import dev.faultline.bisect.Outcome;
+import dev.faultline.bisect.Trial;
+import dev.faultline.output.support.CliEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

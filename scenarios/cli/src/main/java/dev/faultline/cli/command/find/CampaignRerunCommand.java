@@ -1,10 +1,10 @@
 package dev.faultline.cli.command.find;
 
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.execution.Canary;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.SecondJvmCheck;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioLoader;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ public final class CampaignRerunCommand implements Callable<Integer> {
     ScenarioLoader loader = new ScenarioLoader(protocols);
     for (Path file : files) {
       Execution execution = new Execution(loader.load(file, List.of()), protocols, false);
-      environment.out().println(Canary.fingerprint(execution));
+      environment.out().println(SecondJvmCheck.fingerprint(execution));
     }
     return ExitCode.AS_EXPECTED;
   }

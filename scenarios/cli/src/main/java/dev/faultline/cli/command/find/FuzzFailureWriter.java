@@ -10,21 +10,21 @@ import dev.faultline.campaign.fuzz.NondeterministicSeed;
 import dev.faultline.campaign.fuzz.RegressionFailure;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.run.SeedRun;
-import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
 import dev.faultline.campaign.shrink.MissedGate;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.check.Violation;
-import dev.faultline.cli.fuzz.CampaignFolder;
-import dev.faultline.cli.fuzz.ExplainedFinding;
-import dev.faultline.cli.fuzz.FuzzFailureFormatter;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.FailureSummary;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.Verification;
+import dev.faultline.output.fuzz.CampaignFolder;
+import dev.faultline.output.fuzz.ExplainedFinding;
+import dev.faultline.output.fuzz.FuzzFailureFormatter;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.terminal.FailureSummary;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioWriter;
@@ -57,7 +57,7 @@ record FuzzFailureWriter(
     FailureReplayVerifier check,
     LongFunction<String> rerun) {
   private static final String NONDETERMINISM = "nondeterminism";
-  private static final Ink INK = new Ink(false, true);
+  private static final TerminalStyle INK = new TerminalStyle(false, true);
 
   /** Writes the recording of a group as soon as it is found, in case the campaign is killed. */
   void writeEarly(FailureGroup group) throws IOException {
@@ -69,7 +69,7 @@ record FuzzFailureWriter(
    * The finding's command is the first that reproduces the failure: that of the shrunk scenario, of
    * the recording, or of the seed.
    */
-  Finding write(FailureGroup group, Optional<Minimal> minimal) throws IOException {
+  Finding write(FailureGroup group, Optional<ShrinkResult> minimal) throws IOException {
     Finding finding = writeFiles(group, minimal, true);
     String name = group.fileName();
     Optional<String> ofMinimal =
@@ -89,7 +89,7 @@ record FuzzFailureWriter(
     environment.warn(finding + ": no command for " + file + " is shown, because it " + problem);
   }
 
-  private Finding writeFiles(FailureGroup group, Optional<Minimal> minimal, boolean replayable)
+  private Finding writeFiles(FailureGroup group, Optional<ShrinkResult> minimal, boolean replayable)
       throws IOException {
     String name = group.fileName();
     Optional<Path> found = Optional.of(file(name, CampaignFolder.FOUND)).filter(file -> replayable);
@@ -137,11 +137,13 @@ record FuzzFailureWriter(
   }
 
   private Finding finding(
-      FailureGroup group, Optional<Minimal> minimal, Path files, String replay) {
+      FailureGroup group, Optional<ShrinkResult> minimal, Path files, String replay) {
     Violation violation =
-        minimal.map(Minimal::violation).orElseGet(() -> group.smallest().violation().orElseThrow());
+        minimal
+            .map(ShrinkResult::violation)
+            .orElseGet(() -> group.smallest().violation().orElseThrow());
     String diagnosis =
-        minimal.map(Minimal::result).orElseGet(group.smallest()::result).notes().diagnosis();
+        minimal.map(ShrinkResult::result).orElseGet(group.smallest()::result).notes().diagnosis();
     String name = group.fileName();
     Optional<FaultBudgetExcess> excess =
         FaultBudgetExcess.of(new FuzzFailure(group, minimal), protocols);
@@ -166,7 +168,7 @@ record FuzzFailureWriter(
         files,
         replay,
         minimal
-            .filter(Minimal::isCutShort)
+            .filter(ShrinkResult::isCutShort)
             .map(small -> command("shrink", file(name, CampaignFolder.MINIMAL))),
         violation.headline() + mark + changed.mark());
   }
@@ -175,12 +177,12 @@ record FuzzFailureWriter(
   ExplainedFinding explain(FuzzFailure failure, Optional<FailureSummary> recorded) {
     return new ExplainedFinding(
         recorded.orElseGet(() -> FailureSummary.of(failure.result(), NodeNames.NONE)),
-        failure.minimal().map(Minimal::after),
+        failure.minimal().map(ShrinkResult::after),
         FaultBudgetExcess.of(failure, protocols),
         changedSettings(failure.group(), failure.minimal()));
   }
 
-  private ChangedSettings changedSettings(FailureGroup group, Optional<Minimal> minimal) {
+  private ChangedSettings changedSettings(FailureGroup group, Optional<ShrinkResult> minimal) {
     Scenario shown = new FuzzFailure(group, minimal).scenario();
     return ChangedSettings.of(written, group.smallest().scenario(), shown, protocols);
   }
@@ -192,7 +194,7 @@ record FuzzFailureWriter(
         : "";
   }
 
-  private String text(Finding finding, Optional<Minimal> minimal, Optional<Path> found) {
+  private String text(Finding finding, Optional<ShrinkResult> minimal, Optional<Path> found) {
     Rows rows = new Rows(INK);
     rows.row(
         NumberFormats.plural(finding.count(), "seed", "seeds"),
@@ -210,7 +212,7 @@ record FuzzFailureWriter(
     return finding.details() + "\n" + rows;
   }
 
-  private static String steps(Minimal minimal) {
+  private static String steps(ShrinkResult minimal) {
     String size =
         minimal.keepsLoad()
             ? NumberFormats.count(minimal.after().operations(), "operation")

@@ -8,9 +8,9 @@ import dev.faultline.campaign.fuzz.OwnSeedRun;
 import dev.faultline.cli.shard.ShardManifest.Problem;
 import dev.faultline.cli.shard.ShardOutputWriter;
 import dev.faultline.cli.shard.WorkShard;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
@@ -85,7 +85,7 @@ final class FuzzShardRunner extends TerminalFuzzListener {
   }
 
   private String summary(Scenario scenario, SeedRangeResult range) {
-    Ink ink = environment.ink();
+    TerminalStyle ink = environment.ink();
     String seeds = range.seeds().first() + ".." + range.seeds().last();
     String ran = NumberFormats.count(range.counts().total(), "seed") + " of " + seeds;
     String failed = NumberFormats.count(range.counts().failed()) + " failed";

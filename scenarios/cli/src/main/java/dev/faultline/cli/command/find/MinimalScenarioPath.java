@@ -1,11 +1,11 @@
 package dev.faultline.cli.command.find;
 
-import dev.faultline.campaign.shrink.Minimal;
-import dev.faultline.cli.fuzz.CampaignFolder;
-import dev.faultline.cli.record.ChecksumComment;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.campaign.shrink.ShrinkResult;
+import dev.faultline.output.fuzz.CampaignFolder;
+import dev.faultline.output.record.ChecksumComment;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.SelectedScenario;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -38,7 +38,7 @@ record MinimalScenarioPath(CliEnvironment environment, Protocols protocols, Scen
    * Returns the path for a shrunk scenario, relative to the working directory: {@code
    * minimal.yaml}, or a name based on the input file if {@code minimal.yaml} must stay.
    */
-  static Path of(SelectedScenario selected, Minimal minimal, CliEnvironment environment)
+  static Path of(SelectedScenario selected, ShrinkResult minimal, CliEnvironment environment)
       throws IOException {
     Path name = usual(selected);
     String input = selected.file().getFileName().toString().replaceAll("\\.ya?ml$", "");
@@ -60,7 +60,7 @@ record MinimalScenarioPath(CliEnvironment environment, Protocols protocols, Scen
    * @throws ScenarioException when it must stay
    */
   static void requireNoOtherFailure(
-      Path file, SelectedScenario selected, Minimal minimal, CliEnvironment environment)
+      Path file, SelectedScenario selected, ShrinkResult minimal, CliEnvironment environment)
       throws IOException {
     Path present = environment.folder().resolve(file);
     if (!Files.isRegularFile(present) || Files.size(present) == 0) {

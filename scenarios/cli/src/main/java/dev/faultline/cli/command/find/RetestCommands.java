@@ -2,8 +2,8 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.ShellCommand;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;

@@ -2,7 +2,7 @@ package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.score.BaseScenarioFinder;
-import dev.faultline.campaign.score.Bases;
+import dev.faultline.campaign.score.BaseScenarios;
 import dev.faultline.campaign.score.DefaultFuzzScorer;
 import dev.faultline.campaign.score.DefaultPlan;
 import dev.faultline.campaign.score.DefaultScore;
@@ -14,16 +14,16 @@ import dev.faultline.campaign.score.ScorePlan;
 import dev.faultline.campaign.score.ScoreTable;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.swarm.Swarm;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ResultPrinter;
-import dev.faultline.cli.support.ScenarioFinder;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.ScoreSummary;
-import dev.faultline.cli.terminal.SummaryLayout;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.ResultPrinter;
+import dev.faultline.output.support.ScenarioFinder;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.DelayedProgressBar;
+import dev.faultline.output.terminal.ScoreSummary;
+import dev.faultline.output.terminal.SummaryLayout;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
@@ -171,7 +171,7 @@ public final class ScoreCommand implements Callable<Integer> {
     Protocol<?> scored = protocols.guarded(protocol);
     BaseScenarioFinder bases =
         new BaseScenarioFinder(new ScenarioFinder(environment.library()).files(), protocols);
-    Bases own = bases.of(protocol);
+    BaseScenarios own = bases.of(protocol);
     ScoreCommandOptions request =
         new ScoreCommandOptions(
             protocol,

@@ -3,30 +3,30 @@ package dev.faultline.cli.command.find;
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.FailureReplayVerifier;
 import dev.faultline.campaign.HangException;
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
-import dev.faultline.cli.record.AtomicFileWriter;
-import dev.faultline.cli.record.ChecksumComment;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ResultPrinter;
-import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.SelectedScenario;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.FailureSummary;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.ShrinkSummary;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.output.record.AtomicFileWriter;
+import dev.faultline.output.record.ChecksumComment;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.HangTimeoutOption;
+import dev.faultline.output.support.ResultPrinter;
+import dev.faultline.output.support.RunRecorder;
+import dev.faultline.output.support.ScenarioOptions;
+import dev.faultline.output.support.SelectedScenario;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.DelayedProgressBar;
+import dev.faultline.output.terminal.FailureSummary;
+import dev.faultline.output.terminal.ShrinkSummary;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;
@@ -95,7 +95,7 @@ public final class ShrinkCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Effort effort = shrinkOptions.effort();
+    ShrinkLimits effort = shrinkOptions.effort();
     SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
     environment.report(selected.inputDiagnostics());
     tryOut(out != null ? out : MinimalScenarioPath.usual(selected));
@@ -109,11 +109,11 @@ public final class ShrinkCommand implements Callable<Integer> {
         new Shrinker(selected.protocols(), environment.version(), effort)
             .until(environment::isCancelled);
     Scenario input = origin(selected, shrinker).orElse(selected.scenario());
-    Optional<Minimal> found = shrink(input, shrinker);
+    Optional<ShrinkResult> found = shrink(input, shrinker);
     if (found.isEmpty()) {
       return nothingFound(selected);
     }
-    Minimal minimal = found.get();
+    ShrinkResult minimal = found.get();
     if (out != null) {
       MinimalScenarioPath.requireNoOtherFailure(out, selected, minimal, environment);
     }
@@ -134,7 +134,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     environment.files().write(destination, text, ChecksumComment.SCENARIO);
     caveats.forEach(environment::warn);
     boolean interrupted = minimal.isCutShort() && environment.isCancelled();
-    Ink ink = environment.ink();
+    TerminalStyle ink = environment.ink();
     new ResultPrinter(environment, verbosity.in(environment))
         .summary(
             () ->
@@ -145,7 +145,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     return interrupted ? ExitCode.UNDECIDED : ExitCode.AS_EXPECTED;
   }
 
-  private FailureSummary failure(Minimal minimal, SelectedScenario selected) {
+  private FailureSummary failure(ShrinkResult minimal, SelectedScenario selected) {
     Execution execution = new Execution(minimal.scenario(), selected.protocols(), false);
     FirstRun run = new FirstRun(execution.completed(minimal.result()), Optional.empty());
     return RunRecorder.failure(run, execution, environment);
@@ -153,7 +153,7 @@ public final class ShrinkCommand implements Callable<Integer> {
 
   /** Runs the text from a temporary file, because the destination may be the only reproduction. */
   private Optional<String> replayProblem(
-      String text, Path destination, Minimal minimal, SelectedScenario selected)
+      String text, Path destination, ShrinkResult minimal, SelectedScenario selected)
       throws IOException {
     Path draft = destination.resolveSibling(".shrink-" + ProcessHandle.current().pid() + ".yaml");
     try {
@@ -186,7 +186,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   }
 
   /** A shrunk scenario is a recording only if it is large, and then has kept its roles. */
-  private static boolean lostRoles(Scenario input, Minimal minimal) {
+  private static boolean lostRoles(Scenario input, ShrinkResult minimal) {
     return minimal.hasOnlyFewerFaults()
         && minimal.after().faults() > 0
         && input.recorded().isPresent()
@@ -212,7 +212,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         .map(any -> origin);
   }
 
-  private Optional<Minimal> shrink(Scenario scenario, Shrinker shrinker) {
+  private Optional<ShrinkResult> shrink(Scenario scenario, Shrinker shrinker) {
     try (DelayedProgressBar bar = environment.startTask("shrinking")) {
       return watched(listener -> shrinker.withListener(listener).shrink(scenario, bar))
           .flatMap(minimal -> minimal);

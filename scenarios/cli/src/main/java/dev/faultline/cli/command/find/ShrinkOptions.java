@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.find;
 
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.cli.support.TimeLimitConverter;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.output.support.TimeLimitConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -16,7 +16,7 @@ final class ShrinkOptions {
       names = RUNS,
       paramLabel = "N",
       description = "the maximum number of candidate scenarios to run per failure (default: 60000)")
-  private long runs = Effort.USUAL.runs();
+  private long runs = ShrinkLimits.USUAL.runs();
 
   @Option(
       names = TIME,
@@ -29,11 +29,11 @@ final class ShrinkOptions {
   private CommandSpec command;
 
   /** Returns the shrinking limits; throws {@link ParameterException} if one is not positive. */
-  Effort effort() {
+  ShrinkLimits effort() {
     if (runs < 1) {
       throw new ParameterException(
           command.commandLine(), RUNS + ": expected at least 1, got " + runs);
     }
-    return new Effort(runs, TimeLimitConverter.of(TIME, time, command));
+    return new ShrinkLimits(runs, TimeLimitConverter.of(TIME, time, command));
   }
 }

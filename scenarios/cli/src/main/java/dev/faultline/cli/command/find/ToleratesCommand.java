@@ -1,25 +1,25 @@
 package dev.faultline.cli.command.find;
 
 import dev.faultline.campaign.FailureReplayVerifier;
-import dev.faultline.campaign.shrink.Effort;
 import dev.faultline.campaign.shrink.MinimalScenarioFormatter;
+import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.tolerance.Cell;
 import dev.faultline.campaign.tolerance.FaultToleranceTester;
 import dev.faultline.campaign.tolerance.Row;
 import dev.faultline.campaign.tolerance.ToleranceCampaign;
-import dev.faultline.cli.record.ChecksumComment;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ResultPrinter;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.ToleranceSummary;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.diagnostic.Diagnostics;
+import dev.faultline.output.record.ChecksumComment;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.HangTimeoutOption;
+import dev.faultline.output.support.ResultPrinter;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.NextSteps;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.output.terminal.ToleranceSummary;
+import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -58,7 +58,7 @@ import picocli.CommandLine.Spec;
       "  faultline tolerates raft --nodes 3 --set system.config.heartbeat=20ms --seeds 200"
     })
 public final class ToleratesCommand implements Callable<Integer> {
-  private static final Effort EFFORT = new Effort(20_000, Duration.ofSeconds(8));
+  private static final ShrinkLimits EFFORT = new ShrinkLimits(20_000, Duration.ofSeconds(8));
   private static final int MAX_NODES = 99;
 
   private final CliEnvironment environment;
@@ -159,7 +159,7 @@ public final class ToleratesCommand implements Callable<Integer> {
   }
 
   private String verdict(List<Row> rows, Diagnostics diagnostics) {
-    Ink ink = environment.ink();
+    TerminalStyle ink = environment.ink();
     return switch (code(rows)) {
       case ExitCode.NOT_AS_EXPECTED -> ink.bad("BROKEN INSIDE ITS BUDGET");
       case ExitCode.UNDECIDED -> ink.doubtful("UNDECIDED");

@@ -1,20 +1,20 @@
 package dev.faultline.cli.command.inspect;
 
 import dev.faultline.campaign.HangException;
-import dev.faultline.cli.debug.DebuggerSession;
-import dev.faultline.cli.debug.Keyboard;
-import dev.faultline.cli.debug.PlainLinePrompt;
-import dev.faultline.cli.debug.Prompt;
-import dev.faultline.cli.debug.Screen;
-import dev.faultline.cli.debug.Stuck;
-import dev.faultline.cli.record.AtomicFileWriter;
-import dev.faultline.cli.record.FilePaths;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.debugger.DebuggerSession;
+import dev.faultline.debugger.HungRunException;
+import dev.faultline.debugger.Keyboard;
+import dev.faultline.debugger.PlainLinePrompt;
+import dev.faultline.debugger.Prompt;
+import dev.faultline.debugger.Screen;
+import dev.faultline.output.record.AtomicFileWriter;
+import dev.faultline.output.record.FilePaths;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.HangTimeoutOption;
+import dev.faultline.output.support.ScenarioOptions;
+import dev.faultline.output.support.SelectedScenario;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -91,7 +91,7 @@ public final class DebugCommand implements Callable<Integer> {
             screen,
             this::save)) {
       session.talk(prompt);
-    } catch (Stuck atTheStart) {
+    } catch (HungRunException atTheStart) {
       throw new HangException(atTheStart.hang());
     }
   }

@@ -2,27 +2,27 @@ package dev.faultline.cli.command.inspect;
 
 import dev.faultline.campaign.HangException;
 import dev.faultline.campaign.HungRunRecorder;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ForegroundRunner;
-import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.SelectedScenario;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.ExplanationFormatter;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.MomentFormatter;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.RunRecording;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.ForegroundRunner;
+import dev.faultline.output.support.HangTimeoutOption;
+import dev.faultline.output.support.ScenarioOptions;
+import dev.faultline.output.support.SelectedScenario;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.DelayedProgressBar;
+import dev.faultline.output.terminal.ExplanationFormatter;
+import dev.faultline.output.terminal.MomentFormatter;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.SummaryLayout;
+import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.recording.RecordingWindow;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
 import dev.faultline.reports.story.ExplanationBuilder;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.values.NodeNames;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -77,7 +77,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
     String replay =
         ShellCommand.run(environment.command(), options, selected.scenario().seed(), false);
-    Account account;
+    ExplanationInput account;
     NodeNames names = NodeNames.NONE;
     String context = selected.scenario().about();
     try {
@@ -106,14 +106,14 @@ public final class ExplainCommand implements Callable<Integer> {
     return ExitCode.AS_EXPECTED;
   }
 
-  private DrawnState stateOf(Account account) {
+  private DrawnState stateOf(ExplanationInput account) {
     DrawnState state = DrawnState.of(account);
     state.failure().ifPresent(words -> environment.complain("faultline: " + words));
     return state;
   }
 
   /** Runs the scenario again, which is now known not to hang. */
-  private Account record(SelectedScenario selected, RecordingWindow window) {
+  private ExplanationInput record(SelectedScenario selected, RecordingWindow window) {
     try (DelayedProgressBar bar = environment.startTask("recording")) {
       return new Execution(selected.scenario(), selected.protocols(), false)
           .record(window, bar)
@@ -121,8 +121,8 @@ public final class ExplainCommand implements Callable<Integer> {
     }
   }
 
-  private String text(Account account, NodeNames names, String about, String replay) {
-    Ink ink = environment.ink();
+  private String text(ExplanationInput account, NodeNames names, String about, String replay) {
+    TerminalStyle ink = environment.ink();
     Verbosity detail = verbosity.in(environment);
     Optional<SummaryLayout> concise =
         detail == Verbosity.VERBOSE

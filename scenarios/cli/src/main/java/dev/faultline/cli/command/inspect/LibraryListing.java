@@ -1,6 +1,6 @@
 package dev.faultline.cli.command.inspect;
 
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.output.terminal.Rows;
 import dev.faultline.scenario.search.ProtocolScenarios;
 import java.util.List;
 import java.util.Locale;

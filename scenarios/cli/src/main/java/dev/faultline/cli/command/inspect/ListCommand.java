@@ -1,13 +1,13 @@
 package dev.faultline.cli.command.inspect;
 
 import dev.faultline.check.ConsistencyModel;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ScenarioFinder;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.ModelScopes;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.ScenarioFinder;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.Rows;
 import dev.faultline.scenario.Glossary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;

@@ -4,8 +4,8 @@ import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.recording.Recording;
 import dev.faultline.recording.RecordingWindow;
-import dev.faultline.reports.story.Account;
 import dev.faultline.reports.story.DrawnState;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.Moment;
 import dev.faultline.reports.story.MomentFinder;
 import java.util.List;
@@ -51,7 +51,7 @@ final class MomentOptions {
   }
 
   /** Returns the part to record of a run that is too long to keep whole. */
-  RecordingWindow window(Account account, CommandLine command) {
+  RecordingWindow window(ExplanationInput account, CommandLine command) {
     long never = Long.MAX_VALUE;
     long events = account.recording().events();
     if (event != null && (event < 1 || event > events)) {
@@ -65,7 +65,7 @@ final class MomentOptions {
         operation == null ? never : operation);
   }
 
-  private static FaultSpan fault(int number, Account account, CommandLine command) {
+  private static FaultSpan fault(int number, ExplanationInput account, CommandLine command) {
     List<FaultSpan> faults = account.faults();
     if (number < 1 || number > faults.size()) {
       throw outOfRange(command, "--fault " + number, 1, faults.size());
@@ -74,7 +74,7 @@ final class MomentOptions {
   }
 
   /** Returns the story of the selected part; throws if the run has no such part. */
-  Moment find(Account account, DrawnState state, CommandLine command) {
+  Moment find(ExplanationInput account, DrawnState state, CommandLine command) {
     MomentFinder finder = new MomentFinder(account, state);
     if (fault != null) {
       return finder.ofFault(fault(fault, account, command));
@@ -91,7 +91,7 @@ final class MomentOptions {
   }
 
   private static Operation operation(
-      long id, Account account, List<Operation> kept, CommandLine command) {
+      long id, ExplanationInput account, List<Operation> kept, CommandLine command) {
     Optional<Operation> found = kept.stream().filter(each -> each.id() == id).findFirst();
     if (found.isPresent()) {
       return found.get();

@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.inspect;
 
-import dev.faultline.cli.terminal.Rows;
 import dev.faultline.diagnostic.ModelScope;
+import dev.faultline.output.terminal.Rows;
 import dev.faultline.scenario.Glossary;
 import dev.faultline.simulation.Protocol;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.faultline.cli.command.inspect;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.ScenarioOptions;
+import dev.faultline.output.support.SelectedScenario;
 import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.ScenarioWriter;
 import dev.faultline.scenario.tree.SecretKeyDetector;

@@ -1,15 +1,15 @@
 package dev.faultline.cli.command.inspect;
 
 import dev.faultline.campaign.WatchdogTaskRunner;
-import dev.faultline.cli.record.TraceFormat;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.SelectedScenario;
-import dev.faultline.cli.support.VirtualTimeConverter;
-import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.execution.Execution;
+import dev.faultline.output.record.TraceFormat;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.HangTimeoutOption;
+import dev.faultline.output.support.ScenarioOptions;
+import dev.faultline.output.support.SelectedScenario;
+import dev.faultline.output.support.VirtualTimeConverter;
+import dev.faultline.output.terminal.DelayedProgressBar;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;

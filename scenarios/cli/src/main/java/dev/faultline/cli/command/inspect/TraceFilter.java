@@ -1,6 +1,6 @@
 package dev.faultline.cli.command.inspect;
 
-import dev.faultline.cli.record.TraceParticipantFinder;
+import dev.faultline.output.record.TraceParticipantFinder;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.trace.TraceEntry;
 import dev.faultline.values.NodeId;

@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.reference;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;

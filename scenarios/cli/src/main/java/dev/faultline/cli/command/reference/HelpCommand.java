@@ -1,6 +1,6 @@
 package dev.faultline.cli.command.reference;
 
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,6 +1,6 @@
 package dev.faultline.cli.command.reference;
 
-import dev.faultline.cli.support.ShellCommand;
+import dev.faultline.output.support.ShellCommand;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.simulation.CoreModules;
 import dev.faultline.simulation.Protocol;

@@ -1,13 +1,13 @@
 package dev.faultline.cli.command.reference;
 
 import com.samskivert.mustache.Mustache;
-import dev.faultline.cli.record.AtomicFileWriter;
-import dev.faultline.cli.record.OutputFiles;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.Rows;
+import dev.faultline.output.record.AtomicFileWriter;
+import dev.faultline.output.record.OutputFiles;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.terminal.Rows;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioLoader;

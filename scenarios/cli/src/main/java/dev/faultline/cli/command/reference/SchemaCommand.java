@@ -1,8 +1,8 @@
 package dev.faultline.cli.command.reference;
 
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
 import dev.faultline.scenario.ScenarioSchema;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.record.FilePaths;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ScenarioFolder;
-import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.SelectedScenario;
+import dev.faultline.output.record.FilePaths;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ScenarioFolder;
+import dev.faultline.output.support.ScenarioOptions;
+import dev.faultline.output.support.SelectedScenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.ScenarioFileDetector;
 import java.nio.file.Path;

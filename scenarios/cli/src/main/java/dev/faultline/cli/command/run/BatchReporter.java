@@ -2,13 +2,13 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.publish.GitHubActionsFormatter;
 import dev.faultline.campaign.publish.JUnitXml;
-import dev.faultline.cli.record.JsonHelpers;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.GitHubActionsPublisher;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.Verbosity;
+import dev.faultline.output.record.JsonHelpers;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.GitHubActionsPublisher;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.util.List;
@@ -120,7 +120,7 @@ final class BatchReporter {
   }
 
   private String coloured(int code, String text) {
-    Ink ink = environment.ink();
+    TerminalStyle ink = environment.ink();
     return switch (code) {
       case ExitCode.AS_EXPECTED -> ink.good(text);
       case ExitCode.UNDECIDED -> ink.doubtful(text);

@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.publish.JUnitXml;
-import dev.faultline.cli.support.ExitCode;
+import dev.faultline.output.support.ExitCode;
 
 /**
  * What one scenario of a batch ended with.

@@ -1,14 +1,14 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.fuzz.FuzzFailureFormatter;
 import dev.faultline.cli.shard.FatalSeed;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.sweep.SweepFolder;
-import dev.faultline.cli.sweep.SweepJournalEntry;
+import dev.faultline.output.fuzz.FuzzFailureFormatter;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.sweep.SweepFolder;
+import dev.faultline.output.sweep.SweepJournalEntry;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.sweep.CheckStatus;
 import dev.faultline.sweep.RunSummary;
-import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepRunner;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class ClusterSweepRunner implements RemoteExecutionCluster.SweepListener {
     RunSummary summary = entry.parseSummary();
     runner.add(run, summary);
     log.finished(sweep, run, summary);
-    if (summary.standing() == Standing.BROKEN && ++failures <= MAX_SHOWN_FAILURES) {
+    if (summary.standing() == CheckStatus.BROKEN && ++failures <= MAX_SHOWN_FAILURES) {
       environment.complain("faultline: a run violated an invariant: " + replay.apply(run));
     }
   }

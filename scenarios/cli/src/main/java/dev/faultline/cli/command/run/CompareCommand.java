@@ -2,25 +2,6 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.record.ComparisonJson;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.BrowserLauncher;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ResultPrinter;
-import dev.faultline.cli.support.SeedConverter;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.terminal.ComparisonSummary;
-import dev.faultline.cli.terminal.ConciseComparisonSummary;
-import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.MainFigures;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.comparison.ComparedScenarios;
 import dev.faultline.comparison.ComparedScenarios.Loaded;
@@ -35,6 +16,25 @@ import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.LeaderDifferenceFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.output.record.ComparisonJson;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.BrowserLauncher;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.HangTimeoutOption;
+import dev.faultline.output.support.ResultPrinter;
+import dev.faultline.output.support.SeedConverter;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.terminal.ComparisonSummary;
+import dev.faultline.output.terminal.ConciseComparisonSummary;
+import dev.faultline.output.terminal.DelayedProgressBar;
+import dev.faultline.output.terminal.MainFigures;
+import dev.faultline.output.terminal.NextSteps;
+import dev.faultline.output.terminal.SummaryLayout;
+import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.reports.Charts;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
@@ -202,7 +202,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  private SummaryLayout conciseSummary(List<Side> sides, Ink ink) {
+  private SummaryLayout conciseSummary(List<Side> sides, TerminalStyle ink) {
     // The name of a variant already says how it differs.
     List<String> notes =
         sides.stream()
@@ -337,7 +337,7 @@ public final class CompareCommand implements Callable<Integer> {
                   environment,
                   classPath,
                   protocols,
-                  conciseSummary(sides, Ink.PAGE),
+                  conciseSummary(sides, TerminalStyle.PAGE),
                   List.of(),
                   command(sides),
                   steps.verbose(),

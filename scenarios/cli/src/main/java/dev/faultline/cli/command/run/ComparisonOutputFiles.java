@@ -1,29 +1,29 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.record.ComparisonFolder;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.terminal.ComparisonConclusion;
-import dev.faultline.cli.terminal.ComparisonTable;
-import dev.faultline.cli.terminal.ConditionsFormatter;
-import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.DifferingFigureTable;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.SummaryLayout;
 import dev.faultline.comparison.Side;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
+import dev.faultline.output.record.ComparisonFolder;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.RunRecorder;
+import dev.faultline.output.terminal.ComparisonConclusion;
+import dev.faultline.output.terminal.ComparisonTable;
+import dev.faultline.output.terminal.ConditionsFormatter;
+import dev.faultline.output.terminal.DelayedProgressBar;
+import dev.faultline.output.terminal.DifferingFigureTable;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.SummaryLayout;
 import dev.faultline.reports.ChartContext;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.reports.Charts;
+import dev.faultline.reports.ComparedRun;
 import dev.faultline.reports.ParallelTasks;
-import dev.faultline.reports.Subject;
 import dev.faultline.reports.page.Overview;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.ReportPage;
@@ -166,10 +166,10 @@ record ComparisonOutputFiles(
   }
 
   private static ChartFiles startCharts(String title, List<Side> sides, ParallelTasks tasks) {
-    List<Subject> subjects =
+    List<ComparedRun> subjects =
         sides.stream()
             .map(side ->
-                new Subject(
+                new ComparedRun(
                     side.name(),
                     side.run().result(),
                     side.differentWork(),

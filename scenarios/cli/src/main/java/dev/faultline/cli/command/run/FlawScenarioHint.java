@@ -1,11 +1,11 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ScenarioFinder;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.NextSteps;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ScenarioFinder;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.terminal.NextSteps;
 import dev.faultline.scenario.SystemSection;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.terminal.NextSteps;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.terminal.NextSteps;
 import dev.faultline.scenario.Found;
 import dev.faultline.simulation.RunResult;
 

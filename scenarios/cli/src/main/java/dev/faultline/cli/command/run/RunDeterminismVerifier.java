@@ -1,19 +1,19 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.ProgressMonitor;
-import dev.faultline.cli.record.ResultJson;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.terminal.PeriodicStatusPrinter;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.RunProgressReporter;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.InterruptibleProgress;
 import dev.faultline.execution.Verification;
 import dev.faultline.execution.Verification.Finding;
+import dev.faultline.output.record.ResultJson;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.ScenarioOptions;
+import dev.faultline.output.terminal.PeriodicStatusPrinter;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.RunProgressReporter;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;

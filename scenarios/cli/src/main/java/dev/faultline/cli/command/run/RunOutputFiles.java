@@ -1,16 +1,16 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.record.NodeLogFileWriter;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.BrowserLauncher;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.terminal.ConditionsFormatter;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.Rows;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.OutOfMemoryReserve;
+import dev.faultline.output.record.NodeLogFileWriter;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.BrowserLauncher;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.terminal.ConditionsFormatter;
+import dev.faultline.output.terminal.NextSteps;
+import dev.faultline.output.terminal.Rows;
 import dev.faultline.reports.ChartContext;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ChartThresholds;

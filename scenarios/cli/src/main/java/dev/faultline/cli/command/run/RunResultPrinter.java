@@ -1,15 +1,15 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.terminal.ConciseRunSummary;
-import dev.faultline.cli.terminal.FlawDescription;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.RunSummaryFormatter;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.reports.story.Account;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.terminal.ConciseRunSummary;
+import dev.faultline.output.terminal.FlawDescription;
+import dev.faultline.output.terminal.NextSteps;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.RunSummaryFormatter;
+import dev.faultline.output.terminal.SummaryLayout;
+import dev.faultline.output.terminal.Verbosity;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.scenario.Protocols;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -70,7 +70,7 @@ final class RunResultPrinter {
    *
    * @param account records the run, if the evidence needs that
    */
-  void evidence(CompletedRun run, Supplier<Optional<Account>> account) {
+  void evidence(CompletedRun run, Supplier<Optional<ExplanationInput>> account) {
     verdict(run);
     if (verbosity == Verbosity.VERBOSE) {
       environment.print(RunSummaryFormatter.details(run, environment.ink()));

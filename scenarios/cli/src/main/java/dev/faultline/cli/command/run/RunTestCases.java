@@ -2,13 +2,13 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.publish.JUnitXml;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.terminal.ConciseRunSummary;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
-import dev.faultline.reports.story.Account;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.terminal.ConciseRunSummary;
+import dev.faultline.output.terminal.SummaryLayout;
+import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.output.terminal.Verbosity;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SecretVariables;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** Collects a JUnit test case for each seed that {@code run} executes. */
 final class RunTestCases {
-  private static final Ink PLAIN = new Ink(false, true);
+  private static final TerminalStyle PLAIN = new TerminalStyle(false, true);
 
   private final List<JUnitXml.Case> cases = new ArrayList<>();
   private String name = "";
@@ -27,7 +27,7 @@ final class RunTestCases {
   /** Adds a run, which passes if its exit code does. */
   void add(
       CompletedRun run,
-      Supplier<Optional<Account>> account,
+      Supplier<Optional<ExplanationInput>> account,
       String replay,
       int code,
       SecretVariables secrets) {

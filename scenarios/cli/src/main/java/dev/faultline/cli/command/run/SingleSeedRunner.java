@@ -2,32 +2,32 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.HangException;
 import dev.faultline.check.Verdict;
-import dev.faultline.cli.record.PartialLogWriter;
-import dev.faultline.cli.record.ResultJson;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.ForegroundRunner;
-import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.support.ScenarioOptions;
-import dev.faultline.cli.support.SelectedScenario;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.support.TranslatedScenario;
-import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.MainFigures;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.UntestedRuns;
 import dev.faultline.metrics.ImpactThreshold;
+import dev.faultline.output.record.PartialLogWriter;
+import dev.faultline.output.record.ResultJson;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.ForegroundRunner;
+import dev.faultline.output.support.RunRecorder;
+import dev.faultline.output.support.ScenarioOptions;
+import dev.faultline.output.support.SelectedScenario;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.support.TranslatedScenario;
+import dev.faultline.output.terminal.DelayedProgressBar;
+import dev.faultline.output.terminal.MainFigures;
+import dev.faultline.output.terminal.NextSteps;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.reports.ChartFiles;
 import dev.faultline.reports.ParallelTasks;
 import dev.faultline.reports.page.PageRun;
-import dev.faultline.reports.story.Account;
+import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -126,7 +126,7 @@ final class SingleSeedRunner {
     String replay =
         ShellCommand.run(environment.command(), options, run.result().seed(), settings.keepGoing());
     Lazy<RunFolder.Contents> contents = new Lazy<>(() -> record(first, execution, replay));
-    Lazy<Optional<Account>> account =
+    Lazy<Optional<ExplanationInput>> account =
         new Lazy<>(() ->
             settings.noFiles()
                 ? RunRecorder.account(first, execution, environment)

@@ -1,7 +1,5 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.fuzz.FuzzFailureFormatter;
-import dev.faultline.cli.record.FolderLock;
 import dev.faultline.cli.shard.RemoteExecutionCluster;
 import dev.faultline.cli.shard.ShardManifest;
 import dev.faultline.cli.shard.ShardManifestSet;
@@ -9,32 +7,34 @@ import dev.faultline.cli.shard.ShardOption;
 import dev.faultline.cli.shard.ShardOutputWriter;
 import dev.faultline.cli.shard.ShardableCommand;
 import dev.faultline.cli.shard.WorkShard;
-import dev.faultline.cli.support.BrowserLauncher;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.HangTimeoutOption;
-import dev.faultline.cli.support.ParallelJobLimit;
-import dev.faultline.cli.support.ResultPrinter;
-import dev.faultline.cli.support.VerbosityOptions;
-import dev.faultline.cli.sweep.CodeDigest;
-import dev.faultline.cli.sweep.ConciseSweepSummary;
-import dev.faultline.cli.sweep.SweepFolder;
-import dev.faultline.cli.sweep.SweepJson;
-import dev.faultline.cli.sweep.SweepReport;
-import dev.faultline.cli.sweep.SweepSummary;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
 import dev.faultline.cli.watch.WatchOption;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.diagnostic.Severity;
 import dev.faultline.execution.LeaderDifferenceFinder;
+import dev.faultline.output.fuzz.FuzzFailureFormatter;
+import dev.faultline.output.record.FolderLock;
+import dev.faultline.output.support.BrowserLauncher;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.HangTimeoutOption;
+import dev.faultline.output.support.ParallelJobLimit;
+import dev.faultline.output.support.ResultPrinter;
+import dev.faultline.output.support.VerbosityOptions;
+import dev.faultline.output.sweep.CodeDigest;
+import dev.faultline.output.sweep.ConciseSweepSummary;
+import dev.faultline.output.sweep.SweepFolder;
+import dev.faultline.output.sweep.SweepJson;
+import dev.faultline.output.sweep.SweepReport;
+import dev.faultline.output.sweep.SweepSummary;
+import dev.faultline.output.terminal.NextSteps;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.SummaryLayout;
+import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.sweep.CheckStatus;
 import dev.faultline.sweep.Point;
-import dev.faultline.sweep.Standing;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepDiagnostics;
 import dev.faultline.sweep.SweepResult;
@@ -390,7 +390,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
   }
 
   private int code(SweepResult result) {
-    if (result.hasUnexpected(Standing.BROKEN)) {
+    if (result.hasUnexpected(CheckStatus.BROKEN)) {
       return ExitCode.NOT_AS_EXPECTED;
     }
     if (failsOnMiss() && result.failures() > 0) {
@@ -400,7 +400,7 @@ public final class SweepCommand implements Callable<Integer>, ShardableCommand {
       }
       return ExitCode.NOT_AS_EXPECTED;
     }
-    return result.isComplete() && !result.hasUnexpected(Standing.UNDECIDED)
+    return result.isComplete() && !result.hasUnexpected(CheckStatus.UNDECIDED)
         ? ExitCode.AS_EXPECTED
         : ExitCode.UNDECIDED;
   }

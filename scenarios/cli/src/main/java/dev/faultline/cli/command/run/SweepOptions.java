@@ -1,12 +1,12 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.Seeds;
-import dev.faultline.cli.fuzz.SeedsOption;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.sweep.CodeDigest;
 import dev.faultline.diagnostic.Diagnostic;
+import dev.faultline.output.fuzz.SeedsOption;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.sweep.CodeDigest;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;

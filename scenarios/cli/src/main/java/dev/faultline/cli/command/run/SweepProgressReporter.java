@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.terminal.DelayedProgressBar;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.terminal.DelayedProgressBar;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.sweep.Sweep;

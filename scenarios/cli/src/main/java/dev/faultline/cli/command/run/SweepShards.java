@@ -1,12 +1,12 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.record.OutputFiles;
 import dev.faultline.cli.shard.ShardManifest.Problem;
 import dev.faultline.cli.shard.ShardManifestSet;
 import dev.faultline.cli.shard.ShardOutputWriter;
 import dev.faultline.cli.shard.WorkShard;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.sweep.SweepFolder;
+import dev.faultline.output.record.OutputFiles;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.sweep.SweepFolder;
 import dev.faultline.sweep.Digest;
 import dev.faultline.sweep.Sweep;
 import dev.faultline.sweep.SweepRunner;

@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.FamilyOptions;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.FamilyOptions;
 import picocli.CommandLine.Command;
 
 /** The {@code test} command: {@code run} as Maelstrom's users know it, which runs a node once. */

@@ -2,12 +2,12 @@ package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.CancellableTasks;
 import dev.faultline.campaign.WatchdogFuture;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.terminal.DelayedProgressBar;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
 import dev.faultline.execution.SimulationStartListener;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.terminal.DelayedProgressBar;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;

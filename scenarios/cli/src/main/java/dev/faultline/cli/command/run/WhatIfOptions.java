@@ -1,7 +1,7 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.support.BrowserLauncher;
 import dev.faultline.execution.FirstRun;
+import dev.faultline.output.support.BrowserLauncher;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.SecretKeyDetector;
 import java.nio.file.Path;

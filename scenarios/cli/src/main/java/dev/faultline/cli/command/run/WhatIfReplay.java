@@ -1,24 +1,5 @@
 package dev.faultline.cli.command.run;
 
-import dev.faultline.cli.record.ComparisonJson;
-import dev.faultline.cli.record.RunFolder;
-import dev.faultline.cli.support.BrowserLauncher;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.ForegroundRunner;
-import dev.faultline.cli.support.ResultPrinter;
-import dev.faultline.cli.support.RunRecorder;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.CounterfactualSummary;
-import dev.faultline.cli.terminal.CounterfactualTable;
-import dev.faultline.cli.terminal.DelayedProgressBar;
-import dev.faultline.cli.terminal.FailureSummary;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.NextSteps;
-import dev.faultline.cli.terminal.SummaryLayout;
-import dev.faultline.cli.terminal.Verbosity;
-import dev.faultline.cli.terminal.WorkloadMismatchFormatter;
 import dev.faultline.comparison.Side;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
@@ -27,6 +8,25 @@ import dev.faultline.execution.FirstDifference;
 import dev.faultline.execution.FirstRun;
 import dev.faultline.execution.LeaderDifferenceFinder;
 import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.output.record.ComparisonJson;
+import dev.faultline.output.record.RunFolder;
+import dev.faultline.output.support.BrowserLauncher;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.ForegroundRunner;
+import dev.faultline.output.support.ResultPrinter;
+import dev.faultline.output.support.RunRecorder;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.terminal.CounterfactualSummary;
+import dev.faultline.output.terminal.CounterfactualTable;
+import dev.faultline.output.terminal.DelayedProgressBar;
+import dev.faultline.output.terminal.FailureSummary;
+import dev.faultline.output.terminal.NextSteps;
+import dev.faultline.output.terminal.SummaryLayout;
+import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.output.terminal.Verbosity;
+import dev.faultline.output.terminal.WorkloadMismatchFormatter;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -101,7 +101,7 @@ record WhatIfReplay(
     List<String> mismatches = WorkloadMismatchFormatter.of(labelled);
     Supplier<FailureSummary> failure =
         new Lazy<>(() -> RunRecorder.failure(withChange, execution, environment));
-    Function<Ink, SummaryLayout> concise =
+    Function<TerminalStyle, SummaryLayout> concise =
         ink ->
             CounterfactualSummary.concise(recorded, modified, whatIf.settings, failure, ink)
                 .evidence(rows -> rows.sentences(MISMATCH, mismatches));
@@ -125,7 +125,7 @@ record WhatIfReplay(
                 labelled,
                 List.of(unchanged, withChange),
                 json,
-                concise.apply(Ink.PAGE),
+                concise.apply(TerminalStyle.PAGE),
                 command,
                 next);
     if (!whatIf.json) {

@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.campaign.FailureGroup;
 import dev.faultline.campaign.FailureReplayVerifier;
-import dev.faultline.campaign.Shape;
+import dev.faultline.campaign.FailureSignature;
 import dev.faultline.campaign.publish.Finding;
 import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
-import dev.faultline.campaign.shrink.Effort;
-import dev.faultline.campaign.shrink.Minimal;
+import dev.faultline.campaign.shrink.ShrinkLimits;
+import dev.faultline.campaign.shrink.ShrinkResult;
 import dev.faultline.campaign.shrink.Shrinker;
-import dev.faultline.cli.fuzz.CampaignFolder;
-import dev.faultline.cli.support.ClassPathOption;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.CommandListener;
-import dev.faultline.cli.support.ShutdownHandler;
-import dev.faultline.cli.terminal.Ink;
+import dev.faultline.output.fuzz.CampaignFolder;
+import dev.faultline.output.support.ClassPathOption;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.CommandListener;
+import dev.faultline.output.support.ShutdownHandler;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioLoader;
@@ -42,8 +42,8 @@ class FuzzFailureWriterTest {
           .run(
               new ScenarioLoader(PROTOCOLS)
                   .load(Path.of("../library/raft/flaw-r13-match-set-back.yaml"), List.of()));
-  private static final Minimal MINIMAL =
-      new Shrinker(PROTOCOLS, "9.9", Effort.USUAL.withRuns(10))
+  private static final ShrinkResult MINIMAL =
+      new Shrinker(PROTOCOLS, "9.9", ShrinkLimits.USUAL.withRuns(10))
           .shrink(FAILED.scenario())
           .orElseThrow();
 
@@ -97,8 +97,8 @@ class FuzzFailureWriterTest {
     return scenario.edited(draft -> draft.system = draft.system.withFlaw(Optional.empty()));
   }
 
-  private static Minimal minimalWith(Scenario scenario) {
-    return new Minimal(
+  private static ShrinkResult minimalWith(Scenario scenario) {
+    return new ShrinkResult(
         MINIMAL.before(),
         MINIMAL.after(),
         scenario,
@@ -108,8 +108,8 @@ class FuzzFailureWriterTest {
         MINIMAL.end());
   }
 
-  private Finding write(SeedRun run, Minimal minimal) throws IOException {
-    Shape shape = Shape.of(run.violation().orElseThrow());
+  private Finding write(SeedRun run, ShrinkResult minimal) throws IOException {
+    FailureSignature shape = FailureSignature.of(run.violation().orElseThrow());
     FailureGroup group = new FailureGroup(shape, 1, List.of(run.seed()), run, "group");
     try (CampaignFolder folder = CampaignFolder.open(out, "example")) {
       return new FuzzFailureWriter(
@@ -129,7 +129,7 @@ class FuzzFailureWriterTest {
         InputStream.nullInputStream(),
         new PrintWriter(new StringWriter()),
         new PrintWriter(err),
-        new Ink(false, true),
+        new TerminalStyle(false, true),
         false,
         Optional.empty(),
         out,

@@ -1,16 +1,16 @@
 package dev.faultline.family.services.importer;
 
-import dev.faultline.cli.record.AtomicFileWriter;
-import dev.faultline.cli.record.OutputFiles;
-import dev.faultline.cli.support.CliEnvironment;
-import dev.faultline.cli.support.CommandPlugin;
-import dev.faultline.cli.support.ExitCode;
-import dev.faultline.cli.support.FileErrors;
-import dev.faultline.cli.support.ShellCommand;
-import dev.faultline.cli.terminal.Rows;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.family.services.importer.traces.TraceReader;
+import dev.faultline.output.record.AtomicFileWriter;
+import dev.faultline.output.record.OutputFiles;
+import dev.faultline.output.support.CliEnvironment;
+import dev.faultline.output.support.CommandPlugin;
+import dev.faultline.output.support.ExitCode;
+import dev.faultline.output.support.FileErrors;
+import dev.faultline.output.support.ShellCommand;
+import dev.faultline.output.terminal.Rows;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.tree.InputException;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.faultline.family.services.output;
 import dev.faultline.callgraph.CallGraph;
 import dev.faultline.callgraph.SampledTrace;
 import dev.faultline.callgraph.Span;
-import dev.faultline.cli.record.JsonHelpers;
+import dev.faultline.output.record.JsonHelpers;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.io.Writer;

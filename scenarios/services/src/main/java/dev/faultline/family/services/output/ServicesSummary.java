@@ -3,10 +3,10 @@ package dev.faultline.family.services.output;
 import dev.faultline.callgraph.Alert;
 import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.check.Violation;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.Rows;
-import dev.faultline.cli.terminal.RunSummaryPlugin;
 import dev.faultline.execution.CompletedRun;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.RunSummaryPlugin;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.protocols.services.BadShareEvaluated;
 import dev.faultline.protocols.services.BurnRateEvaluated;
 import dev.faultline.simulation.RunResult;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class ServicesSummary implements RunSummaryPlugin {
 
   @Override
-  public void write(Position position, Rows rows, CompletedRun run, Ink ink) {
+  public void write(Position position, Rows rows, CompletedRun run, TerminalStyle ink) {
     RunResult result = run.result();
     Optional<CallGraphFigures> figures = result.readings().callGraph();
     if (figures.isEmpty()) {

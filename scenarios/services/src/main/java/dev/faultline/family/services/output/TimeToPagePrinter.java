@@ -1,13 +1,13 @@
 package dev.faultline.family.services.output;
 
 import dev.faultline.callgraph.Alert;
-import dev.faultline.cli.terminal.FaultImpactTable;
-import dev.faultline.cli.terminal.Ink;
-import dev.faultline.cli.terminal.MetricTable;
-import dev.faultline.cli.terminal.Rows;
 import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.PagingReport.FaultPage;
-import dev.faultline.metrics.TimeTo;
+import dev.faultline.metrics.TimeSinceFault;
+import dev.faultline.output.terminal.FaultImpactTable;
+import dev.faultline.output.terminal.MetricTable;
+import dev.faultline.output.terminal.Rows;
+import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -21,7 +21,7 @@ final class TimeToPagePrinter {
 
   private TimeToPagePrinter() {}
 
-  static void write(Rows rows, PagingReport report, NodeNames nodes, Ink ink) {
+  static void write(Rows rows, PagingReport report, NodeNames nodes, TerminalStyle ink) {
     List<FaultPage> all = report.faults();
     if (!all.isEmpty()) {
       new MetricTable<>(worst(all))
@@ -56,7 +56,7 @@ final class TimeToPagePrinter {
     if (fault.wasAlreadyFiring()) {
       return "already firing";
     }
-    boolean isCutShort = fault.timeToPage().kind() == TimeTo.Kind.CUT_SHORT;
+    boolean isCutShort = fault.timeToPage().kind() == TimeSinceFault.Kind.CUT_SHORT;
     return fault
         .nanos()
         .map(NumberFormats::duration)

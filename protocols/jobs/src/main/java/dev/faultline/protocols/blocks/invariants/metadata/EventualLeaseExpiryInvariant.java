@@ -1,6 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Sighting;
 import dev.faultline.protocols.blocks.MetadataFact.EditApplied;
 import dev.faultline.protocols.blocks.NameNodeCallResult.Leased;
@@ -24,7 +24,7 @@ final class EventualLeaseExpiryInvariant extends PropertyChecker {
           .countedBy(() -> this.txid)
           .claims((fact, node) ->
               fact instanceof EditApplied
-                  ? Optional.of(new Claim("the lease", node.name()))
+                  ? Optional.of(new FactAssertion("the lease", node.name()))
                   : Optional.empty());
 
   private final ReferenceFileSystem reference;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.blocks.invariants.metadata;
 
-import dev.faultline.check.Claim;
+import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.InvariantGroupSettings;
 import dev.faultline.protocols.blocks.BlockMessage.EpochPromised;
@@ -24,7 +24,8 @@ public final class MetadataInvariants {
    */
   static InvariantGroupSettings about(Function<Fact, String> subject) {
     return InvariantGroupSettings.of(
-            "block-store", (fact, node) -> Optional.of(new Claim(subject.apply(fact), node.name())))
+            "block-store",
+            (fact, node) -> Optional.of(new FactAssertion(subject.apply(fact), node.name())))
         .claimingOnlyObservedFacts()
         .mayBeIdle();
   }

@@ -1,11 +1,11 @@
 package dev.faultline.family.services.importer.traces;
 
-import dev.faultline.cli.support.FileErrors;
 import dev.faultline.family.services.importer.accounting.InputLedger;
 import dev.faultline.family.services.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.family.services.importer.traces.TracedRequest.Address;
 import dev.faultline.family.services.importer.traces.TracedRequest.Attempt;
 import dev.faultline.family.services.importer.traces.TracedRequestAssembler.Arrival;
+import dev.faultline.output.support.FileErrors;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
 import java.io.IOException;

@@ -1,7 +1,0 @@
-/** Finds the revision of a repository that first shows a failure. */
-@API(status = API.Status.INTERNAL)
-@NullMarked
-package dev.faultline.cli.bisect;
-
-import org.apiguardian.api.API;
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/** The time-travel debugger: it steps through a run in both directions and injects faults. */
-@API(status = API.Status.INTERNAL)
-@NullMarked
-package dev.faultline.cli.debug;
-
-import org.apiguardian.api.API;
-import org.jspecify.annotations.NullMarked;

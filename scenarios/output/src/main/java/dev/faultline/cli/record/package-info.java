@@ -1,7 +1,0 @@
-/** Writes and reads the files of a run: its result, history, trace and charts. */
-@API(status = API.Status.INTERNAL)
-@NullMarked
-package dev.faultline.cli.record;
-
-import org.apiguardian.api.API;
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package dev.faultline.cli.support;
-
-import picocli.CommandLine;
-
-/** A command that a family adds to the command line. */
-public interface CommandPlugin {
-
-  CommandLine create(CliEnvironment environment);
-}

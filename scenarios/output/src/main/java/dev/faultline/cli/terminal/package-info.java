@@ -1,7 +1,0 @@
-/** Terminal output: colours, number formats, summaries, tables and progress bars. */
-@API(status = API.Status.INTERNAL)
-@NullMarked
-package dev.faultline.cli.terminal;
-
-import org.apiguardian.api.API;
-import org.jspecify.annotations.NullMarked;
