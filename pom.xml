@@ -90,6 +90,7 @@
     <asm.version>9.10.1</asm.version>
     <batik.version>1.19</batik.version>
     <clojure.version>1.12.5</clojure.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.2.4</jackson.version>
@@ -223,6 +224,16 @@
       <dependency>
         <groupId>dev.faultline</groupId>
         <artifactId>scenarios-debugger</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-maelstrom</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-programs</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -378,6 +389,11 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

@@ -21,6 +21,8 @@
     <module>output</module>
     <module>debugger</module>
     <module>services</module>
+    <module>programs</module>
+    <module>maelstrom</module>
     <module>kafka</module>
     <module>cli</module>
     <module>junit</module>

@@ -23,20 +23,9 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- For the plugins in dev.faultline.family, which are loaded only by the modules that a build has. -->
-    <dependency>
-      <groupId>dev.faultline</groupId>
-      <artifactId>scenarios-campaigns</artifactId>
-      <optional>true</optional>
-    </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.faultline</groupId>
-      <artifactId>scenarios-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -31,17 +31,5 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <!-- For the plugins in dev.faultline.family, which are loaded only by the modules that a build has. -->
-    <dependency>
-      <groupId>dev.faultline</groupId>
-      <artifactId>scenarios-campaigns</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>net.bytebuddy</groupId>
-      <artifactId>byte-buddy</artifactId>
-      <version>${byte-buddy.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -47,7 +47,7 @@
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>scenarios-campaigns</artifactId>
+      <artifactId>scenarios-programs</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -145,6 +145,16 @@
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-maelstrom</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>scenarios-programs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
         <artifactId>scenarios-services</artifactId>
         <version>${project.version}</version>
       </dependency>

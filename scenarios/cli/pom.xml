@@ -36,11 +36,11 @@
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>programs</artifactId>
+      <artifactId>scenarios-programs</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>maelstrom</artifactId>
+      <artifactId>scenarios-maelstrom</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

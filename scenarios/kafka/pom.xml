@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>programs</artifactId>
+      <artifactId>scenarios-programs</artifactId>
     </dependency>
     <!-- From the user's installation. -->
     <dependency>

@@ -11,7 +11,7 @@
 
   <artifactId>scenarios-services</artifactId>
   <name>Faultline: scenarios/services</name>
-  <description>What the command line needs for call graphs of services: the command import, summaries and files.</description>
+  <description>What scenarios, campaigns, reports and the command line need for call graphs of services.</description>
 
   <dependencies>
     <dependency>
@@ -29,6 +29,11 @@
     <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>protocols</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>scenarios-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -1,6 +1,10 @@
-import type { SavedEvent } from './use-view.ts';
-
 const SECOND = 1_000_000;
+
+/** An event of an earlier run has a time, and one from the address has none. */
+export interface SavedEvent {
+  event: number;
+  time?: number;
+}
 
 /** Reads the selections in an address, such as `#moment=fault+2&event=812`, by their kept names. */
 export function selectionsIn(hash: string): Map<string, unknown> {

@@ -1,4 +1,5 @@
 import type { ReportData } from './anomalies/data.ts';
+import type { Label, OperationState, Packed, Verdict } from './common-data.ts';
 import type { LikelihoodData } from './likelihood/data.ts';
 import type { OverviewData } from './many-runs/data.ts';
 import type { MeasurementsData } from './measurements/data.ts';
@@ -20,8 +21,6 @@ export interface PageData {
   /** One run; none for a sweep or a passing campaign; several when systems were compared or a campaign found several failures. */
   runs: RunData[];
 }
-
-export type Verdict = 'pass' | 'violation' | 'undecided';
 
 /** The kind of story, which decides what the page shows first. */
 export type Opening =
@@ -187,12 +186,6 @@ export interface OutcomeData {
   counts: number[];
 }
 
-/** A label at a value of an axis. */
-export interface Label {
-  at: number;
-  text: string;
-}
-
 /** The success rate of the operations scheduled in each window. Heights range from 0 to 100. */
 export interface SuccessData {
   /** The window length, which may differ from that of `LoadData`. */
@@ -333,8 +326,6 @@ export interface Bar {
   culprit: boolean;
 }
 
-export type OperationState = 'ok' | 'failed' | 'unknown';
-
 export interface Gap {
   from: number;
   to: number;
@@ -389,12 +380,6 @@ export interface CheckData {
   why: string;
   /** Why the invariant matters; may be empty. */
   reason: string;
-}
-
-/** A compressed table of numbers: see `unpack`. */
-export interface Packed {
-  rows: number;
-  data: string;
 }
 
 /** The columns of `steps`, in order of events. */

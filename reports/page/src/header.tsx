@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
-import type { ProblemsData, RunData, Verdict } from './data.ts';
+import type { Verdict } from './common-data.ts';
+import type { ProblemsData, RunData } from './data.ts';
 import { expectation, hasError } from './expectation.ts';
 import { useKeptOpen } from './kept.ts';
 import { sentence } from './panels/words.ts';

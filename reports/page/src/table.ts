@@ -1,4 +1,4 @@
-import type { Packed } from './data.ts';
+import type { Packed } from './common-data.ts';
 
 /** A column's encoding: unchanged, or as the difference to the previous row. */
 export type Column = 'plain' | 'growing';

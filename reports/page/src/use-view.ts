@@ -1,4 +1,5 @@
 import { useEffect, useMemo } from 'preact/hooks';
+import type { SavedEvent } from './address.ts';
 import type { RunData } from './data.ts';
 import { keptValue, useKept } from './kept.ts';
 import { initialMoment, keyEvent, momentOf } from './moments/find.ts';
@@ -10,12 +11,6 @@ import type { View } from './view.ts';
 const MARGIN = 500_000;
 
 type Selection = Pick<View, 'event' | 'said'>;
-
-/** An event of an earlier run has a time, and one from the address has none. */
-export interface SavedEvent {
-  event: number;
-  time?: number;
-}
 
 /** Returns the same event of another run if that has it, and otherwise the last one up to its time. */
 function selectionIn(run: Run, { event, time }: SavedEvent): Selection {

@@ -1,4 +1,5 @@
 import { deflateSync } from 'node:zlib';
+import type { OperationState } from '../src/common-data.ts';
 import {
   CHANGES,
   type Details,
@@ -9,7 +10,6 @@ import {
   type Mark,
   type NodeData,
   OPERATIONS,
-  type OperationState,
   type RunData,
   STATES,
   STEPS,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Label, RunData } from '../src/data.ts';
+import type { Label } from '../src/common-data.ts';
+import type { RunData } from '../src/data.ts';
 import { hasOverview, initialEnd } from '../src/under-load.ts';
 
 test('a recovery is shown only where a history has values for it', () => {

@@ -1,4 +1,4 @@
-import type { OperationState, Verdict } from '../data.ts';
+import type { OperationState, Verdict } from '../common-data.ts';
 
 /** The data of the page that `faultline check` writes. */
 export interface HistoryPageData {

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Verdict } from '../data.ts';
+import type { Verdict } from '../common-data.ts';
 import { Copy, VERDICTS } from '../header.tsx';
 import type { HistoryPageData, ReportData } from './data.ts';
 import { Notes, Report } from './report.tsx';

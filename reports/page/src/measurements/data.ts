@@ -1,4 +1,4 @@
-import type { Label } from '../data.ts';
+import type { Label } from '../common-data.ts';
 
 /**
  * What a system's own meters measured. Times are microseconds. Other values come as text, and as a

@@ -1,4 +1,5 @@
-import type { CheckData, RunData, Verdict } from '../data.ts';
+import type { Verdict } from '../common-data.ts';
+import type { CheckData, RunData } from '../data.ts';
 import { expectation } from '../expectation.ts';
 import { useKeptOpen } from '../kept.ts';
 import { counted, sentence } from './words.ts';

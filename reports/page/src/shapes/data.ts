@@ -1,4 +1,4 @@
-import type { Packed } from '../data.ts';
+import type { Packed } from '../common-data.ts';
 
 /** The state that a system draws through its `StateView`. */
 export interface ShapesData {

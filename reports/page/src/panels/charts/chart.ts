@@ -1,4 +1,4 @@
-import type { Label } from '../../data.ts';
+import type { Label } from '../../common-data.ts';
 import type { PlotArea } from './plot-area.ts';
 
 /** A chart over time. All charts share the time range and the axis width. */

@@ -1,4 +1,4 @@
-import type { Label } from '../../data.ts';
+import type { Label } from '../../common-data.ts';
 import type { Run } from '../../run.ts';
 import { duration } from '../../time.ts';
 import { count, nodeName, operationText } from '../words.ts';

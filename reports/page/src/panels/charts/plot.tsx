@@ -1,7 +1,7 @@
 import 'uplot/dist/uPlot.min.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import uPlot from 'uplot';
-import type { Label } from '../../data.ts';
+import type { Label } from '../../common-data.ts';
 import { useAppearance } from '../../diagram/appearance.ts';
 import { readColours } from '../../diagram/colours.ts';
 import type { Run } from '../../run.ts';

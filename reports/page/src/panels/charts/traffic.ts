@@ -1,4 +1,5 @@
-import type { AttemptsData, Label, TrafficData } from '../../data.ts';
+import type { Label } from '../../common-data.ts';
+import type { AttemptsData, TrafficData } from '../../data.ts';
 import { colourOf } from '../../diagram/colours.ts';
 import { duration, short } from '../../time.ts';
 import { count } from '../words.ts';

@@ -23,8 +23,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +67,9 @@ class ArchitectureTest {
                       ROOT + ".sweep..",
                       ROOT + ".campaign..",
                       ROOT + ".explore..",
+                      ROOT + ".bisect..",
+                      ROOT + ".output..",
+                      ROOT + ".debugger..",
                       ROOT + ".cli..",
                       ROOT + ".family..",
                       ROOT + ".junit..")))
@@ -90,6 +98,31 @@ class ArchitectureTest {
   @Test
   void importsRunOneWay() {
     Rules.importsRunOneWay(ImportOrder.ofFaultline()).check(CLASSES);
+  }
+
+  /** Maven forbids only cycles between modules, which would still allow one between folders. */
+  @Test
+  void theTopFoldersDependOnEachOtherOneWay() throws IOException {
+    List<String> order = List.of("simulator-core", "protocols", "reports", "scenarios", "src-test");
+    Map<String, Integer> ranks = new HashMap<>();
+    Map<Path, String> poms = new LinkedHashMap<>();
+    for (Path module : Modules.ofProduct()) {
+      String pom = Files.readString(Scenarios.ROOT.resolve(module).resolve("pom.xml"));
+      poms.put(module, pom);
+      Matcher own = Pattern.compile("(?m)^  <artifactId>(.+)</artifactId>").matcher(pom);
+      assertThat(own.find()).as("the artifact of %s", module).isTrue();
+      ranks.put(own.group(1), order.indexOf(module.getName(0).toString()));
+    }
+    Pattern dependency = Pattern.compile("<artifactId>(.+)</artifactId>(?!\\s*<scope>test)");
+
+    assertThat(poms)
+        .hasSizeGreaterThan(20)
+        .allSatisfy((module, pom) ->
+            assertThat(dependency.matcher(pom).results().map(found -> found.group(1)))
+                .as("the dependencies of %s", module)
+                .noneMatch(artifact ->
+                    ranks.getOrDefault(artifact, -1)
+                        > order.indexOf(module.getName(0).toString())));
   }
 
   @Test
@@ -202,6 +235,7 @@ class ArchitectureTest {
 
   @Test
   void onlyTheCommandLinePrints() {
-    Rules.noPrinting(ROOT, ROOT + ".cli..").check(CLASSES.that(DescribedPredicate.not(WORKERS)));
+    Rules.noPrinting(ROOT, ROOT + ".cli..", ROOT + ".output..")
+        .check(CLASSES.that(DescribedPredicate.not(WORKERS)));
   }
 }

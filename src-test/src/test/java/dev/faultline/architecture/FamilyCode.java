@@ -48,7 +48,7 @@ final class FamilyCode {
   static final Set<String> EXCEPTIONS =
       Stream.of(
               "fault.ContainerGroups",
-              "history.Readings",
+              "history.RunMeasurements",
               "scenario.fault.ContainerFaultDescriptor",
               "simulation.RunResult",
               "simulation.SimulationAssembler")
@@ -58,7 +58,12 @@ final class FamilyCode {
   private FamilyCode() {}
 
   static boolean isModuleOfAFamily(Path module) {
-    return Stream.of("protocols", "scenarios/services", "scenarios/kafka")
+    return Stream.of(
+            "protocols",
+            "scenarios/services",
+            "scenarios/programs",
+            "scenarios/maelstrom",
+            "scenarios/kafka")
         .anyMatch(module::startsWith);
   }
 

@@ -67,6 +67,9 @@ record ImportOrder(String root, List<Rank> ranks) {
             tools("scenario"),
             tools("execution"),
             tools("comparison", "campaign", "sweep", "explore"),
+            tools("bisect"),
+            tools("output"),
+            tools("debugger"),
             tools("cli"),
             tools("family"),
             tools("junit")));

@@ -197,9 +197,9 @@ final class Rules {
             type.getName().startsWith("dev.faultline.") && type.isAnnotatedWith(Deprecated.class));
   }
 
-  static ArchRule noPrinting(String root, String except) {
+  static ArchRule noPrinting(String root, String... except) {
     return noClasses()
-        .that(resideInAPackage(root + "..").and(DescribedPredicate.not(resideInAPackage(except))))
+        .that(resideInAPackage(root + "..").and(DescribedPredicate.not(resideInAnyPackage(except))))
         .should()
         .accessField(System.class, "out")
         .orShould()

@@ -312,12 +312,26 @@ class DataFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"windows-1252", "UTF-16LE", "UTF-16"})
-  void theEncodingIsRecognised(String encoding) throws IOException {
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aByteOrderMarkSelectsTheEncoding(String encoding) throws IOException {
     Files.writeString(
-        folder.resolve("data.csv"), "Région (µs),eu,us\r\neu,,80\r\n", Charset.forName(encoding));
+        folder.resolve("data.csv"),
+        "\uFEFFRégion (µs),eu,us\r\neu,,80\r\n",
+        Charset.forName(encoding));
+
     assertThat(roundTrips(null)).isEqualTo("80us");
-    assertThat(said().contains("Windows-1252")).isEqualTo(encoding.equals("windows-1252"));
+  }
+
+  @Test
+  void aFileInWindows1252LoadsUnlessItsUnitIsLost() throws IOException {
+    Charset windows = Charset.forName("windows-1252");
+    Files.writeString(folder.resolve("data.csv"), "Région (us),eu,us\r\neu,,80\r\n", windows);
+    assertThat(roundTrips(null)).isEqualTo("80us");
+
+    Files.writeString(folder.resolve("data.csv"), "Région (µs),eu,us\r\neu,,80\r\n", windows);
+    assertThatThrownBy(() -> roundTrips(null))
+        .hasMessageContaining("'R?gion (?s)'")
+        .hasMessageContaining("save the file as UTF-8");
   }
 
   private void compress(String text, int times) throws IOException {

@@ -7,7 +7,6 @@ import dev.faultline.schedule.Schedule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -70,13 +69,11 @@ final class ScenarioFileReader {
   }
 
   private static String decode(Path file, byte[] bytes) {
-    String text;
-    try {
-      text = TextFileDecoder.decode(bytes);
-    } catch (CharacterCodingException e) {
-      String before = TextFileDecoder.beforeDamage(bytes);
+    String text = TextFileDecoder.decode(bytes);
+    int damage = text.indexOf(TextFileDecoder.UNDECODABLE);
+    if (damage >= 0) {
       throw new InputException(
-          place(file, before, before.length()),
+          place(file, text, damage),
           "not a text file: it is not UTF-8 from here on; save it as UTF-8");
     }
     for (int i = 0; i < text.length(); i++) {

@@ -2,12 +2,10 @@ package dev.faultline.spark;
 
 import dev.faultline.spark.shared.RemoteTaskRunner;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Objects;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,11 +57,9 @@ public final class SparkMain {
   }
 
   private static void delete(Path folder) {
-    try (Stream<Path> all = Files.walk(folder)) {
-      for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException | UncheckedIOException e) {
+    try {
+      PathUtils.deleteDirectory(folder);
+    } catch (IOException e) {
       System.err.println("faultline: warning: cannot delete " + folder);
     }
   }

@@ -10,7 +10,6 @@ public final class CharacterSource extends Reader {
   static final int END = -1;
 
   private static final int BUFFER_LENGTH = 1 << 16;
-  private static final char BYTE_ORDER_MARK = 0xFEFF;
 
   private final Reader reader;
   private final char[] buffer;
@@ -24,9 +23,6 @@ public final class CharacterSource extends Reader {
   public CharacterSource(InputStream file) throws IOException {
     reader = new HistoryFileDecoder(file);
     buffer = new char[BUFFER_LENGTH];
-    if (peek() == BYTE_ORDER_MARK) {
-      position++;
-    }
   }
 
   CharacterSource(String text, long line) {

@@ -10,6 +10,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPInputStream;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Decompresses and decodes a file or pipe: UTF-8, or UTF-16 with a byte order mark. */
 final class HistoryFileDecoder extends Reader {
@@ -28,12 +30,17 @@ final class HistoryFileDecoder extends Reader {
     if (firstTwoBytes(bytes) == GZIP_MAGIC) {
       bytes = new BufferedInputStream(new GZIPInputStream(bytes, BUFFER_BYTES));
     }
-    int mark = firstTwoBytes(bytes);
+    // The builder is missing from the versions that some programs bring to a test's class path.
+    @SuppressWarnings("deprecation")
+    BOMInputStream text =
+        new BOMInputStream(
+            bytes, ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE);
     Charset charset =
-        mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        text.hasBOM() ? Charset.forName(text.getBOMCharsetName()) : StandardCharsets.UTF_8;
+
     decoded =
         new InputStreamReader(
-            bytes,
+            text,
             charset
                 .newDecoder()
                 .onMalformedInput(CodingErrorAction.REPLACE)

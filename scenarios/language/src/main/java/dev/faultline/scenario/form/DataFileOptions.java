@@ -1,5 +1,6 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.tree.TextFileDecoder;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -101,7 +102,7 @@ record DataFileOptions(Path folder, Value value) {
     } catch (InvalidPathException e) {
       throw file().error("'" + name + "' is not the name of a file");
     } catch (IllegalArgumentException e) {
-      throw file().error(String.valueOf(e.getMessage()));
+      throw file().error(TextFileDecoder.withCause(String.valueOf(e.getMessage())));
     } catch (AccessDeniedException e) {
       throw file().error("'" + name + "' cannot be read: access denied");
     } catch (IOException e) {

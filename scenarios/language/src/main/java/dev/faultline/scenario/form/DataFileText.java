@@ -1,24 +1,20 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.tree.TextFileDecoder;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 
 /**
- * The text of a data file, which can be streamed repeatedly. The file may be gzipped, and is UTF-8,
- * UTF-16, or else Windows-1252, as spreadsheets save it.
+ * The text of a data file, which can be streamed repeatedly. The file may be gzipped. Bytes that
+ * are not Unicode are replaced, so the numbers in a table that a spreadsheet saved in Windows-1252
+ * can be read.
  */
 final class DataFileText {
-  private static final Charset WINDOWS = Charset.forName("windows-1252");
   private static final int LONGEST_LINE = 1 << 20;
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
 
   interface Source {
     InputStream open() throws IOException;
@@ -26,12 +22,12 @@ final class DataFileText {
 
   private final Source source;
   private final int mebibytes;
-  private Charset charset;
+  private boolean hasUndecodableBytes;
   private char lastVisible;
   private long length;
 
   /**
-   * Finds the encoding, which takes one pass over the file.
+   * Checks the text, which takes one pass over the file.
    *
    * @param mebibytes how large the text may be, after decompression
    * @throws IllegalArgumentException when it is no text, or too large
@@ -40,31 +36,12 @@ final class DataFileText {
     this.source = source;
     this.mebibytes = mebibytes;
     try (InputStream in = bytes()) {
-      this.charset = detectCharset(HexFormat.of().formatHex(in.readNBytes(4)));
-    }
-    try {
-      scan();
-    } catch (CharacterCodingException e) {
-      if (!charset.equals(StandardCharsets.UTF_8)) {
-        throw new IllegalArgumentException("expected text, got damaged UTF-16", e);
+      if (HexFormat.of().formatHex(in.readNBytes(4)).matches("504b0304|d0cf11e0")) {
+        throw new IllegalArgumentException(
+            "expected text, got a workbook or an archive; save the table as CSV");
       }
-      this.charset = WINDOWS;
-      scan();
     }
-  }
-
-  /** Detects UTF-16 by its byte-order mark, or by the zero bytes in its first characters. */
-  private static Charset detectCharset(String firstBytes) {
-    if (firstBytes.matches("504b0304|d0cf11e0")) {
-      throw new IllegalArgumentException(
-          "expected text, got a workbook or an archive; save the table as CSV");
-    }
-    if (firstBytes.matches("fffe.*|..00..00")) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return firstBytes.matches("feff.*|00..00..")
-        ? StandardCharsets.UTF_16BE
-        : StandardCharsets.UTF_8;
+    scan();
   }
 
   private InputStream bytes() throws IOException {
@@ -92,6 +69,7 @@ final class DataFileText {
             throw new IllegalArgumentException("expected text, got binary data; save it as CSV");
           }
           lineLength = c == '\n' || c == '\r' ? 0 : lineLength + 1;
+          hasUndecodableBytes |= c == TextFileDecoder.UNDECODABLE;
           lastVisible = c > ' ' ? c : lastVisible;
         }
         length += count;
@@ -106,23 +84,16 @@ final class DataFileText {
     }
   }
 
-  /** Opens the text from its start, skipping a byte-order mark. */
+  /** Opens the text from its start. */
   BufferedReader open() throws IOException {
-    // Windows-1252 is the last resort, so its five undefined bytes are replaced, not refused.
-    BufferedReader in =
-        new BufferedReader(
-            isWindows1252()
-                ? new InputStreamReader(bytes(), charset)
-                : new InputStreamReader(bytes(), charset.newDecoder()));
-    try {
-      in.mark(1);
-      if (in.read() != BYTE_ORDER_MARK) {
-        in.reset();
-      }
-      return in;
-    } catch (IOException e) {
-      in.close();
-      throw e;
+    return new BufferedReader(TextFileDecoder.reader(bytes()));
+  }
+
+  /** Refuses a name from the scenario that can match nothing, because the file is not Unicode. */
+  void requireComparable(String name) {
+    if (hasUndecodableBytes && name.chars().anyMatch(c -> c > 0x7F)) {
+      throw new IllegalArgumentException(
+          "cannot look for '" + name + "', because the file is not UTF-8; save it as UTF-8");
     }
   }
 
@@ -142,10 +113,6 @@ final class DataFileText {
   /** Returns the length in characters. */
   long length() {
     return length;
-  }
-
-  boolean isWindows1252() {
-    return charset.equals(WINDOWS);
   }
 
   boolean endsWithQuote() {

@@ -1,5 +1,6 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.tree.TextFileDecoder;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,10 @@ enum DataFileTimeUnit {
   S(1_000_000_000L, "s|secs?|seconds?"),
   M(60_000_000_000L, "m|mins?|minutes?"),
   H(3_600_000_000_000L, "h|hrs?|hours?");
+
+  /** What a file in another encoding than Unicode has in place of {@code µs}. */
+  private static final Pattern UNDECODABLE_UNIT =
+      Pattern.compile("(?<!\\p{L})" + TextFileDecoder.UNDECODABLE + "[sS]");
 
   private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]+)[)\\]]");
   private static final Pattern STATED =
@@ -46,6 +51,7 @@ enum DataFileTimeUnit {
 
   /** Finds a unit in brackets, or an unambiguous unit word (not "US", "min" or "second"). */
   static Optional<DataFileTimeUnit> ofTitle(String title) {
+    requireDecodableUnit(title);
     return brackets(title).stream()
         .flatMap(inside -> named(inside.replaceFirst("^in ", "")).stream())
         .findFirst()
@@ -61,6 +67,7 @@ enum DataFileTimeUnit {
    * It ignores "(US)", "(min)" and "over 60 seconds", which mean something else in such a title.
    */
   static Optional<DataFileTimeUnit> ofMatrixTitle(String title) {
+    requireDecodableUnit(title);
     return STATED
         .matcher(title)
         .results()
@@ -105,5 +112,11 @@ enum DataFileTimeUnit {
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  private static void requireDecodableUnit(String title) {
+    if (UNDECODABLE_UNIT.matcher(title).find()) {
+      throw new IllegalArgumentException("expected a unit such as ms or us in '" + title + "'");
+    }
   }
 }

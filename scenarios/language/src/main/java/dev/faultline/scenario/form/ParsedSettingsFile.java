@@ -9,8 +9,6 @@ import dev.faultline.values.SettingsFile;
 import dev.faultline.values.SettingsNode;
 import dev.faultline.values.SettingsNode.Position;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -80,7 +78,7 @@ record ParsedSettingsFile(Value reference, Path path, List<SettingsNode> documen
       if (Files.size(path) > MAX_BYTES) {
         throw reference.error("'" + name + "' is larger than 1 MiB");
       }
-      String text = decode(Files.readAllBytes(path));
+      String text = TextFileDecoder.decode(Files.readAllBytes(path));
       if (text.indexOf(0) >= 0) {
         throw reference.error("expected a properties file, got binary data in '" + name + "'");
       }
@@ -89,14 +87,6 @@ record ParsedSettingsFile(Value reference, Path path, List<SettingsNode> documen
       throw reference.error("'" + name + "' cannot be read: access denied");
     } catch (IOException e) {
       throw reference.error("'" + name + "' cannot be read: " + e.getMessage());
-    }
-  }
-
-  private static String decode(byte[] bytes) {
-    try {
-      return TextFileDecoder.decode(bytes);
-    } catch (CharacterCodingException notUnicode) {
-      return new String(bytes, StandardCharsets.ISO_8859_1);
     }
   }
 

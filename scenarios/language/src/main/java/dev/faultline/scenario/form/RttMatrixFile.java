@@ -70,6 +70,7 @@ final class RttMatrixFile {
           MEBIBYTES,
           file -> {
             RttMatrixFile matrix = new RttMatrixFile(options, () -> Files.newInputStream(file));
+            regions.forEach(matrix.text::requireComparable);
             List<RoundTrip> cells = matrix.between(regions);
             matrix.report(cells);
             return cells;
@@ -269,8 +270,7 @@ final class RttMatrixFile {
                 ? ": in " + statedUnit.orElse(DataFileTimeUnit.MS)
                 : ": with units of their own")
             + (plainNumbers && statedUnit.isEmpty() ? " (the default)" : "")
-            + (numbers.hasDecimalCommas() ? ", decimal commas" : "")
-            + (text.isWindows1252() ? ", Windows-1252" : "");
+            + (numbers.hasDecimalCommas() ? ", decimal commas" : "");
     List<String> remarks = new ArrayList<>();
     List<String> brackets = DataFileTimeUnit.brackets(headings.getFirst());
     if (plainNumbers && statedUnit.isEmpty() && !brackets.isEmpty()) {

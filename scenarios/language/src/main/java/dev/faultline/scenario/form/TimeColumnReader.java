@@ -61,6 +61,8 @@ final class TimeColumnReader {
     this.options = options;
     this.kind = kind;
     this.text = new DataFileText(() -> Files.newInputStream(file), MEBIBYTES);
+    options.column().map(Codecs.TEXT::read).ifPresent(text::requireComparable);
+    options.where().forEach((column, values) -> values.forEach(text::requireComparable));
     this.table = DataFileTable.of(text);
     this.selection = ColumnSelection.of(table, options, kind);
     this.numbers = new NumberParser(options.decimal(), table.separator());
@@ -239,9 +241,7 @@ final class TimeColumnReader {
     if (numbers.hasDecimalCommas()) {
       parts.add("decimal commas");
     }
-    if (text.isWindows1252()) {
-      parts.add("Windows-1252");
-    }
+
     int skipped = comments + table.titles().size();
     if (skipped > 0) {
       parts.add(NumberFormats.count(skipped, "line") + " of titles or comments skipped");

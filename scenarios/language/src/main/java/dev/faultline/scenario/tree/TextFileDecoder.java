@@ -1,37 +1,53 @@
 package dev.faultline.scenario.tree;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
-/** Decodes a file as UTF-8, or as UTF-16 if it has that byte-order mark, and drops the mark. */
+/** Decodes UTF-8, or UTF-16 with a byte order mark, and drops the mark. */
 public final class TextFileDecoder {
-  private static final char MARK = '\uFEFF';
+  /** Replaces bytes that are not valid in the encoding; Unicode never assigns this code point. */
+  public static final char UNDECODABLE = 0xFFFF;
 
-  TextFileDecoder() {}
+  private TextFileDecoder() {}
 
-  public static String decode(byte[] bytes) throws CharacterCodingException {
-    String text = encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
+  public static Reader reader(InputStream bytes) throws IOException {
+    // The builder is missing from the versions that some programs bring to a test's class path.
+    @SuppressWarnings("deprecation")
+    BOMInputStream text =
+        new BOMInputStream(
+            bytes, ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE);
+    Charset charset =
+        text.hasBOM() ? Charset.forName(text.getBOMCharsetName()) : StandardCharsets.UTF_8;
+    return new InputStreamReader(
+        text,
+        charset
+            .newDecoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .replaceWith(String.valueOf(UNDECODABLE)));
   }
 
-  /** Returns the text before the first malformed bytes. */
-  public static String beforeDamage(byte[] bytes) {
-    CharBuffer text = CharBuffer.allocate(bytes.length);
-    encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes), text, true);
-    return text.flip().toString();
-  }
-
-  private static Charset encoding(byte[] bytes) {
-    if (beginsWith(bytes, 0xFF, 0xFE)) {
-      return StandardCharsets.UTF_16LE;
+  public static String decode(byte[] bytes) {
+    try (Reader text = reader(new ByteArrayInputStream(bytes))) {
+      return text.readAllAsString();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return beginsWith(bytes, 0xFE, 0xFF) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
   }
 
-  private static boolean beginsWith(byte[] bytes, int first, int second) {
-    return bytes.length >= 2 && (bytes[0] & 0xFF) == first && (bytes[1] & 0xFF) == second;
+  /** Returns a message about a file's text; if it quotes undecodable bytes, it names the cause. */
+  public static String withCause(String message) {
+    return message.indexOf(UNDECODABLE) < 0
+        ? message
+        : message.replace(UNDECODABLE, '?')
+            + "; '?' is a character that is not UTF-8, so save the file as UTF-8";
   }
 }

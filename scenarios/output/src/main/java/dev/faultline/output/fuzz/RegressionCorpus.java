@@ -1,7 +1,6 @@
 package dev.faultline.output.fuzz;
 
 import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
-import dev.faultline.output.record.AtomicDirectoryWriter;
 import dev.faultline.output.record.OutputFiles;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
@@ -160,7 +159,7 @@ public final class RegressionCorpus {
       }
       target = folder.resolve(failure.getFileName() + "-" + number);
     }
-    AtomicDirectoryWriter.move(failure, target);
+    Files.move(failure, target);
     updateCommands(failure, target, files);
     return target;
   }

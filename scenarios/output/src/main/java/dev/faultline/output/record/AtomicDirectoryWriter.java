@@ -1,16 +1,13 @@
 package dev.faultline.output.record;
 
 import java.io.IOException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import tools.jackson.core.exc.JacksonIOException;
 
 /**
@@ -82,7 +79,7 @@ public final class AtomicDirectoryWriter {
         moveIfPresent(folder, old);
       }
       try {
-        move(fresh, folder);
+        Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
         break;
       } catch (IOException e) {
         // An atomic move has no exception type for a target that exists, so all are retried.
@@ -97,30 +94,16 @@ public final class AtomicDirectoryWriter {
 
   private static void moveIfPresent(Path from, Path to) throws IOException {
     try {
-      move(from, to);
+      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     } catch (NoSuchFileException absent) {
       // There was none, or another command has moved it.
-    }
-  }
-
-  /** Moves a folder, atomically if possible. */
-  public static void move(Path from, Path to) throws IOException {
-    try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    } catch (AtomicMoveNotSupportedException e) {
-      Files.move(from, to);
     }
   }
 
   /** Deletes a folder recursively, if it exists. */
   public static void delete(Path folder) throws IOException {
     if (Files.exists(folder)) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-        for (Path file : deepestFirst) {
-          Files.delete(file);
-        }
-      }
+      PathUtils.deleteDirectory(folder);
     }
   }
 }

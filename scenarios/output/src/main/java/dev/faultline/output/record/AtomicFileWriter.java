@@ -3,7 +3,6 @@ package dev.faultline.output.record;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ public final class AtomicFileWriter {
     Path fresh = folder.resolve("." + unique + ".new");
     try {
       Files.write(fresh, bytes);
-      move(fresh, file);
+      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(fresh);
     }
@@ -58,13 +57,5 @@ public final class AtomicFileWriter {
 
   private static boolean isSpecial(Path file) {
     return Files.exists(file) && !Files.isRegularFile(file);
-  }
-
-  static void move(Path from, Path to) throws IOException {
-    try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    } catch (AtomicMoveNotSupportedException e) {
-      Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
-    }
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -176,7 +177,7 @@ public final class OutputFiles {
       for (Path fresh : FilePaths.entries(staging.path())) {
         Path file = folder.resolve(fresh.getFileName());
         makeRoom(file, checksums);
-        AtomicFileWriter.move(fresh, file);
+        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         checksums.add(file);
       }
     } finally {

@@ -1,5 +1,8 @@
 package dev.faultline.output.sweep;
 
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.LineDelimiter;
+import de.siegmar.fastcsv.writer.QuoteStrategy;
 import dev.faultline.check.WorstSpan;
 import dev.faultline.execution.FaultTime;
 import dev.faultline.execution.FingerprintFormat;
@@ -19,6 +22,9 @@ import dev.faultline.sweep.RunSummary.Servers;
 import dev.faultline.sweep.RunSummary.Successes;
 import dev.faultline.sweep.SweepResult;
 import dev.faultline.sweep.SweepResult.Row;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -34,7 +40,6 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
 /** The table of {@code sweep.csv}: one row per run, with plain numbers and units in headings. */
@@ -44,6 +49,15 @@ final class SweepCsvTable {
 
   /** Matches text that a spreadsheet would evaluate as a formula. */
   private static final Pattern FORMULA = Pattern.compile("(?s)(?!-[0-9]+$)[-+=@\t\r].*");
+
+  /** Spreadsheets in many locales also split a line at semicolons. */
+  private static final QuoteStrategy WITH_SEMICOLON =
+      new QuoteStrategy() {
+        @Override
+        public boolean quoteValue(int line, int field, String value) {
+          return value.contains(";");
+        }
+      };
 
   private final SweepResult result;
 
@@ -285,29 +299,31 @@ final class SweepCsvTable {
   }
 
   String csv() {
-    Stream<String> rows =
-        result
-            .rows()
-            .map(row ->
-                line(
-                    columns.values().stream()
-                        .map(column -> column.apply(row).map(SweepCsvTable::field).orElse(""))));
-    return line(columns.keySet().stream().map(SweepCsvTable::field))
-        + rows.collect(Collectors.joining());
-  }
-
-  private static String line(Stream<String> fields) {
-    return fields.collect(Collectors.joining(",", "", "\n"));
+    StringWriter text = new StringWriter();
+    try (CsvWriter csv =
+        CsvWriter.builder()
+            .lineDelimiter(LineDelimiter.LF)
+            .quoteStrategy(WITH_SEMICOLON)
+            .build(text)) {
+      csv.writeRecord(columns.keySet().stream().map(SweepCsvTable::field).toList());
+      result
+          .rows()
+          .forEach(row ->
+              csv.writeRecord(
+                  columns.values().stream()
+                      .map(column -> column.apply(row).map(SweepCsvTable::field).orElse(""))
+                      .toList()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
   }
 
   private static String field(Object cell) {
     if (cell instanceof BigDecimal number) {
       return number.stripTrailingZeros().toPlainString();
     }
-    String text = (FORMULA.matcher(cell.toString()).matches() ? "'" : "") + cell;
-    return text.chars().anyMatch(c -> ",;\"\r\n".indexOf(c) >= 0)
-        ? '"' + text.replace("\"", "\"\"") + '"'
-        : text;
+    return (FORMULA.matcher(cell.toString()).matches() ? "'" : "") + cell;
   }
 
   /** Writes the cells of a row as members of the current JSON object. */

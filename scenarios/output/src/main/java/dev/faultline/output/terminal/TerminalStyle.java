@@ -1,5 +1,7 @@
 package dev.faultline.output.terminal;
 
+import org.jline.utils.AttributedString;
+
 /**
  * A terminal style: applies colours, and falls back to ASCII where necessary.
  *
@@ -44,9 +46,9 @@ public record TerminalStyle(boolean colours, boolean unicode) {
     return colours && !text.isEmpty() ? code + text + RESET : text;
   }
 
-  /** Returns the number of characters of a text, without its colour codes. */
+  /** Returns the number of terminal columns that a text takes, without its colour codes. */
   static int width(String text) {
-    return text.replaceAll("\u001b\\[[0-9;]*m", "").length();
+    return AttributedString.fromAnsi(text).columnLength();
   }
 
   /** Escapes control characters, and replaces those that the terminal cannot show. */

@@ -47,7 +47,7 @@ class PropertiesFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16", "ISO-8859-1"})
-  void encodingsAreDetected(String encoding) throws IOException {
+  void aCommentInAnyEncodingIsRead(String encoding) throws IOException {
     Files.writeString(folder.resolve("a.properties"), "# Größe\nacks=1", Charset.forName(encoding));
     assertThat(Settings.config(load("producer: a.properties")).producer().acks())
         .isEqualTo(Acks.LEADER);

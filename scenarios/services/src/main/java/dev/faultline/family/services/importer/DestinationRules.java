@@ -82,7 +82,10 @@ final class DestinationRules {
           mesh.putIfPresent("policy", policy)
               .putIfPresent(
                   "localityLb",
-                  balancer.get("localityLbSetting", "enabled").oneOf("true", "false"));
+                  balancer
+                      .get("localityLbSetting", "enabled")
+                      .oneOf("true", "false")
+                      .map(Boolean::valueOf));
         });
     Optional<ManifestField> connections = section(service, subset, "connectionPool");
     // Only some of these keys are limits that get a warning.

@@ -12,7 +12,6 @@ import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -100,10 +99,8 @@ final class ManifestFiles {
           Place.whole(file),
           "the manifests exceed the limit of " + MAX_MEBIBYTES + " MiB; import fewer of them");
     }
-    String text;
-    try {
-      text = TextFileDecoder.decode(bytes);
-    } catch (CharacterCodingException e) {
+    String text = TextFileDecoder.decode(bytes);
+    if (text.indexOf(TextFileDecoder.UNDECODABLE) >= 0) {
       throw new InputException(Place.whole(file), "expected text in UTF-8");
     }
     documents(file, text).forEach(document -> add(document, ""));

@@ -2,6 +2,7 @@ package dev.faultline.family.services.importer;
 
 import dev.faultline.protocols.services.config.Cpu;
 import dev.faultline.protocols.services.config.Memory;
+import dev.faultline.scenario.tree.Tree;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -178,7 +179,7 @@ final class PodTemplateTranslator {
       List.of("httpGet", "tcpSocket", "grpc", "exec").forEach(handler -> probe.get(handler).use());
       boolean missesHang = probe.get("tcpSocket").isPresent() && !kind.equals("startupProbe");
       // With the key, every run of the scenario warns that it is not simulated.
-      service.set(kind, missesHang ? settings.put("tcpSocket", "{}") : settings);
+      service.set(kind, missesHang ? settings.put("tcpSocket", Tree.mapping(List.of())) : settings);
       if (missesHang) {
         service.lines.add(
             ImportedServiceDraft.comment(

@@ -197,7 +197,7 @@ final class PrometheusRuleTranslator {
               .put("window", ManifestDurations.format(condition.window()))
               .put("shortWindow", ManifestDurations.format(condition.shortWindow()))
               .put("above", percent(condition.threshold()))
-              .putIfPresent("burnRate", condition.factor().map(BigDecimal::toPlainString));
+              .putIfPresent("burnRate", condition.factor());
       put(object, rule, Optional.of(condition.window()), settings);
     }
     noteIfWidened(rule, queries, service.get(), false);

@@ -117,7 +117,10 @@ final class ReplicaSettingsTranslator {
             step.get("pause", "duration").as(ManifestDurations::parse).map(Durations::format);
         steps.add(
             new YamlFlowMapping()
-                .put("pause", new YamlFlowMapping().putIfPresent("duration", duration).toString()));
+                .put(
+                    "pause",
+                    YamlFlowMapping.tree(
+                        new YamlFlowMapping().putIfPresent("duration", duration))));
       } else {
         step.ignore();
         warnOfStep(step, given.indexOf(step) + 1);
@@ -214,8 +217,12 @@ final class ReplicaSettingsTranslator {
               .put(
                   "scaleUp",
                   rules(
-                      behavior.get("scaleUp"), 0, "{ type: Pods, value: 4, periodSeconds: 15 }, "))
-              .put("scaleDown", rules(behavior.get("scaleDown"), 300, "")));
+                      behavior.get("scaleUp"),
+                      0,
+                      List.of(policy("Pods", 4), policy("Percent", 100))))
+              .put(
+                  "scaleDown",
+                  rules(behavior.get("scaleDown"), 300, List.of(policy("Percent", 100)))));
     }
     service.set("autoscaler", settings);
     if (autoscaler.annotations().keySet().stream()
@@ -256,7 +263,7 @@ final class ReplicaSettingsTranslator {
 
   /** Writes the defaults too, because they differ between the two directions. */
   private static YamlFlowMapping rules(
-      ManifestField rules, int defaultWindow, String defaultPodsPolicy) {
+      ManifestField rules, int defaultWindow, List<YamlFlowMapping> defaultPolicies) {
     if (rules.get("selectPolicy").text().equals("Disabled")) {
       return new YamlFlowMapping().put("selectPolicy", "Disabled");
     }
@@ -273,11 +280,11 @@ final class ReplicaSettingsTranslator {
             "stabilizationWindowSeconds",
             rules.get("stabilizationWindowSeconds").integer().orElse(defaultWindow))
         .putIfPresent("selectPolicy", rules.get("selectPolicy").oneOf("Max", "Min", "Disabled"))
-        .put(
-            "policies",
-            policies.isEmpty()
-                ? "[" + defaultPodsPolicy + "{ type: Percent, value: 100, periodSeconds: 15 }]"
-                : policies.toString());
+        .put("policies", policies.isEmpty() ? defaultPolicies : policies);
+  }
+
+  private static YamlFlowMapping policy(String type, int value) {
+    return new YamlFlowMapping().put("type", type).put("value", value).put("periodSeconds", 15);
   }
 
   /** Adds a disruption budget, and returns whether it sets a bound. */

@@ -251,7 +251,7 @@ final class RouteReader {
   private static Optional<String> retryConditions(ManifestField retryOn) {
     return retryOn.text().isBlank()
         ? Optional.empty()
-        : retryOn.as(RetryConditions::parse).map(conditions -> "\"" + conditions + "\"");
+        : retryOn.as(RetryConditions::parse).map(Object::toString);
   }
 
   /** The entries of a list of matches are alternatives, so the broadest counts. */

@@ -297,7 +297,7 @@ final class TrafficRouter {
               .mesh(main.service(), main.subset())
               .putIfPresent("timeout", timeout)
               .putIfPresent("retries", rule.map(RouteRule::retries));
-      edge.put("mesh", mesh.isEmpty() ? "true" : mesh)
+      edge.put("mesh", mesh.isEmpty() ? true : mesh)
           .putIfPresent(
               "outlierDetection", destinationRules.outlierDetection(main.service(), main.subset()));
     }

@@ -1,19 +1,21 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.YamlPrinter;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A YAML mapping on one line. Its values are numbers, keywords and valid names, never free text.
- */
+/** Builds a YAML mapping that {@link YamlPrinter} prints on one line. */
 final class YamlFlowMapping {
+  private final List<Tree.Entry> entries = new ArrayList<>();
 
-  private final List<String> entries = new ArrayList<>();
-
+  /** Adds an entry, unless its value is an empty {@code YamlFlowMapping}. */
   YamlFlowMapping put(String key, Object value) {
     if (!(value instanceof YamlFlowMapping mapping && mapping.isEmpty())) {
-      entries.add(key + ": " + value);
+      entries.add(Tree.entry(key, tree(value)));
     }
     return this;
   }
@@ -28,15 +30,30 @@ final class YamlFlowMapping {
   }
 
   boolean has(String key) {
-    return entries.stream().anyMatch(entry -> entry.startsWith(key + ": "));
+    return entries.stream().anyMatch(entry -> entry.key().equals(key));
   }
 
   boolean isEmpty() {
     return entries.isEmpty();
   }
 
+  /** Converts a value; one that is no mapping, list, number or boolean becomes its text. */
+  static Tree tree(Object value) {
+    return switch (value) {
+      case Tree tree -> tree;
+      case YamlFlowMapping mapping -> Tree.mapping(mapping.entries);
+      case Collection<?> items -> Tree.list(items.stream().map(YamlFlowMapping::tree).toList());
+      case BigDecimal number -> Tree.number(new BigDecimal(number.toPlainString()));
+      case Number number -> Tree.number(number);
+      case Boolean truth -> Tree.truth(truth);
+      case Record amount when amount.toString().matches("\\d+") ->
+          Tree.number(Long.valueOf(amount.toString()));
+      default -> Tree.text(value.toString());
+    };
+  }
+
   @Override
   public String toString() {
-    return isEmpty() ? "{}" : "{ " + String.join(", ", entries) + " }";
+    return YamlPrinter.inLine(tree(this));
   }
 }

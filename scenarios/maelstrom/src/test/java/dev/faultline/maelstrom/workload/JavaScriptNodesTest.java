@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs the correct nodes in {@code nodes/js} as processes, through a partition. */
 @Tag("system")
 class JavaScriptNodesTest {
-  private static final Path NODES = Path.of("src/test/resources/nodes/js").toAbsolutePath();
+  private static final Path NODES =
+      Scenarios.ROOT.resolve("protocols/maelstrom/src/test/resources/nodes/js");
 
   @ParameterizedTest
   @CsvSource({
