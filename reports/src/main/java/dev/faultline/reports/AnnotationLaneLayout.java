@@ -229,7 +229,7 @@ record AnnotationLaneLayout(
       List<String> lines = nameLines(curve);
       if (lines.size() > 1) {
         // The name takes both lines, so the maximum moves to the caption.
-        addCaption(curve.inWords());
+        addCaption(curve.describe());
       } else if (!curve.note().isEmpty()) {
         addCaption(curve.note());
       }
@@ -277,7 +277,7 @@ record AnnotationLaneLayout(
     }
 
     private static String caption(List<GaugeSparkline> curves) {
-      return String.join(ChartStyle.DOT, curves.stream().map(GaugeSparkline::inWords).toList());
+      return String.join(ChartStyle.DOT, curves.stream().map(GaugeSparkline::describe).toList());
     }
 
     private void addCaption(String text) {

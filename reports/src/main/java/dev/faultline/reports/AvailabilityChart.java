@@ -147,7 +147,7 @@ final class AvailabilityChart {
                 + NumberFormats.percent(result.availability().share(), Rounding.DOWN)
                 + ", "
                 + slowShare()
-                + worst.map(CheckedLimit::inWords).orElseGet(this::dipOrOutages));
+                + worst.map(CheckedLimit::describe).orElseGet(this::dipOrOutages));
   }
 
   /** The share of no operations is 100 %, which a curve of the warm-up may contradict. */
@@ -156,7 +156,7 @@ final class AvailabilityChart {
   }
 
   private String dipOrOutages() {
-    return DominantDip.inWords(result).orElseGet(this::outagesInWords);
+    return DominantDip.describe(result).orElseGet(this::describeOutages);
   }
 
   /** Keeps a title with a high availability from hiding that many successes were slow. */
@@ -270,17 +270,17 @@ final class AvailabilityChart {
     return "availability "
         + NumberFormats.percent(result.availability().share(), Rounding.DOWN)
         + ChartStyle.DOT
-        + outagesInWords();
+        + describeOutages();
   }
 
-  private String outagesInWords() {
+  private String describeOutages() {
     List<String> parts = new ArrayList<>();
     if (!outages.total().isEmpty()) {
-      parts.add(inWords(outages.total().size(), "outage", outages.total()));
+      parts.add(describe(outages.total().size(), "outage", outages.total()));
     }
     if (!outages.partial().isEmpty()) {
       int groups = OutageGroup.of(outages.partial()).size();
-      parts.add(inWords(groups, "partial outage", outages.partial()));
+      parts.add(describe(groups, "partial outage", outages.partial()));
     }
     if (parts.isEmpty()) {
       ServiceLevels levels = result.traffic().serviceLevels();
@@ -293,7 +293,7 @@ final class AvailabilityChart {
     return String.join("; ", parts);
   }
 
-  private static String inWords(int count, String noun, List<SubjectOutage> outages) {
+  private static String describe(int count, String noun, List<SubjectOutage> outages) {
     String longest =
         NumberFormats.duration(outages.stream().mapToLong(SubjectOutage::length).max().orElse(0));
     return count == 1

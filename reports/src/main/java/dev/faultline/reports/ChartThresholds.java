@@ -146,7 +146,7 @@ public record ChartThresholds(List<Line> availability, List<Line> latency) {
               : " during the worst fault");
     }
 
-    String inWords() {
+    String describe() {
       return line.label() + " " + word(verdict);
     }
   }

@@ -30,11 +30,11 @@ public final class DominantDip {
    * Returns {@code 77 % lost from 8 s on}; empty if the losses are spread over the run, or mostly
    * belong to outages.
    */
-  public static Optional<String> inWords(RunResult result) {
-    return find(result).map(span -> inWords(result, span));
+  public static Optional<String> describe(RunResult result) {
+    return find(result).map(span -> describe(result, span));
   }
 
-  /** Like {@link #inWords}, and adds how many operations were lost outside the period. */
+  /** Like {@link #describe}, and adds how many operations were lost outside the period. */
   public static Optional<String> withOtherLosses(RunResult result) {
     ServiceLevels levels = result.traffic().serviceLevels();
     long all = levels.lost(levels.measuredFrom(), Long.MAX_VALUE);
@@ -42,7 +42,7 @@ public final class DominantDip {
         .map(span -> {
           long others = all - levels.lost(span.from(), span.to());
           String outside = ", and " + NumberFormats.count(others, "operation") + " at other times";
-          return inWords(result, span) + (others == 0 ? "" : outside);
+          return describe(result, span) + (others == 0 ? "" : outside);
         });
   }
 
@@ -71,7 +71,7 @@ public final class DominantDip {
             .sum();
   }
 
-  private static String inWords(RunResult result, OperationSummary.Span span) {
+  private static String describe(RunResult result, OperationSummary.Span span) {
     long from = span.from();
     long to = span.to();
     ServiceLevels levels = result.traffic().serviceLevels();

@@ -73,7 +73,7 @@ record GaugeSparkline(
   }
 
   /** Returns the gauge's part of a caption: {@code utilisation max 71 % (mean of servers)}. */
-  String inWords() {
+  String describe() {
     return name + " max " + greatest + (note.isEmpty() ? "" : " (" + note + ")");
   }
 

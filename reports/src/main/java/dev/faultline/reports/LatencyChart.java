@@ -324,7 +324,7 @@ final class LatencyChart {
         && worst.get().verdict() == Verdict.VIOLATION
         && (double) latency.get().p99() < worst.get().line().value()
         && result.traffic().measured().unanswered().count() > 0) {
-      return worst.get().inWords() + ", counting unanswered operations; p99 of successes " + p99;
+      return worst.get().describe() + ", counting unanswered operations; p99 of successes " + p99;
     }
     // Latency covers only the successes, so the title also gives the success rate.
     double share = result.availability().share();
@@ -333,7 +333,7 @@ final class LatencyChart {
         + (share < 1
             ? " of the " + NumberFormats.percent(share, Rounding.DOWN) + " that succeeded"
             : "")
-        + worst.map(checked -> ", " + checked.inWords()).orElse("");
+        + worst.map(checked -> ", " + checked.describe()).orElse("");
   }
 
   private static String numbers(RunResult result) {

@@ -135,7 +135,7 @@ public final class ServiceLevelFormatter {
 
   /** Words the most frequent reasons, and counts the other losses. */
   public static List<String> losses(List<FailureReason.Count> all, int shown) {
-    return losses(all, shown, FailureReason::inWords);
+    return losses(all, shown, FailureReason::describe);
   }
 
   /** Like {@link #losses(List, int)}, with other words for each reason. */
@@ -213,11 +213,11 @@ public final class ServiceLevelFormatter {
     double normal = budget.usedWithoutFaults();
     return normal > 0
         ? List.of(
-            budget.inWords(),
+            budget.describe(),
             "this run's error rate without faults would use "
                 + ErrorBudget.percent(normal)
                 + " in that time")
-        : List.of(budget.inWords());
+        : List.of(budget.describe());
   }
 
   /** Returns {@code fits into it 86 times}; empty for a fault that used nothing. */

@@ -219,7 +219,7 @@ class AnnotationLaneLayoutTest {
         List<AnnotationLaneLayout.Caption> above =
             lanes.captions().stream().filter(caption -> caption.lane() < level.lane()).toList();
         assertThat(above.getLast().text())
-            .contains(level.isCompact() ? level.curve().inWords() : level.curve().note());
+            .contains(level.isCompact() ? level.curve().describe() : level.curve().note());
       }
     }
   }

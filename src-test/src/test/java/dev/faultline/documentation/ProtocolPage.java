@@ -57,7 +57,7 @@ final class ProtocolPage {
 
   private static String scope(ModelScope scope) {
     return "\n## Scope\n\n**Modelled:** %s.\n\n**Not modelled:** %s.\n"
-        .formatted(scope.modelledInWords(), scope.notModelledInWords());
+        .formatted(scope.describeModelled(), scope.describeNotModelled());
   }
 
   private static String settings(Protocol<?> protocol) {

@@ -170,7 +170,7 @@ class ExtensionsTest {
 
     assertThat(early.measurements().values()).containsExactly(LATE_LEADERS.exactly(2));
     assertThat(never.measurements().values()).containsExactly(LATE_LEADERS.exactly(0));
-    assertThat(never.idleFaults()).map(IdleFault::id).containsExactly("pause-LateLeader");
+    assertThat(never.computeIdleFaults()).map(IdleFault::id).containsExactly("pause-LateLeader");
     assertThat(never.verdict()).as("the gate on the figure").isEqualTo(Verdict.VIOLATION);
   }
 

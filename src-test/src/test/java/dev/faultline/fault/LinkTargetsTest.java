@@ -73,7 +73,7 @@ class LinkTargetsTest {
     RunResult result = StoredFaults.runAndReplay(raft("{ for: 1s, " + fault + " }"));
 
     Effect recorded = result.actions().getFirst().effect();
-    assertThat(result.idleFaults()).isEmpty();
+    assertThat(result.computeIdleFaults()).isEmpty();
     assertThat(LinkEnds.targets(recorded)).isEmpty();
     assertThat(recorded.named()).contains(leaderAt(result, result.faults().getFirst().from()));
   }
@@ -108,7 +108,9 @@ class LinkTargetsTest {
     RunResult result = Scenarios.run(raft("{ at: 1s, network: { from: spare, loss: 100% } }"));
 
     assertThat(result.actions()).isEmpty();
-    assertThat(result.idleFaults()).map(IdleFault::label).containsExactly("network spare → all");
+    assertThat(result.computeIdleFaults())
+        .map(IdleFault::label)
+        .containsExactly("network spare → all");
   }
 
   @ParameterizedTest

@@ -29,8 +29,8 @@ class SlowSyncsTest {
         overrides);
   }
 
-  private static String fault(String lasts, String sync) {
-    return "{ at: 1s, for: %s, disk: { target: leader, sync: %s } }".formatted(lasts, sync);
+  private static String fault(String duration, String sync) {
+    return "{ at: 1s, for: %s, disk: { target: leader, sync: %s } }".formatted(duration, sync);
   }
 
   private static double millis(RunResult result) {
@@ -40,8 +40,9 @@ class SlowSyncsTest {
   @ParameterizedTest
   @CsvSource({"0s, 2s, 7s, 7000", "4ms, 2s, 7s, 7000", "4ms, 2s, 1ms, 4", "4ms, 500ms, 7s, 4"})
   void aSyncThatBeginsDuringTheFaultTakesAtLeastItsTime(
-      String usual, String lasts, String sync, double expected) {
-    RunResult result = StoredFaults.runAndReplay(write(fault(lasts, sync), "disk.sync=" + usual));
+      String usual, String duration, String sync, double expected) {
+    RunResult result =
+        StoredFaults.runAndReplay(write(fault(duration, sync), "disk.sync=" + usual));
 
     assertThat(millis(result)).isCloseTo(expected, within(expected / 100));
   }
@@ -55,7 +56,7 @@ class SlowSyncsTest {
                 "disk.sync=0s"));
 
     assertThat(millis(result)).isCloseTo(3000, within(30.0));
-    assertThat(result.idleFaults()).hasSize(1);
+    assertThat(result.computeIdleFaults()).hasSize(1);
   }
 
   @ParameterizedTest

@@ -165,7 +165,7 @@ class AttributionLawTest {
           .hasSize(2)
           .allSatisfy(impact ->
               assertThat(charges(impact))
-                  .as("recover, lost and twice of %s", impact.inWords())
+                  .as("recover, lost and twice of %s", impact.describe())
                   .isEqualTo(
                       impact.fault().kind() == FaultKind.CLOCK
                           ? List.of(0L, 0L, 0L)

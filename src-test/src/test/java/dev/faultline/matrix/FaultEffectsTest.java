@@ -79,20 +79,20 @@ class FaultEffectsTest {
     assertThat(meanLatency(slowed)).isGreaterThan(calm.plusMillis(15));
     assertThat(slowed.faults().getFirst().label()).isEqualTo("slow b2 (assumed 20ms per message)");
     assertThat(run(KAFKA, "faults[0].slow.by=5ms").faults().getFirst().label()).contains("25ms");
-    assertThat(slowed.idleFaults()).isEmpty();
+    assertThat(slowed.computeIdleFaults()).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"faults[0].slow.by=20ms", "system.serviceTime=100us"})
   void whatTheReportOfAnIdleSlowdownRecommendsWorks(String cure) {
     RunResult idle = run(RAFT, SLOW_LEADER);
-    assertThat(idle.idleFaults())
+    assertThat(idle.computeIdleFaults())
         .singleElement()
         .extracting(IdleFault::why)
         .asString()
         .contains("by: ", "system.serviceTime");
     RunResult cured = run(RAFT, SLOW_LEADER, cure);
-    assertThat(cured.idleFaults()).isEmpty();
+    assertThat(cured.computeIdleFaults()).isEmpty();
     assertThat(meanLatency(cured)).isGreaterThan(meanLatency(idle).plusMillis(15));
   }
 
@@ -100,16 +100,17 @@ class FaultEffectsTest {
   void aSlowDiskDelaysAKafkaBrokerWithFreeAppendsOnlyIfItFlushes() {
     String disk = "faults=[{ at: 2s, disk: { target: b2, sync: 100x } }]";
     RunResult cached = run(KAFKA, disk, "system.config={ writeback: 1s, appendTime: 0s }");
-    assertThat(cached.idleFaults().getFirst().why()).contains("log.flush.interval.messages: 1");
+    assertThat(cached.computeIdleFaults().getFirst().why())
+        .contains("log.flush.interval.messages: 1");
     RunResult betweenSyncs =
         run(KAFKA, disk, "faults[0].for=1s", "system.config={ writeback: 5s, appendTime: 0s }");
-    assertThat(betweenSyncs.idleFaults()).isEqualTo(cached.idleFaults());
+    assertThat(betweenSyncs.computeIdleFaults()).isEqualTo(cached.computeIdleFaults());
     RunResult flushed =
         run(
             KAFKA,
             disk,
             "system.config.broker={ log.flush.interval.messages: 1, default.replication.factor: 3 }");
-    assertThat(flushed.idleFaults()).isEmpty();
+    assertThat(flushed.computeIdleFaults()).isEmpty();
     assertThat(meanLatency(flushed)).isGreaterThan(meanLatency(cached).plusMillis(40));
   }
 
@@ -117,9 +118,9 @@ class FaultEffectsTest {
   void aSlowSyncThatOutlastsItsFaultActsIfACrashInterruptsIt() {
     String disk = "{ at: 2s, for: 2s, disk: { target: b2, sync: 20000x } }";
     String writeback = "system.config={ writeback: 1s, appendTime: 0s }";
-    assertThat(run(KAFKA, "faults=[" + disk + "]", writeback).idleFaults()).hasSize(1);
+    assertThat(run(KAFKA, "faults=[" + disk + "]", writeback).computeIdleFaults()).hasSize(1);
     String crash = "{ at: 6s, crash: { target: b2 } }";
-    assertThat(run(KAFKA, "faults=[" + disk + ", " + crash + "]", writeback).idleFaults())
+    assertThat(run(KAFKA, "faults=[" + disk + ", " + crash + "]", writeback).computeIdleFaults())
         .isEmpty();
   }
 
@@ -142,15 +143,15 @@ class FaultEffectsTest {
             .formatted(fault);
     RunResult periodic = run(store);
     assertThat(meanLatency(periodic)).isEqualTo(meanLatency(run(store, "faults=[]")));
-    assertThat(periodic.idleFaults()).singleElement().asString().contains(advice);
-    assertThat(run(store, "system.config.commitlog_sync=batch").idleFaults()).isEmpty();
+    assertThat(periodic.computeIdleFaults()).singleElement().asString().contains(advice);
+    assertThat(run(store, "system.config.commitlog_sync=batch").computeIdleFaults()).isEmpty();
   }
 
   @Test
   void aSlowdownOfACrashedServerIsReportedWithoutAdvice() {
     String faults =
         "faults=[{ at: 1s, crash: { target: n1 } }, { at: 2s, slow: { target: n1, factor: 9x } }]";
-    assertThat(run(RAFT, faults).idleFaults())
+    assertThat(run(RAFT, faults).computeIdleFaults())
         .extracting(IdleFault::why)
         .containsExactly("the target was down");
   }
@@ -160,7 +161,8 @@ class FaultEffectsTest {
   void networkFaultsThatChangeTheSameMessagesBothAct(String change) {
     String fault = "{ at: 1s, for: 1s, network: { " + change + " } }";
     String idle = "{ id: idle, at: 1s, for: 1s, network: { corrupt: 0.0001% } }";
-    assertThat(run(RAFT, "faults=[" + String.join(", ", fault, fault, idle) + "]").idleFaults())
+    assertThat(
+            run(RAFT, "faults=[" + String.join(", ", fault, fault, idle) + "]").computeIdleFaults())
         .extracting(IdleFault::id)
         .containsExactly("idle");
   }
@@ -170,7 +172,7 @@ class FaultEffectsTest {
   void aDriftThatMovesTheElectionTimerActsEvenIfTheTimerNeverExpires() {
     String fault = "faults=[{ at: 1s, clock: { target: follower, drift: %s } }]";
     RunResult small = run(RAFT, fault.formatted("50%"));
-    assertThat(small.idleFaults()).isEmpty();
+    assertThat(small.computeIdleFaults()).isEmpty();
     assertThat(small.events()).isEqualTo(run(RAFT).events() + 1);
     assertThat(run(RAFT, fault.formatted("800%")).events()).isGreaterThan(small.events());
   }
@@ -192,7 +194,7 @@ class FaultEffectsTest {
   @Test
   void killingAServiceActsOnlyIfARequestCallsIt() {
     String kill = "{ at: 1s, kill: { target: backup } }";
-    assertThat(run(SHOP, "faults=[" + kill + "]").idleFaults())
+    assertThat(run(SHOP, "faults=[" + kill + "]").computeIdleFaults())
         .extracting(IdleFault::why)
         .containsExactly("no request called backup after the fault began");
     assertThat(
@@ -200,10 +202,12 @@ class FaultEffectsTest {
                     SHOP,
                     "faults=[" + kill + "]",
                     "system.config.services.web.endpoints.page.calls=[db]")
-                .idleFaults())
+                .computeIdleFaults())
         .extracting(IdleFault::why)
         .containsExactly("no request called backup; list it in 'calls' or 'ingress.routes'");
-    assertThat(run(SHOP, "faults=[" + kill + ", { at: 2s, errors: { target: db } }]").idleFaults())
+    assertThat(
+            run(SHOP, "faults=[" + kill + ", { at: 2s, errors: { target: db } }]")
+                .computeIdleFaults())
         .isEmpty();
   }
 
@@ -211,7 +215,7 @@ class FaultEffectsTest {
   void killingSeveralServicesActsIfARequestCallsOneOfThem() {
     String kill = "faults=[{ at: 1s, kill: { target: [db, backup] } }]";
     String noFallback = "system.config.services.web.endpoints.page.calls=[db]";
-    assertThat(run(SHOP, kill, noFallback).idleFaults()).isEmpty();
+    assertThat(run(SHOP, kill, noFallback).computeIdleFaults()).isEmpty();
   }
 
   @ParameterizedTest

@@ -188,7 +188,7 @@ class FaultMatrixTest {
       return Outcome.REFUSED;
     }
     boolean isChanged = faulty.trace().hash() != calm.trace().hash();
-    List<IdleFault> idle = faulty.result().idleFaults();
+    List<IdleFault> idle = faulty.result().computeIdleFaults();
     if (!idle.isEmpty()) {
       boolean areRequestsUnchanged = requests(faulty).equals(requests(calm));
       return !isChanged || (changesOnlyBackgroundWork(system, effect) && areRequestsUnchanged)

@@ -172,7 +172,7 @@ class UsersViolationsTest {
   void theLatestFactOfEachNodeIsDrawn() {
     assertThat(DrawnState.of(store).drawing().changes())
         .extracting(ShapeChange::text)
-        .startsWith(new Applied("r1", 1).inWords())
-        .endsWith(new Applied("r3", 100).inWords());
+        .startsWith(new Applied("r1", 1).describe())
+        .endsWith(new Applied("r3", 100).describe());
   }
 }

@@ -60,7 +60,7 @@ class StoredWordsTest {
   @MethodSource("facts")
   @DisplayName("a fact is known by its words of today and by earlier ones")
   void earlierWords(Fact fact, String today, String earlier) {
-    assertThat(fact.inWords()).isEqualTo(today);
+    assertThat(fact.describe()).isEqualTo(today);
     assertThat(fact.isToldBy(today)).isTrue();
     assertThat(fact.isToldBy(earlier)).isTrue();
     assertThat(fact.isToldBy(earlier + "0")).isFalse();

@@ -76,7 +76,7 @@ record EventDetailTables(
     facts.event().add(fact.event());
     facts.node().add(nodes.of(fact.node()));
     facts.type().add(names.indexOf(fact.fact().getClass().getSimpleName()));
-    facts.words().add(shortened(fact.fact().inWords()));
+    facts.words().add(shortened(fact.fact().describe()));
   }
 
   private Contents contents() {

@@ -44,7 +44,9 @@ record EventTables(Recording recording, NodeIndex nodes, StringTable names) {
             nodes.of(step.node()),
             KINDS.indexOf(step.kind()),
             names.indexOf(
-                step.content() instanceof DecodedSegment decoded ? decoded.inWords() : step.type()),
+                step.content() instanceof DecodedSegment decoded
+                    ? decoded.describe()
+                    : step.type()),
             step.cause() == 0 ? 0 : step.event() - step.cause(),
             step.message());
       }

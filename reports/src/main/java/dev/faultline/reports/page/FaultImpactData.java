@@ -66,7 +66,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
       boolean omitsPhases = data.size() >= MAX_WITH_PHASES;
       if (!omitsPhases) {
         FaultPhases phases = new FaultPhases(impact, result.ending());
-        phases.lastingRise().map(FaultImpactData::inWords).ifPresent(lines::add);
+        phases.lastingRise().map(FaultImpactData::describe).ifPresent(lines::add);
         tables = tables(phases, regions);
       }
       data.put(impact.fault(), new FaultImpactData(lines, tables, omitsPhases));
@@ -115,7 +115,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
     }
     AddedOutage added = FaultImpactAnalysis.outage(impact, result.ending());
     OutageExtent extent = added.extent();
-    String share = (added.hasSeveralParts() ? "a mean of " : "") + extent.shareInWords();
+    String share = (added.hasSeveralParts() ? "a mean of " : "") + extent.describeShare();
     return NumberFormats.duration(extent.nanos())
         + " of "
         + wholeOutage(impact, extent, result.traffic().serviceLevels())
@@ -142,7 +142,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
         .usedBy(impact)
         .map(used ->
             "used "
-                + used.inWords()
+                + used.describe()
                 + " of the error budget"
                 + ServiceLevelFormatter.fits(budget, used).map(", and "::concat).orElse(""));
   }
@@ -154,7 +154,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
   private static String recovery(FaultImpact impact, ServiceLevels levels) {
     return ServiceLevelFormatter.unknownRecovery(impact, levels)
         .map("recovery "::concat)
-        .or(() -> impact.recoveryRange(levels).map(range -> "recovered after " + range.inWords()))
+        .or(() -> impact.recoveryRange(levels).map(range -> "recovered after " + range.describe()))
         .orElseGet(() -> time("recovered", impact.recover()));
   }
 
@@ -168,7 +168,7 @@ record FaultImpactData(List<String> lines, List<PhaseTable> phases, boolean omit
     };
   }
 
-  private static String inWords(FaultPhases.LatencyRise rise) {
+  private static String describe(FaultPhases.LatencyRise rise) {
     return "p"
         + rise.percent()
         + " stayed at "

@@ -299,7 +299,7 @@ final class RunPageDataBuilder {
 
   /** Returns why a fault that was not skipped had no effect; the page shows skipped ones itself. */
   private Stream<String> whyIdle(FaultSpan fault) {
-    return account.result().idleFaults().stream()
+    return account.result().computeIdleFaults().stream()
         .filter(idle -> fault.skipped().isEmpty() && idle.includes(fault))
         .map(idle -> "never acted: " + idle.why());
   }

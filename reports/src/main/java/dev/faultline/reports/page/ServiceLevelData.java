@@ -121,7 +121,7 @@ record ServiceLevelData(
               "Degraded",
               DegradedPeriod.of(levels)
                   .map(period ->
-                      period.inWords(
+                      period.describe(
                           result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)))
                   .stream()
                   .toList()),
@@ -241,7 +241,7 @@ record ServiceLevelData(
       Stream.concat(
               groups.stream().limit(shown), groups.stream().filter(OutageGroup::isTotal).limit(1))
           .distinct()
-          .forEach(group -> items.add(group.inWords() + waiting(group)));
+          .forEach(group -> items.add(group.describe() + waiting(group)));
       long others = (long) groups.size() - items.size();
       if (others > 0) {
         items.add("and " + NumberFormats.count(others, "more outage"));
@@ -330,7 +330,7 @@ record ServiceLevelData(
                   new Outage(
                       micros(outage.from()),
                       micros(outage.to()),
-                      new OutageGroup(List.of(outage)).inWords()))
+                      new OutageGroup(List.of(outage)).describe()))
               .toList());
     }
   }

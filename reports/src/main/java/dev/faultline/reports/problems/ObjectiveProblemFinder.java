@@ -66,8 +66,8 @@ final class ObjectiveProblemFinder {
         .map(worst ->
             new UncheckedProblem(
                 ErrorBudgetThreshold.KEY,
-                "a fault used " + worst.inWords() + " of the error budget",
-                budget.map(all -> "the SLO allows " + all.inWords()),
+                "a fault used " + worst.describe() + " of the error budget",
+                budget.map(all -> "the SLO allows " + all.describe()),
                 Optional.of("{ " + ErrorBudgetThreshold.KEY + ": \"< 100%\" }")));
   }
 
@@ -148,7 +148,7 @@ final class ObjectiveProblemFinder {
     return budget
         .flatMap(ErrorBudget::worst)
         .filter(worst -> worst.operations() > 0)
-        .map(worst -> ", and a fault used " + worst.inWords() + " of the error budget")
+        .map(worst -> ", and a fault used " + worst.describe() + " of the error budget")
         .orElse("");
   }
 

@@ -120,11 +120,11 @@ record OutageProblemFinder(RunResult result, ThresholdCheckCoverage gates) {
             Comparator.comparingLong(
                     (FaultImpact impact) -> Math.abs(impact.fault().from() - outage.from()))
                 .thenComparingLong(impact -> -impact.recover().nanos()))
-        .map(impact -> slowRecovery(impact, outage.inWords()))
+        .map(impact -> slowRecovery(impact, outage.describe()))
         .orElseGet(() ->
             new UncheckedProblem(
                 TIME_TO_RECOVER,
-                outage.inWords(),
+                outage.describe(),
                 Optional.empty(),
                 levels().omitsReruns() ? gate(measuredLength(outage)) : Optional.empty()));
   }

@@ -187,7 +187,7 @@ public final class UncheckedProblemFinder {
 
   /** Finds the faults of a run that never acted. */
   public static Optional<UncheckedProblem> idleFaults(RunResult result, NodeNames names) {
-    List<IdleFault> idle = result.idleFaults();
+    List<IdleFault> idle = result.computeIdleFaults();
     if (idle.isEmpty()) {
       return Optional.empty();
     }

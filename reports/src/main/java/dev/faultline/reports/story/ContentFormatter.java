@@ -120,7 +120,7 @@ public final class ContentFormatter {
   /** Formats a message; one that is no record is shown only by its type. */
   public String message(String type, @Nullable Object content) {
     if (content instanceof DecodedSegment decoded) {
-      return decoded.inWords();
+      return decoded.describe();
     }
     if (content instanceof ByteStreamSegment segment && !segment.payload().isEmpty()) {
       // Its own text masks secrets, and its components do not.
@@ -131,7 +131,7 @@ public final class ContentFormatter {
 
   /** Returns a fact's own words, with the records in them abbreviated. */
   String fact(Fact fact) {
-    return abbreviated(fact.inWords(), List.of(fact));
+    return abbreviated(fact.describe(), List.of(fact));
   }
 
   /** Abbreviates the records in a text, which are looked for among the parts of these contents. */

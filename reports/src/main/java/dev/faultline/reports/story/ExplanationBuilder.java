@@ -94,7 +94,7 @@ public final class ExplanationBuilder {
     }
     String outage =
         broken.check().equals(StallExplainer.AVAILABILITY)
-            ? account.worstOutage().map(worst -> "; " + worst.inWords()).orElse("")
+            ? account.worstOutage().map(worst -> "; " + worst.describe()).orElse("")
             : "";
     // Without evidence, as from a user's own check, the cause is unknown.
     return listingFaults(
@@ -157,7 +157,7 @@ public final class ExplanationBuilder {
       parts.add("a partial outage of " + NumberFormats.duration(longest(outages.partial())));
     }
     slowOperations(account, !parts.isEmpty())
-        .or(() -> DominantDip.inWords(account.result()))
+        .or(() -> DominantDip.describe(account.result()))
         .ifPresent(parts::add);
     return parts;
   }

@@ -16,7 +16,7 @@ public final class ExplanationSentenceSelector {
   private final Function<Reported, String> factWords;
 
   public ExplanationSentenceSelector() {
-    this(fact -> fact.fact().inWords());
+    this(fact -> fact.fact().describe());
   }
 
   ExplanationSentenceSelector(Function<Reported, String> factWords) {

@@ -76,7 +76,7 @@ record FaultDescriber(ExplanationInput account, FaultSpan fault, long until) {
         .map(site ->
             (List.of(site.node()).equals(fault.nodes()) ? " " : " while " + site.node() + " is ")
                 + "just "
-                + site.site().inWords())
+                + site.site().describe())
         .orElse("");
   }
 

@@ -28,7 +28,7 @@ final class MessageLabeler {
 
   String of(String type, @Nullable Object content) {
     if (content instanceof DecodedSegment decoded) {
-      return decoded.inWords();
+      return decoded.describe();
     }
     String words =
         flags(content).entrySet().stream()

@@ -224,7 +224,7 @@ public final class MomentFinder {
     String option = "--fault " + (account.faults().indexOf(fault) + 1);
     if (!fault.hasActed()) {
       String why =
-          account.result().idleFaults().stream()
+          account.result().computeIdleFaults().stream()
               .filter(idle -> idle.includes(fault))
               .map(idle -> ": " + idle.why())
               .findFirst()

@@ -121,7 +121,7 @@ final class OverloadExplainer {
   private String dip() {
     return violation.check().startsWith(StallExplainer.LATENCY)
         ? ""
-        : DominantDip.inWords(result).map("; "::concat).orElse("");
+        : DominantDip.describe(result).map("; "::concat).orElse("");
   }
 
   /** Describes the performance in the time window halfway to the first fault, as a baseline. */
@@ -157,7 +157,7 @@ final class OverloadExplainer {
         .filter(worst -> !worst.isTotal())
         .ifPresent(worst ->
             builder.add(
-                worst.from(), 0, "In a partial outage, " + worst.inWords(), Priority.CAUSE));
+                worst.from(), 0, "In a partial outage, " + worst.describe(), Priority.CAUSE));
   }
 
   private void describeQueue(ServerLoad server) {

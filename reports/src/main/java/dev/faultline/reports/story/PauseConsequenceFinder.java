@@ -34,7 +34,7 @@ final class PauseConsequenceFinder {
         BinarySearch.since(pause.from(), recording.facts(), Reported::time).stream()
             .takeWhile(fact -> fact.time() < pause.to())
             .filter(fact -> !(fact.fact() instanceof Level) && !pause.nodes().contains(fact.node()))
-            .filter(fact -> name.matcher(fact.fact().inWords()).find())
+            .filter(fact -> name.matcher(fact.fact().describe()).find())
             .toList();
     Set<Class<?>> kinds = new HashSet<>();
     Set<NodeId> reporters = new HashSet<>();

@@ -82,7 +82,7 @@ record RepeatedEventFinder(Recording recording, Gap gap) {
           && !clients.contains(sender)
           && !clients.contains(step.node())) {
         String what =
-            step.content() instanceof ByteStreamSegment segment ? segment.inWords() : step.type();
+            step.content() instanceof ByteStreamSegment segment ? segment.describe() : step.type();
         Kind kind = new Kind(sender, "sent " + what + " to " + step.node());
         count(counts, kind, step.time(), step.event()).words = kind.of();
       }

@@ -66,7 +66,7 @@ public final class Bisection {
   }
 
   private static String line(Git git, String commit, Outcome outcome) throws IOException {
-    return git.require("rev-parse", "--short", commit).strip() + "  " + outcome.inWords();
+    return git.require("rev-parse", "--short", commit).strip() + "  " + outcome.describe();
   }
 
   /** Maps an outcome to the exit code that {@code git bisect run} expects. */

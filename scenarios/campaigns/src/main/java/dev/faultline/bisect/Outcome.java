@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The result of running the failing scenario on one revision. */
 public sealed interface Outcome {
   /** Returns the text that is printed after the commit hash. */
-  String inWords();
+  String describe();
 
   /** The run violates these checks. */
   record Fails(List<String> checks) implements Outcome {
@@ -18,7 +18,7 @@ public sealed interface Outcome {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "fails: " + String.join(", ", checks);
     }
   }
@@ -26,7 +26,7 @@ public sealed interface Outcome {
   /** The run violates no check. */
   record Passes() implements Outcome {
     @Override
-    public String inWords() {
+    public String describe() {
       return "passes";
     }
   }
@@ -34,7 +34,7 @@ public sealed interface Outcome {
   /** The revision could not be tested. */
   record Skipped(String why) implements Outcome {
     @Override
-    public String inWords() {
+    public String describe() {
       return "skipped: " + why;
     }
   }

@@ -119,7 +119,7 @@ public record Lead<T>(RankedFigure figure, List<T> ahead, List<T> behind, boolea
   }
 
   /** Returns a clause such as {@code p2c has a lower p99 than the others}. */
-  public String inWords(Function<T, String> name) {
+  public String describe(Function<T, String> name) {
     return names(ahead.stream().map(name).toList())
         + (ahead.size() == 1 ? " has " : " have ")
         + figure.advantage()

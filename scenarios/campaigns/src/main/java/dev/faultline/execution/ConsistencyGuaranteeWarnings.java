@@ -52,7 +52,7 @@ record ConsistencyGuaranteeWarnings(
                   + ", but with these settings "
                   + protocol
                   + " guarantees "
-                  + guaranteed.inWords()));
+                  + guaranteed.describe()));
     }
     if (!guaranteed.isLinearizable()) {
       List<ConsistencyModel> supported = ConsistencyCheckLookup.models(service);
@@ -93,7 +93,7 @@ record ConsistencyGuaranteeWarnings(
       return Optional.empty();
     }
     return Optional.of(
-        guaranteed.inWords()
+        guaranteed.describe()
             + (guaranteed.declared().isEmpty() ? ", so not " : " and not ")
             + unpromisedNames(" or "));
   }

@@ -172,7 +172,7 @@ public record RunSummary(
         Optional.of(result.readings().servers()).filter(all -> !all.isEmpty()).map(Servers::of),
         FaultImpactSummary.of(result.impacts(), result.readings().symptoms()),
         WorstSloGateMeasurement.of(result),
-        result.idleFaults(),
+        result.computeIdleFaults(),
         Map.of(),
         Map.of(),
         StoredMeasurements.of(result),

@@ -66,7 +66,7 @@ class LeadTest {
   /** Calls the systems a, b and so on. */
   private static String lead(List<List<Sample>> systems) {
     return Lead.among(IntStream.range(0, systems.size()).boxed().toList(), systems::get)
-        .map(lead -> lead.inWords(index -> Character.toString('a' + index)))
+        .map(lead -> lead.describe(index -> Character.toString('a' + index)))
         .orElse(NONE);
   }
 

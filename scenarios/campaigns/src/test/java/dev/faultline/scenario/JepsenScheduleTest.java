@@ -100,7 +100,7 @@ class JepsenScheduleTest {
 
   @Test
   void aSingleServerCannotBePartitioned() {
-    assertThat(Scenarios.run(Scenarios.parse(PACED, NEMESIS, "system.nodes=1")).idleFaults())
+    assertThat(Scenarios.run(Scenarios.parse(PACED, NEMESIS, "system.nodes=1")).computeIdleFaults())
         .map(IdleFault::why)
         .containsExactly("a partition needs at least two servers");
   }

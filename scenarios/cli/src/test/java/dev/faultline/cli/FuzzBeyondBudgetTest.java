@@ -89,7 +89,7 @@ class FuzzBeyondBudgetTest extends Fuzzing {
     Scenario written = loader.parse(LONG_PAUSES, "locks.yaml", List.of());
     assertThat(minimal.system().config()).isEqualTo(written.system().config());
     assertThat(minimal.faults())
-        .map(fault -> ((Fault.Once) fault).action().lasts().orElse(minimal.duration()))
+        .map(fault -> ((Fault.Once) fault).action().duration().orElse(minimal.duration()))
         .isNotEmpty()
         .allSatisfy(duration -> assertThat(duration).isLessThanOrEqualTo(Duration.ofSeconds(4)));
   }

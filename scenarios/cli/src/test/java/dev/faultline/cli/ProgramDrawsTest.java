@@ -184,7 +184,7 @@ class ProgramDrawsTest {
   }
 
   private static Duration start(FaultAction action) {
-    return ((StartCondition.At) action.anchor()).time();
+    return ((StartCondition.At) action.start()).time();
   }
 
   @Test
@@ -198,7 +198,7 @@ class ProgramDrawsTest {
               && faults.get(2) instanceof Fault.Repeated(FaultRule crash)
               && start(second)
                       .minus(start(first))
-                      .minus(first.lasts().orElseThrow())
+                      .minus(first.duration().orElseThrow())
                       .abs()
                       .toMillis()
                   <= 1
@@ -261,9 +261,9 @@ class ProgramDrawsTest {
       for (int i = 1; i < scenario.faults().size(); i++) {
         if (scenario.faults().get(i - 1) instanceof Fault.Once(FaultAction crash)
             && scenario.faults().get(i).effect().kind() == FaultKind.STALL) {
-          Duration down = crash.lasts().orElseThrow();
+          Duration down = crash.duration().orElseThrow();
           downtimes.add(down);
-          assertThat(((StartCondition.At) crash.anchor()).time().plus(down))
+          assertThat(((StartCondition.At) crash.start()).time().plus(down))
               .isLessThan(scenario.duration());
         }
       }
@@ -338,7 +338,8 @@ class ProgramDrawsTest {
                   fault instanceof Fault.Repeated(FaultRule rule) ? Stream.of(rule) : Stream.of())
               .toList();
       for (FaultRule one : rules) {
-        Duration end = one.schedule().until().orElseThrow().plus(one.lasts().orElseThrow().max());
+        Duration end =
+            one.schedule().until().orElseThrow().plus(one.duration().orElseThrow().max());
         assertThat(rules)
             .filteredOn(other -> !server(other).equals(server(one)))
             .map(other -> other.schedule().from())
@@ -364,11 +365,11 @@ class ProgramDrawsTest {
           Duration free = Duration.ofSeconds(20);
           for (Fault fault : scenario.faults()) {
             FaultAction action = ((Fault.Once) fault).action();
-            Duration start = ((StartCondition.At) action.anchor()).time();
+            Duration start = ((StartCondition.At) action.start()).time();
             assertThat(start).isGreaterThanOrEqualTo(free);
             assertThat(action.effect().aim().orElseThrow())
                 .isNotIn(new Target.All(), new Target.Majority());
-            free = start.plus(action.lasts().orElseThrow());
+            free = start.plus(action.duration().orElseThrow());
           }
         });
   }

@@ -87,7 +87,7 @@ class ScheduleCommandsTest {
         .contains("Undecided: " + reason, "n1 crashes");
     assertThat(
             Outcome.of(shell.run("run", votes, "--set", change, "--no-files", "--json").out())
-                .inWords())
+                .describe())
         .contains(reason);
   }
 

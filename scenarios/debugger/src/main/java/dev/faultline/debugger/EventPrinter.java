@@ -97,7 +97,7 @@ final class EventPrinter {
     println(headline(event));
     for (Reported fact : step.all(Reported.class)) {
       if (fact.event() == event.id()) {
-        println(INDENT, fact.node() + " " + fact.fact().inWords(), ink::strong);
+        println(INDENT, fact.node() + " " + fact.fact().describe(), ink::strong);
       }
     }
   }
@@ -178,7 +178,7 @@ final class EventPrinter {
     }
     for (Sighting fact : violation.evidence()) {
       String place = "#" + fact.event() + "  " + NumberFormats.moment(fact.time());
-      printDetail(place + "  " + fact.node() + " " + fact.fact().inWords());
+      printDetail(place + "  " + fact.node() + " " + fact.fact().describe());
     }
   }
 }

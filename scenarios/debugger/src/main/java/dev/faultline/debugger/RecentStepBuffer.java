@@ -64,7 +64,7 @@ final class RecentStepBuffer implements NodeLogListener {
 
   @Override
   public void logged(long event, long time, NodeId node, Fact entry) {
-    String text = entry instanceof LogLine(String line) ? "| " + line : "* " + entry.inWords();
+    String text = entry instanceof LogLine(String line) ? "| " + line : "* " + entry.describe();
     logLines.add(
         node
             + " "

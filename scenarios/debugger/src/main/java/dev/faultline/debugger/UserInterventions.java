@@ -96,14 +96,14 @@ record UserInterventions(List<UserIntervention> all) {
     return actions().stream()
         .mapToLong(action -> {
           long begins = begins(action);
-          Optional<Long> ends = action.lasts().map(length -> begins + length.toNanos());
+          Optional<Long> ends = action.duration().map(length -> begins + length.toNanos());
           return (begins <= nanos ? 1L : 0L) + (ends.orElse(Long.MAX_VALUE) <= nanos ? 1L : 0L);
         })
         .sum();
   }
 
   private static long begins(FaultAction action) {
-    return action.anchor() instanceof StartCondition.At(Duration time) ? time.toNanos() : 0;
+    return action.start() instanceof StartCondition.At(Duration time) ? time.toNanos() : 0;
   }
 
   private List<FaultAction> actions() {

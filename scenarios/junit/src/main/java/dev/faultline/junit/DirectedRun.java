@@ -113,11 +113,11 @@ final class DirectedRun {
   // Interventions.
 
   /** Injects faults at one instant, and returns their ids. */
-  List<String> begin(List<Effect> effects, Optional<Duration> lasts) {
+  List<String> begin(List<Effect> effects, Optional<Duration> faultLength) {
     List<FaultAction> added = new ArrayList<>();
     for (Effect effect : effects) {
       String id = effect.kind().word() + "-" + (faults.size() + added.size() + 1);
-      added.add(new FaultAction(id, new StartCondition.At(nextInstant()), lasts, effect));
+      added.add(new FaultAction(id, new StartCondition.At(nextInstant()), faultLength, effect));
     }
     validator.requireValid(added);
     faults.addAll(added);
@@ -132,11 +132,14 @@ final class DirectedRun {
   }
 
   private boolean isActive(FaultAction fault) {
-    return fault.lasts().filter(lasts -> lasts.compareTo(ageAtNextInstant(fault)) <= 0).isEmpty();
+    return fault
+        .duration()
+        .filter(faultLength -> faultLength.compareTo(ageAtNextInstant(fault)) <= 0)
+        .isEmpty();
   }
 
   private Duration ageAtNextInstant(FaultAction fault) {
-    return interventions.nextInstant().minus(((StartCondition.At) fault.anchor()).time());
+    return interventions.nextInstant().minus(((StartCondition.At) fault.start()).time());
   }
 
   /** Ends the selected active faults at one instant. */
@@ -147,8 +150,8 @@ final class DirectedRun {
         return fault;
       }
       interventions.end(fault.id());
-      Duration lasts = ageAtNextInstant(fault);
-      return new FaultAction(fault.id(), fault.anchor(), Optional.of(lasts), fault.effect());
+      Duration faultLength = ageAtNextInstant(fault);
+      return new FaultAction(fault.id(), fault.start(), Optional.of(faultLength), fault.effect());
     });
     runFor(TICK);
   }

@@ -128,7 +128,8 @@ public final class TestCluster {
    */
   public InjectedFault inject(String fault) {
     FaultAction parsed = ((Fault.Once) faultParser.apply(fault)).action();
-    return new InjectedFault(run, run.begin(List.of(parsed.effect()), parsed.lasts()).getFirst());
+    return new InjectedFault(
+        run, run.begin(List.of(parsed.effect()), parsed.duration()).getFirst());
   }
 
   private InjectedFault inject(Effect effect) {

@@ -123,7 +123,7 @@ final class Leases extends DeclaredProtocol<Leases.Config> {
     @Override
     public void on(Fact fact, NodeId node, Verdicts verdicts) {
       if (!(fact instanceof Acquired)) {
-        verdicts.violated(List.of(verdicts.sighting()), "%s %s", node, fact.inWords());
+        verdicts.violated(List.of(verdicts.sighting()), "%s %s", node, fact.describe());
       }
     }
   }

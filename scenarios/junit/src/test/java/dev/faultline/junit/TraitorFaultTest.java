@@ -71,7 +71,7 @@ class TraitorFaultTest {
         run(load("{ at: 0s, for: 500ms, traitor: { target: n1, lies: [" + lies + "] } }"));
 
     assertThat(result.messages()).isEqualTo(run(load("")).messages() - unsent);
-    assertThat(result.idleFaults()).isEmpty();
+    assertThat(result.computeIdleFaults()).isEmpty();
   }
 
   @Test
@@ -97,7 +97,7 @@ class TraitorFaultTest {
   void aLieThatChangesNothingIsReported() {
     assertThat(
             run(load("{ at: 0s, traitor: { target: n1, lies: [{ send: original }] } }"))
-                .idleFaults())
+                .computeIdleFaults())
         .hasSize(1);
   }
 

@@ -20,7 +20,7 @@ public sealed interface Expectation {
   }
 
   /** Returns this expectation in scenario syntax. */
-  default String inWords() {
+  default String describe() {
     return switch (this) {
       case Pass pass -> "pass";
       case Undecided undecided -> "undecided";

@@ -29,7 +29,7 @@ public sealed interface Fault {
 
     @Override
     public Fault named(String id) {
-      return new Once(new FaultAction(id, action.anchor(), action.lasts(), action.effect()));
+      return new Once(new FaultAction(id, action.start(), action.duration(), action.effect()));
     }
   }
 
@@ -47,7 +47,7 @@ public sealed interface Fault {
 
     @Override
     public Fault named(String id) {
-      return new Repeated(new FaultRule(id, rule.schedule(), rule.lasts(), rule.effect()));
+      return new Repeated(new FaultRule(id, rule.schedule(), rule.duration(), rule.effect()));
     }
   }
 }

@@ -220,13 +220,13 @@ final class FaultCodec implements Codec<Fault> {
     entries.add(Tree.entry("id", FaultIds.CODEC.write(value.id())));
     switch (value) {
       case Fault.Once(FaultAction action) -> {
-        entries.add(start(action.anchor()));
-        addIfPresent(entries, "for", action.lasts(), Codecs.DURATION);
+        entries.add(start(action.start()));
+        addIfPresent(entries, "for", action.duration(), Codecs.DURATION);
         entries.add(effects.entry(action.effect()));
       }
       case Fault.Repeated(FaultRule rule) -> {
         entries.addAll(start(rule.schedule()));
-        addIfPresent(entries, "for", rule.lasts(), Codecs.RANGE);
+        addIfPresent(entries, "for", rule.duration(), Codecs.RANGE);
         entries.add(effects.entry(rule.effect()));
       }
     }

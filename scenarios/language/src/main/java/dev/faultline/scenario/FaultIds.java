@@ -125,7 +125,7 @@ final class FaultIds {
 
   private static String baseName(Fault fault) {
     return switch (fault) {
-      case Fault.Once once -> baseName(once.action().anchor());
+      case Fault.Once once -> baseName(once.action().start());
       case Fault.Repeated repeated ->
           switch (repeated.rule().schedule()) {
             case Every every -> "-every-" + Durations.format(every.period());

@@ -48,7 +48,7 @@ public final class LastVoterRemovalPrecheck {
 
   private static Optional<FixedCommand> fixedCommand(Fault fault) {
     return fault instanceof Fault.Once(FaultAction action)
-            && action.anchor() instanceof StartCondition.At(Duration time)
+            && action.start() instanceof StartCondition.At(Duration time)
             && action.effect() instanceof Effect.Order(AdminRequest ask, Target target)
             && (target instanceof Target.Named || target instanceof Target.All)
             && !ask.equals(new AdminRequest.Replace(Optional.empty()))

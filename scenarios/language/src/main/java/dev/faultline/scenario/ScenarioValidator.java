@@ -88,7 +88,7 @@ public final class ScenarioValidator {
   private static Duration earliestStart(Fault fault) {
     return switch (fault) {
       case Fault.Once(FaultAction action) ->
-          action.anchor() instanceof StartCondition.At(Duration time) ? time : Duration.ZERO;
+          action.start() instanceof StartCondition.At(Duration time) ? time : Duration.ZERO;
       case Fault.Repeated(FaultRule rule) -> rule.schedule().from();
     };
   }

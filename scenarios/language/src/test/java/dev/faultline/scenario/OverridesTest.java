@@ -107,7 +107,7 @@ class OverridesTest {
   }
 
   private static Duration at(FaultAction action) {
-    return ((StartCondition.At) action.anchor()).time();
+    return ((StartCondition.At) action.start()).time();
   }
 
   private Scenario load(String... overrides) {

@@ -86,7 +86,7 @@ public record StalledSystemState(Lead lead, List<NodeId> leaders, List<String> m
   }
 
   /** Returns a text such as {@code "n1 leads, servers keep sending Append"}, or an empty one. */
-  public String inWords() {
+  public String describe() {
     String names = leaders.stream().map(NodeId::name).collect(Collectors.joining(" and "));
     String who =
         switch (lead) {

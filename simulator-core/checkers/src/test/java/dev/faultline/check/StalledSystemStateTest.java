@@ -65,13 +65,13 @@ class StalledSystemStateTest {
   @Test
   void describesWhyNothingProgresses() {
     List<NodeId> two = List.of(NodeId.of("n1"), NodeId.of("n3"));
-    assertThat(new StalledSystemState(Lead.STEADY, two, List.of("A", "B")).inWords())
+    assertThat(new StalledSystemState(Lead.STEADY, two, List.of("A", "B")).describe())
         .isEqualTo("n1 and n3 lead, servers keep sending A, B");
-    assertThat(standstill(Lead.LOST, "A B C D E").inWords())
+    assertThat(standstill(Lead.LOST, "A B C D E").describe())
         .isEqualTo("nobody leads, servers keep sending A, B, C, D, …");
-    assertThat(standstill(Lead.LOST, "A B C D").inWords()).endsWith("D");
-    assertThat(standstill(Lead.CHANGING, "A").inWords()).isEqualTo("leadership keeps changing");
-    assertThat(standstill(Lead.NEVER, "").inWords()).isEmpty();
+    assertThat(standstill(Lead.LOST, "A B C D").describe()).endsWith("D");
+    assertThat(standstill(Lead.CHANGING, "A").describe()).isEqualTo("leadership keeps changing");
+    assertThat(standstill(Lead.NEVER, "").describe()).isEmpty();
   }
 
   private static StalledSystemState standstill(Lead lead, String messages) {

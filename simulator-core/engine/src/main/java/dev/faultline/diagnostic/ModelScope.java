@@ -21,11 +21,11 @@ public record ModelScope(String system, List<String> modelled, List<String> notM
   }
 
   /** Returns the system and what is modelled of it, as a clause. */
-  public String modelledInWords() {
+  public String describeModelled() {
     return system + ": " + String.join("; ", modelled);
   }
 
-  public String notModelledInWords() {
+  public String describeNotModelled() {
     return String.join("; ", notModelled);
   }
 

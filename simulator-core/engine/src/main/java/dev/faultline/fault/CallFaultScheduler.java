@@ -79,7 +79,7 @@ public final class CallFaultScheduler implements CallSiteListener {
                     trigger.site(),
                     node,
                     on.offset(),
-                    call -> new FaultAction(action.id(), call, action.lasts(), action.effect()),
+                    call -> new FaultAction(action.id(), call, action.duration(), action.effect()),
                     null));
     long from = trigger.from().toNanos();
     waiters.add(new Waiter(trigger.site(), on.node(), now -> now >= from, subscription));
@@ -134,9 +134,9 @@ public final class CallFaultScheduler implements CallSiteListener {
 
   /** Returns the call that has triggered a fault which {@link #schedule} created. */
   static Optional<CodeProfile.Visit> callOf(FaultAction action) {
-    return CallTrigger.of(action.anchor())
+    return CallTrigger.of(action.start())
         .flatMap(trigger ->
-            ((StartCondition.OnEvent) action.anchor())
+            ((StartCondition.OnEvent) action.start())
                 .node()
                 .map(
                     node -> new CodeProfile.Visit(trigger.site(), node, trigger.from().toNanos())));

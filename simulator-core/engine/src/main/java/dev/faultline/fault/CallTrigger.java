@@ -28,7 +28,7 @@ public record CallTrigger(CallSite site, Duration from) implements EventTrigger 
   @Override
   public String name() {
     return "the point "
-        + site.inWords()
+        + site.describe()
         + (from.isZero() ? "" : " since " + Durations.format(from));
   }
 }

@@ -147,7 +147,7 @@ public final class FaultInjector {
 
   private void plan(FaultAction action) {
     requireKnown(action.effect());
-    switch (action.anchor()) {
+    switch (action.start()) {
       case StartCondition.At(Duration time) -> {
         unusedFaults.at(action, time.toNanos());
         if (time.toNanos() < end) {
@@ -212,8 +212,8 @@ public final class FaultInjector {
                 && cluster.group(Target.Group.CLIENTS).contains(reporter))
         ? new FaultAction(
             action.id(),
-            action.anchor(),
-            action.lasts(),
+            action.start(),
+            action.duration(),
             FaultTargetAccessor.atReporter(action.effect(), reporter))
         : action;
   }
@@ -228,7 +228,7 @@ public final class FaultInjector {
   }
 
   private long durationNanos(FaultAction action) {
-    return action.lasts().map(Duration::toNanos).orElse(end);
+    return action.duration().map(Duration::toNanos).orElse(end);
   }
 
   void at(long time, Runnable begin) {
@@ -328,7 +328,9 @@ public final class FaultInjector {
           .begin(Math.min(end, now + durationNanos(action)), over);
     } else {
       inject(
-          new FaultAction(action.id(), action.anchor(), action.lasts(), linked.get()), nodes, over);
+          new FaultAction(action.id(), action.start(), action.duration(), linked.get()),
+          nodes,
+          over);
     }
   }
 
@@ -336,7 +338,7 @@ public final class FaultInjector {
   private void scheduleRollingRestart(
       FaultAction action, Effect.RollingRestart rolling, List<NodeId> nodes, Runnable over) {
     // Start 1 ns after a sync trigger: a replay would run a fault of that instant before the sync.
-    long start = engine.now() + (action.anchor() instanceof StartCondition.OnDisk ? 1 : 0);
+    long start = engine.now() + (action.start() instanceof StartCondition.OnDisk ? 1 : 0);
     var turns = rolling.turns(nodes, Optional.of(Duration.ofNanos(durationNanos(action))));
     for (int i = 0; i < turns.size(); i++) {
       long time = start + turns.get(i).start().toNanos();
@@ -406,7 +408,7 @@ public final class FaultInjector {
     record.beginEvent = event;
     Runnable finish =
         () -> {
-          if (finish(record) && action.lasts().isPresent()) {
+          if (finish(record) && action.duration().isPresent()) {
             over.run();
           }
         };
@@ -415,7 +417,7 @@ public final class FaultInjector {
     records.add(record);
     times.began(now);
     active.add(record);
-    if (action.lasts().isEmpty()) {
+    if (action.duration().isEmpty()) {
       over.run();
     } else if (until < end) {
       engine.scheduleFaultEnd(until, due -> finish.run());
@@ -449,14 +451,14 @@ public final class FaultInjector {
   /** Returns a copy of a fault with a concrete time and concrete targets, for replays. */
   private static FaultAction recorded(FaultAction action, Effect effect, long now) {
     StartCondition anchor =
-        action.anchor() instanceof StartCondition.OnDisk || hasHaltedProcess(action)
-            ? action.anchor()
+        action.start() instanceof StartCondition.OnDisk || hasHaltedProcess(action)
+            ? action.start()
             : new StartCondition.At(Duration.ofNanos(now));
-    return new FaultAction(action.id(), anchor, action.lasts(), effect);
+    return new FaultAction(action.id(), anchor, action.duration(), effect);
   }
 
   private static boolean hasHaltedProcess(FaultAction action) {
-    return CallTrigger.of(action.anchor()).isPresent();
+    return CallTrigger.of(action.start()).isPresent();
   }
 
   /** Ends a fault; returns false if it had already ended. */
@@ -549,7 +551,7 @@ public final class FaultInjector {
     endPending();
     List<FaultRecord> held = new ArrayList<>();
     for (FaultRecord each : List.copyOf(active)) {
-      boolean endless = each.recorded.effect().keepsDown() && each.recorded.lasts().isEmpty();
+      boolean endless = each.recorded.effect().keepsDown() && each.recorded.duration().isEmpty();
       if (endless) {
         held.add(each);
       } else {

@@ -15,11 +15,12 @@ import java.util.Optional;
  *
  * @param id unique in the run
  * @param schedule when the rule fires
- * @param lasts the duration of each action, drawn each time; empty for the rest of the fault phase
+ * @param duration the duration of each action, drawn each time; empty for the rest of the fault
+ *     phase
  * @param effect the effect of each action
  */
 public record FaultRule(
-    String id, Schedule schedule, Optional<DurationRange> lasts, Effect effect) {
+    String id, Schedule schedule, Optional<DurationRange> duration, Effect effect) {
   /** Returns the id of the n-th fault that this rule generates. */
   String idOf(long number) {
     return id + "." + number;

@@ -38,12 +38,12 @@ public record PartitionNemesis(
   }
 
   /** Returns how long one partition can be if the nemesis lasts for the given time. */
-  public DurationRange lengths(Optional<DurationRange> lasts) {
+  public DurationRange lengths(Optional<DurationRange> duration) {
     // Lengths are drawn in whole milliseconds, and the end of the nemesis cuts the last one short.
     Duration longest = Duration.ofMillis(Math.ceilDiv(2 * interval.toNanos(), 1_000_000));
     return new DurationRange(
         Duration.ZERO,
-        lasts.map(DurationRange::max).filter(end -> end.compareTo(longest) < 0).orElse(longest));
+        duration.map(DurationRange::max).filter(end -> end.compareTo(longest) < 0).orElse(longest));
   }
 
   @Override

@@ -40,7 +40,7 @@ final class PartitionNemesisScheduler {
   /** Starts the first partition now; none lasts beyond {@code until}, when {@code over} runs. */
   void begin(long until, Runnable over) {
     // Start 1 ns after a sync trigger: a replay would run a fault of that instant before the sync.
-    long start = engine.now() + (action.anchor() instanceof StartCondition.OnDisk ? 1 : 0);
+    long start = engine.now() + (action.start() instanceof StartCondition.OnDisk ? 1 : 0);
     injector.at(start, () -> partition(until));
     injector.at(until, over);
   }

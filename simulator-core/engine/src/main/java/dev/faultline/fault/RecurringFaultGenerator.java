@@ -79,7 +79,7 @@ public final class RecurringFaultGenerator {
 
   private FaultAction action(FaultRule rule, long number) {
     Optional<Duration> duration =
-        rule.lasts().map(range -> Duration.ofNanos(range.draw(draw(rule, number, 1))));
+        rule.duration().map(range -> Duration.ofNanos(range.draw(draw(rule, number, 1))));
     return new FaultAction(
         rule.idOf(number),
         new StartCondition.At(Duration.ofNanos(engine.now())),

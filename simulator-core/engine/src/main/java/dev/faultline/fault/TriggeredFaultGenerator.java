@@ -76,7 +76,7 @@ final class TriggeredFaultGenerator {
     if (isReady(now) && RandomValues.chance(draw(who, now, ordinal), each.chance().value())) {
       busy = true;
       Optional<Duration> duration =
-          rule.lasts().map(range -> Duration.ofNanos(range.draw(draw(who, now, ordinal + 1))));
+          rule.duration().map(range -> Duration.ofNanos(range.draw(draw(who, now, ordinal + 1))));
       switch (each.trigger()) {
         case FaultRule.EventOccurred call when site.isPresent() ->
             injectAtCall(node, call.after().draw(draw(who, now, ordinal + 2)), duration);

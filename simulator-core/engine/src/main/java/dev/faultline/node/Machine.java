@@ -255,7 +255,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
       tape.stopped(recorder.events(), world.engine().now(), id, unhandled, lostWrites);
     }
     if (tape instanceof NodeLogListener logs) {
-      logs.terminated(recorder.events(), world.engine().now(), id, how.inWords(lostWrites));
+      logs.terminated(recorder.events(), world.engine().now(), id, how.describe(lostWrites));
     }
     world.hooks().stopped(id);
     if (container != null) {

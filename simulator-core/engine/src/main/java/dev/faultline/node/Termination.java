@@ -13,7 +13,7 @@ public enum Termination {
   /** The process exited after it was asked to stop; otherwise like a kill. */
   EXIT;
 
-  String inWords(int lostWrites) {
+  String describe(int lostWrites) {
     String loss =
         ", losing "
             + lostWrites

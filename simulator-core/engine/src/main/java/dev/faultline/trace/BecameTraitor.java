@@ -9,7 +9,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record BecameTraitor() implements Fact {
   @Override
-  public String inWords() {
+  public String describe() {
     return "became a traitor";
   }
 }

@@ -4,7 +4,7 @@ package dev.faultline.trace;
 public interface ByteStreamSegment {
 
   /** Describes the kind of packet, to follow "receives": {@code "a connection reset"}. */
-  String inWords();
+  String describe();
 
   /** Returns the bytes that it carries, with one character for each. */
   default String payload() {

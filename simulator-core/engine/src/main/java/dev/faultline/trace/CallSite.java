@@ -75,7 +75,7 @@ public record CallSite(Call call, Point when, List<String> stack) {
   }
 
   /** Returns {@code before a sync in Store.flush:88 (called from Store.put:41, Server.run:20)}. */
-  public String inWords() {
+  public String describe() {
     return stack.size() < 2
         ? briefly()
         : briefly() + " (called from " + String.join(", ", stack.subList(1, stack.size())) + ")";

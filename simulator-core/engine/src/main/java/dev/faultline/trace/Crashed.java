@@ -6,7 +6,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record Crashed() implements SilentFact {
   @Override
-  public String inWords() {
+  public String describe() {
     return "crashed";
   }
 }

@@ -24,14 +24,14 @@ public record Emitted<C>(C content, Optional<NodeId> to, List<String> unsynced)
   /** Describes what the node did, without the state of its disk: {@code sent Yes to n1}. */
   public String action() {
     return content instanceof Fact fact && to.isEmpty()
-        ? fact.inWords()
+        ? fact.describe()
         : "sent "
             + Objects.requireNonNull(content).getClass().getSimpleName()
             + to.map(receiver -> " to " + receiver).orElse("");
   }
 
   @Override
-  public String inWords() {
+  public String describe() {
     return unsynced.isEmpty() ? action() : action() + " before its sync";
   }
 }

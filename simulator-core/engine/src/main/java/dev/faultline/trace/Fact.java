@@ -20,15 +20,15 @@ public interface Fact {
    * A stored failure uses this text to describe and recognise the facts that its scenario must
    * reach to still test the bug (its witness).
    */
-  default String inWords() {
+  default String describe() {
     return FactFormatter.of(this);
   }
 
   /**
    * Returns whether a text describes this fact. Stored failures keep facts as text, so a fact whose
-   * {@link #inWords} has changed must override this method to accept the old wording too.
+   * {@link #describe} has changed must override this method to accept the old wording too.
    */
   default boolean isToldBy(String words) {
-    return words.equals(inWords());
+    return words.equals(describe());
   }
 }

@@ -13,7 +13,7 @@ public record Lied(NodeId to, String message, String send, boolean isLate) imple
   public static final String LATE_SEND = "late send";
 
   @Override
-  public String inWords() {
+  public String describe() {
     return "lied to "
         + to
         + ": '"

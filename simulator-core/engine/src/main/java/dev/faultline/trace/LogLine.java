@@ -7,7 +7,7 @@ package dev.faultline.trace;
 public record LogLine(String text) implements SilentFact {
 
   @Override
-  public String inWords() {
+  public String describe() {
     return "logged: " + text;
   }
 }

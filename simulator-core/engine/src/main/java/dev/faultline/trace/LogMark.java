@@ -4,7 +4,7 @@ package dev.faultline.trace;
 public record LogMark(String text) implements SilentFact {
 
   @Override
-  public String inWords() {
+  public String describe() {
     return text;
   }
 }

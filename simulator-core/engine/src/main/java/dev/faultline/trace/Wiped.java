@@ -6,7 +6,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record Wiped() implements SilentFact {
   @Override
-  public String inWords() {
+  public String describe() {
     return "lost its disk";
   }
 }

@@ -83,9 +83,9 @@ class EffectTest {
   }
 
   /** Asserts an effect's key, whether it lasts, and the facts that its label has to carry. */
-  private static void assertIs(Effect effect, String key, boolean lasts, String... facts) {
+  private static void assertIs(Effect effect, String key, boolean duration, String... facts) {
     assertThat(effect.kind().word()).isEqualTo(key);
-    assertThat(effect.isLasting()).as(key).isEqualTo(lasts);
+    assertThat(effect.isLasting()).as(key).isEqualTo(duration);
     assertThat(effect.label("n2")).contains(facts);
   }
 

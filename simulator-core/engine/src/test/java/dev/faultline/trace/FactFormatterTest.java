@@ -15,10 +15,10 @@ class FactFormatterTest {
 
   @Test
   void aFactIsToldByItsNameAndWhatItSays() {
-    assertThat(new GaveUp().inWords()).isEqualTo("gave up");
-    assertThat(new PromisedBallot(3, Optional.of(NodeId.of("n2")), List.of(1L, 2L)).inWords())
+    assertThat(new GaveUp().describe()).isEqualTo("gave up");
+    assertThat(new PromisedBallot(3, Optional.of(NodeId.of("n2")), List.of(1L, 2L)).describe())
         .isEqualTo("promised ballot (ballot 3, previous owner n2, slots [1, 2])");
-    assertThat(new PromisedBallot(3, Optional.empty(), List.of()).inWords())
+    assertThat(new PromisedBallot(3, Optional.empty(), List.of()).describe())
         .isEqualTo("promised ballot (ballot 3, previous owner none, slots [])");
   }
 }

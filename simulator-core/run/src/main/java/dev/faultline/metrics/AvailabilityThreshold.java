@@ -76,7 +76,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
     }
     CoordinatedOmission omitted = CoordinatedOmission.of(ending);
     return ThresholdResultBuilder.undecidedIf(
-        reading.withUnstarted(stats, ending.readings()).judgement(name(), limitInWords(), ending),
+        reading.withUnstarted(stats, ending.readings()).judgement(name(), describeLimit(), ending),
         () ->
             missingEvidence(served, omitted.measured(), omitted)
                 .or(() -> MissingEvidence.faultAmidRefusals(ending)));
@@ -103,7 +103,7 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
   /** Returns this limit in a form that can be evaluated on any time interval of a run. */
   SloGate gate(RunMeasurements readings, CoordinatedOmission omitted) {
     return new SloGate(
-        limitInWords(),
+        describeLimit(),
         sample(),
         entry -> covers(entry, readings),
         stats ->
@@ -162,12 +162,12 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
   }
 
   @Override
-  public String limitInWords() {
+  public String describeLimit() {
     return "at least " + atLeast;
   }
 
   @Override
-  public Optional<String> figureInWords(Ending ending) {
+  public Optional<String> describeFigure(Ending ending) {
     return served(ClientStatistics.of(ending))
         .map(all -> NumberFormats.percent(all.share(), Rounding.DOWN))
         .map(share -> "availability" + of.map(" of "::concat).orElse("") + " " + share);

@@ -38,7 +38,7 @@ public record CountThreshold(Counted counted, String type, Threshold threshold)
   }
 
   @Override
-  public Optional<String> figureInWords(Ending ending) {
+  public Optional<String> describeFigure(Ending ending) {
     return judge(ending).why();
   }
 

@@ -48,7 +48,7 @@ public final class ErrorBudget {
     }
 
     /** Returns {@code 0.634 %}, or {@code >= 0.634 %} for a lower bound. */
-    public String inWords() {
+    public String describe() {
       return (isLowerBound ? ">= " : "") + percent(share);
     }
   }
@@ -207,7 +207,7 @@ public final class ErrorBudget {
   }
 
   /** Returns {@code 52 300 errors in 30 days at 99.9 %}. */
-  public String inWords() {
+  public String describe() {
     long days = window().toDays();
     return NumberFormats.grouped(THREE_DIGITS.round(BigDecimal.valueOf(operations)))
         + (levels.objective().isStated() ? " lost or slow operations in " : " errors in ")

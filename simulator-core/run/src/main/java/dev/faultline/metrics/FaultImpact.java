@@ -79,7 +79,7 @@ public record FaultImpact(
   }
 
   /** Returns the phrase that names the fault in messages. */
-  public String inWords() {
+  public String describe() {
     return FaultLabels.phrase(fault, ThresholdResultBuilder::time);
   }
 }

@@ -141,7 +141,7 @@ public final class FaultImpactAnalysis {
 
   /** Names a fault for a gate, together with those from which no rerun separates it. */
   static String name(FaultImpact impact, Ending ending) {
-    return impact.inWords() + (isShared(impact, ending) ? " or one close to it" : "");
+    return impact.describe() + (isShared(impact, ending) ? " or one close to it" : "");
   }
 
   /** Returns whether a fault has a dip, or lost, slow or duplicate operations. */

@@ -101,7 +101,7 @@ record FaultSloIntervalSelector(
         .filter(impact -> impact.until() <= measuredFrom() && impact.lost() > 0)
         .findFirst()
         .map(impact ->
-            impact.inWords()
+            impact.describe()
                 + " lost operations in the warm-up, which is not measured; lower measure.from");
   }
 
@@ -132,7 +132,7 @@ record FaultSloIntervalSelector(
               .filter(reading -> reading.verdict() == Verdict.VIOLATION)
               .map(SloGateMeasurement::words)
               .map(words ->
-                  impact.inWords()
+                  impact.describe()
                       + " was still active when the run ended, which dilutes the figure ("
                       + words
                       + "); end the fault sooner, or use window");

@@ -71,7 +71,7 @@ final class FaultTimeCaveatFinder {
     return impacts.stream()
         .filter(which)
         .flatMap(impact ->
-            reason.apply(impact).map(why -> "after " + impact.inWords() + ", " + why).stream())
+            reason.apply(impact).map(why -> "after " + impact.describe() + ", " + why).stream())
         .findFirst();
   }
 
@@ -179,7 +179,7 @@ final class FaultTimeCaveatFinder {
       time = Optional.of(new TimeSinceFault(TimeSinceFault.Kind.UNNOTICED, impact.until() - start));
     }
     return time.filter(late -> late.nanos() > limit)
-        .map(late -> new Wait(() -> node + ", hit by " + impact.inWords(), late));
+        .map(late -> new Wait(() -> node + ", hit by " + impact.describe(), late));
   }
 
   private static List<NodeId> affected(FaultImpact impact) {

@@ -77,7 +77,7 @@ public record GaugeThreshold(String level, Measure measure, Threshold threshold)
   }
 
   @Override
-  public Optional<String> figureInWords(Ending ending) {
+  public Optional<String> describeFigure(Ending ending) {
     return reported(ending)
         .map(curve -> GaugeSummary.of(curve, ending.duration(), ending.end()))
         .map(summary ->

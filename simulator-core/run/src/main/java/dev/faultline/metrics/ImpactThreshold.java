@@ -113,7 +113,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
     }
 
     @Override
-    public Optional<String> figureInWords(Ending ending) {
+    public Optional<String> describeFigure(Ending ending) {
       Stream<TimeSinceFault> ofFaults =
           FaultImpact.of(ending).stream()
               .map(impact -> FaultImpactAnalysis.untilServiceIsBack(impact, ending));
@@ -148,7 +148,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
           waits.add(
               Wait.of(impact, FaultImpactAnalysis.untilServiceIsBack(impact, ending), ending));
         } else if (unobserved.isEmpty()) {
-          unobserved = Optional.of(impact.inWords() + ": " + why.get());
+          unobserved = Optional.of(impact.describe() + ": " + why.get());
         }
       }
       if (threshold.admits(0)) {
@@ -202,7 +202,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
               impact.recover().equals(TimeSinceFault.NO_DIP) || levels.endsWithRisingWaits())
           .findFirst()
           .map(impact ->
-              impact.inWords()
+              impact.describe()
                   + " was still active when the run ended "
                   + ThresholdResultBuilder.time(ending.duration() - impact.fault().from())
                   + " later; a longer run would show a late effect, such as "
@@ -226,7 +226,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
     }
 
     @Override
-    public Optional<String> figureInWords(Ending ending) {
+    public Optional<String> describeFigure(Ending ending) {
       return judge(ending).why();
     }
 
@@ -282,7 +282,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
           .filter(impact -> !MissingEvidence.endsInUsualDip(ending))
           .map(impact ->
               "the run ended before service was back after "
-                  + impact.inWords()
+                  + impact.describe()
                   + "; end the fault with 'for', or raise duration");
     }
   }
@@ -321,7 +321,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
           .filter(impact -> impact.fault().spent() >= ending.duration())
           .findFirst()
           .map(impact ->
-              impact.inWords()
+              impact.describe()
                   + " may still delay further requests, and the run has no recovery phase");
     }
   }
@@ -363,13 +363,13 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
       }
       for (FaultImpact impact : FaultImpact.of(ending)) {
         if (impact.fault().kind() == FaultKind.WIPE) {
-          return Optional.of(impact.inWords() + " may have erased the only copy of other writes");
+          return Optional.of(impact.describe() + " may have erased the only copy of other writes");
         }
         boolean hasRecovery = ending.end() > ending.duration();
         boolean isBack =
             !impact.recover().stayedOut() && !impact.recover().equals(TimeSinceFault.UNTOLD);
         if (!hasRecovery && impact.until() == ending.duration() && !isBack) {
-          return Optional.of("the run ended before service was back after " + impact.inWords());
+          return Optional.of("the run ended before service was back after " + impact.describe());
         }
       }
       return Optional.empty();

@@ -97,7 +97,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
   }
 
   @Override
-  public Optional<String> figureInWords(Ending ending) {
+  public Optional<String> describeFigure(Ending ending) {
     return read(ClientStatistics.of(ending).measured(), ending.readings())
         .filter(reading -> !reading.isLowerBound())
         .map(reading ->

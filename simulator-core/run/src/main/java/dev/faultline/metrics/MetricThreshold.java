@@ -80,7 +80,7 @@ public record MetricThreshold(
   }
 
   @Override
-  public Optional<String> figureInWords(Ending ending) {
+  public Optional<String> describeFigure(Ending ending) {
     return judge(ending).why();
   }
 
@@ -164,15 +164,15 @@ public record MetricThreshold(
     return why.isPresent()
         ? ThresholdResultBuilder.undecided(words + ", but " + why.get())
         : ThresholdResultBuilder.judgement(
-            check, missed.isEmpty(), evaluations, words, inWords(limits), ending);
+            check, missed.isEmpty(), evaluations, words, describe(limits), ending);
   }
 
   @Override
-  public String limitInWords() {
-    return inWords(limits);
+  public String describeLimit() {
+    return describe(limits);
   }
 
-  private static String inWords(List<MetricLimit> limits) {
+  private static String describe(List<MetricLimit> limits) {
     return limits.stream().map(MetricLimit::toString).collect(Collectors.joining(" and "));
   }
 

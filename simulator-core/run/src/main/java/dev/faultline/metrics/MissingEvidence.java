@@ -29,7 +29,7 @@ final class MissingEvidence {
                     "operations were refused and none succeeded in "
                         + ThresholdResultBuilder.span(span.from(), span.to())
                         + ", so "
-                        + impact.inWords()
+                        + impact.describe()
                         + " was not tested; give it an earlier 'at'"));
   }
 

@@ -150,7 +150,7 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, Sta
     List<Bound> shown = missed.isEmpty() ? bounds : missed;
     String measured =
         shown.stream()
-            .map(bound -> inWords(bound, counts, inStartUp(bound, ending)))
+            .map(bound -> describe(bound, counts, inStartUp(bound, ending)))
             .collect(Collectors.joining(", ", "of " + counts.total() + " operations: ", ""));
     SloGateMeasurement reading =
         new SloGateMeasurement(
@@ -174,26 +174,26 @@ public record OperationOutcomeThreshold(List<Bound> bounds) implements Gate, Sta
       }
     }
     return ThresholdResultBuilder.undecidedIf(
-        reading.judgement(name(), inWords(shown), ending), () -> missingEvidence(counts, ending));
+        reading.judgement(name(), describe(shown), ending), () -> missingEvidence(counts, ending));
   }
 
   @Override
-  public Optional<String> figureInWords(Ending ending) {
+  public Optional<String> describeFigure(Ending ending) {
     return judge(ending).why();
   }
 
   @Override
-  public String limitInWords() {
-    return inWords(bounds);
+  public String describeLimit() {
+    return describe(bounds);
   }
 
-  private static String inWords(List<Bound> bounds) {
+  private static String describe(List<Bound> bounds) {
     return bounds.stream()
         .map(bound -> bound.threshold().toString())
         .collect(Collectors.joining(", "));
   }
 
-  private static String inWords(Bound bound, ClassCounts counts, long inStartUp) {
+  private static String describe(Bound bound, ClassCounts counts, long inStartUp) {
     long count = bound.count(counts);
     return bound.key()
         + " "

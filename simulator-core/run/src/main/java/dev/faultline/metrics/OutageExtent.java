@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param share the mean share of the load whose subjects were out in that time; 1 without outages
  */
 public record OutageExtent(long nanos, double share) {
-  /** Explains {@link #inWords}. */
+  /** Explains {@link #describe}. */
   public static final String LEGEND =
       "a percentage marks partial outages, and is the mean share of the load that they affected";
 
@@ -55,12 +55,12 @@ public record OutageExtent(long nanos, double share) {
     return share < 0.995;
   }
 
-  public String shareInWords() {
+  public String describeShare() {
     return OutageGroup.percent(share);
   }
 
   /** Returns {@code 80 s}, or {@code 80 s (33 %)} for partial outages. */
-  public String inWords() {
-    return NumberFormats.duration(nanos) + (isPartial() ? " (" + shareInWords() + ")" : "");
+  public String describe() {
+    return NumberFormats.duration(nanos) + (isPartial() ? " (" + describeShare() + ")" : "");
   }
 }

@@ -102,13 +102,13 @@ public record ThroughputFall(
   }
 
   /** Returns a phrase such as {@code 61.4/s instead of 844/s}. */
-  public String inWords() {
+  public String describe() {
     return rate(during) + " instead of " + rate(normal);
   }
 
-  /** Returns {@link #inWords}, and which fault it is about. */
+  /** Returns {@link #describe}, and which fault it is about. */
   public String withFault() {
-    return inWords() + " during the fault at " + NumberFormats.since(impact.fault().from());
+    return describe() + " during the fault at " + NumberFormats.since(impact.fault().from());
   }
 
   public static String rate(double perSecond) {

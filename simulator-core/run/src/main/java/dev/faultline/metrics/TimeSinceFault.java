@@ -65,7 +65,7 @@ public record TimeSinceFault(Kind kind, long nanos) {
   }
 
   /** Formats the time for a table cell, using the given formatter for nanoseconds. */
-  public String inWords(LongFunction<String> duration) {
+  public String describe(LongFunction<String> duration) {
     return switch (kind) {
       case UNTOLD -> "-";
       case MEASURED -> duration.apply(nanos);

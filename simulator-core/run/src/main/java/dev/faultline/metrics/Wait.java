@@ -63,12 +63,12 @@ record Wait(Supplier<String> cause, TimeSinceFault time) {
                 .thenComparingLong(wait -> wait.time.nanos()));
     return worst.isOpen(limit)
         ? ThresholdResultBuilder.undecided(
-            worst.inWords(what) + "; it was not observed for long enough to decide")
+            worst.describe(what) + "; it was not observed for long enough to decide")
         : ThresholdResultBuilder.judgement(
             gate.name(),
             !worst.misses(limit),
             waits.size(),
-            worst.inWords(what),
+            worst.describe(what),
             limit.toString(),
             ending);
   }
@@ -81,7 +81,7 @@ record Wait(Supplier<String> cause, TimeSinceFault time) {
     return !isOpen(limit) && !limit.admits((double) time.nanos());
   }
 
-  private String inWords(String what) {
+  private String describe(String what) {
     return time.equals(TimeSinceFault.NO_DIP)
         ? cause.get() + ": no dip"
         : cause.get()

@@ -53,8 +53,8 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
   }
 
   @Override
-  public String limitInWords() {
-    return ((StatedLimit) gate).limitInWords();
+  public String describeLimit() {
+    return ((StatedLimit) gate).describeLimit();
   }
 
   @Override

@@ -351,7 +351,7 @@ public class Recording implements NodeLogListener, OperationListener {
   @Override
   public void logged(long event, long time, NodeId node, Fact entry) {
     String session = node.equals(node.machine()) ? "" : node + ": ";
-    String text = entry instanceof LogLine line ? line.text() : entry.inWords();
+    String text = entry instanceof LogLine line ? line.text() : entry.describe();
     logListener.accept(
         logs.computeIfAbsent(node.machine(), NodeLog::new)
             .add(event, time, session + logFilter.apply(text), entry instanceof LogMark));

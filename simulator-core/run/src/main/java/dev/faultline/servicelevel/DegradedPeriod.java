@@ -79,7 +79,7 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
   }
 
   /** Returns {@code 10.2–20 s, without a fault: 30 % lost, 5 % slow}, given the word for lost. */
-  public String inWords(String lostWord) {
+  public String describe(String lostWord) {
     return NumberFormats.stretch(from, to)
         + ", without a fault: "
         + Stream.concat(share(lost, " " + lostWord), share(slow, " slow"))

@@ -22,16 +22,16 @@ public record FailureReason(OperationClass type, Optional<String> error) {
   private static final int LONGEST_ERROR = 60;
 
   /** Returns {@code timed out}, {@code failed: HTTP 503} or {@code timed out after HTTP 503}. */
-  public String inWords() {
-    return inWords(" after ");
+  public String describe() {
+    return describe(" after ");
   }
 
-  /** Like {@link #inWords()}, but {@code timed out, last error: HTTP 503}. */
+  /** Like {@link #describe()}, but {@code timed out, last error: HTTP 503}. */
   public String withLastError() {
-    return inWords(", last error: ");
+    return describe(", last error: ");
   }
 
-  private String inWords(String beforeLastError) {
+  private String describe(String beforeLastError) {
     return error
         .map(name -> prefix(name, beforeLastError) + abbreviated(name))
         .orElse(type.label());

@@ -99,7 +99,7 @@ public record OutageGroup(List<SubjectOutage> outages) {
    * Returns a sentence without a full stop: {@code no write succeeded on shard 2 from 20 s to 190 s
    * (33 % of the load)}.
    */
-  public String inWords() {
+  public String describe() {
     OperationSubject subject = outages.getFirst().subject();
     boolean isOver = outages.stream().anyMatch(SubjectOutage::isOver);
     return "no "

@@ -109,7 +109,7 @@ public record RecoveryRange(long least, OptionalLong most) {
   }
 
   /** Returns {@code 0.91–10.27 s}, or {@code 910 ms or more}. */
-  public String inWords() {
+  public String describe() {
     return most.isPresent()
         ? NumberFormats.stretch(least, most.getAsLong())
         : NumberFormats.duration(least) + " or more";

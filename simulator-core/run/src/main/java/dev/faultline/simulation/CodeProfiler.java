@@ -5,10 +5,7 @@ import dev.faultline.trace.CodeProfile;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 
-/**
- * An observer that makes a run of programs fill a profile, which changes nothing in the run. It is
- * an observer because {@link Options} cannot grow.
- */
+/** An observer that makes a run of programs fill a profile, which changes nothing in the run. */
 public record CodeProfiler(CodeProfile profile) implements FactObserver {
 
   @Override

@@ -53,7 +53,7 @@ public record GuaranteedConsistencyModels(List<ConsistencyModel> declared) {
   }
 
   /** Returns the names of the declared models, for users. */
-  public String inWords() {
+  public String describe() {
     return declared.isEmpty()
         ? "no consistency model"
         : declared.stream().map(ConsistencyModel::key).collect(Collectors.joining(", "));

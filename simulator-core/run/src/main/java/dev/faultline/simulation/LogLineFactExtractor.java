@@ -34,7 +34,7 @@ public final class LogLineFactExtractor {
 
   record Logged(String name) implements ScenarioDefinedFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "reported " + name;
     }
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * One of the {@link PlannedFaults}: a fault as the scenario states it, and what it expands to.
  *
  * @param stated the effect as written
- * @param lasts the value of {@code for}; empty for the rest of the fault phase
+ * @param statedDuration the value of {@code for}; empty for the rest of the fault phase
  * @param effects what it can inject, never a rolling restart or a nemesis. They are alternatives,
  *     and the first affects the most nodes
  * @param duration the shortest and longest time for which one of the effects lasts; empty for the
@@ -24,7 +24,7 @@ import java.util.Optional;
 public record PlannedFault(
     Start start,
     Effect stated,
-    Optional<DurationRange> lasts,
+    Optional<DurationRange> statedDuration,
     List<Effect> effects,
     Optional<DurationRange> duration) {
   /** When a fault begins. */
@@ -35,19 +35,24 @@ public record PlannedFault(
   public record Repeated(FaultRule.Schedule schedule) implements Start {}
 
   /** Expands a fault for a system with this number of members. */
-  static PlannedFault of(Start start, Effect stated, Optional<DurationRange> lasts, int members) {
+  static PlannedFault of(
+      Start start, Effect stated, Optional<DurationRange> statedDuration, int members) {
     if (stated instanceof PartitionNemesis nemesis) {
       return new PlannedFault(
-          start, stated, lasts, nemesis.partitions(members), Optional.of(nemesis.lengths(lasts)));
+          start,
+          stated,
+          statedDuration,
+          nemesis.partitions(members),
+          Optional.of(nemesis.lengths(statedDuration)));
     }
     return new PlannedFault(
         start,
         stated,
-        lasts,
+        statedDuration,
         List.of(RollingRestarts.stepOf(stated)),
         RollingRestarts.in(stated)
             .map(restart -> DurationRange.of(restart.down()))
-            .or(() -> lasts));
+            .or(() -> statedDuration));
   }
 
   /** Returns the one of the {@link #effects} that affects the most nodes. */

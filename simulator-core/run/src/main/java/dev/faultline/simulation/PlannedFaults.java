@@ -23,16 +23,19 @@ public final class PlannedFaults {
     for (FaultAction action : run.actions()) {
       faults.add(
           PlannedFault.of(
-              new PlannedFault.Once(action.anchor()),
+              new PlannedFault.Once(action.start()),
               action.effect(),
-              action.lasts().map(DurationRange::of),
+              action.duration().map(DurationRange::of),
               members));
     }
     if (!run.replayed()) {
       for (FaultRule rule : run.rules()) {
         faults.add(
             PlannedFault.of(
-                new PlannedFault.Repeated(rule.schedule()), rule.effect(), rule.lasts(), members));
+                new PlannedFault.Repeated(rule.schedule()),
+                rule.effect(),
+                rule.duration(),
+                members));
       }
     }
   }

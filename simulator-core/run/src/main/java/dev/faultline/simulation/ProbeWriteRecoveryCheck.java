@@ -123,7 +123,7 @@ final class ProbeWriteRecoveryCheck {
     }
     if (!stalled.isEmpty()) {
       StalledSystemState standstill = last.standstill();
-      String words = standstill.inWords();
+      String words = standstill.describe();
       ViolationMessage message =
           ViolationMessage.withSignature(
               "no %s of %s succeeded within %s%s",

@@ -49,7 +49,7 @@ import org.apiguardian.api.API;
  * @param syncs disk syncs completed
  * @param actions the faults as injected, with concrete targets, for replay
  * @param operations the operations as scheduled, for replay; none if they were only counted
- * @param idleFaults the faults of the scenario that did nothing; none for a run that was cut short
+ * @param idleCandidates the faults that seem to have done nothing; see {@link #computeIdleFaults}
  * @param leaders who led when, in order of time; empty where the system has no leaders
  * @param levels the gauges that nodes reported, by name
  * @param readings the measurements taken during the run
@@ -71,7 +71,7 @@ public record RunResult(
     long syncs,
     List<FaultAction> actions,
     List<PlannedOperation> operations,
-    List<IdleFault> idleFaults,
+    List<IdleFault> idleCandidates,
     List<LeaderSpan> leaders,
     List<GaugeSeries> levels,
     RunMeasurements readings,
@@ -115,12 +115,12 @@ public record RunResult(
   }
 
   /**
-   * Returns the faults of the scenario that did nothing. A fault on a service that nobody calls is
-   * one of them unless clients noticed it, as when its pods take room from others.
+   * Computes the faults of the scenario that did nothing, which can take a second simulation. A
+   * fault on a service that nobody calls is one of them unless clients noticed it, as when its pods
+   * take room from others.
    */
-  @Override
-  public List<IdleFault> idleFaults() {
-    return idleFaults.stream()
+  public List<IdleFault> computeIdleFaults() {
+    return idleCandidates.stream()
         .filter(idle ->
             faults.stream()
                 .noneMatch(fault ->
@@ -189,7 +189,7 @@ public record RunResult(
         .duration(duration)
         .events(events, fingerprint)
         .recording(actions, operations)
-        .idleFaults(idleFaults)
+        .idleFaults(idleCandidates)
         .leaders(leaders)
         .notes(notes);
   }

@@ -10,7 +10,7 @@ public interface SetUpPhase {
   /** Ends the set-up. One node reports it, once in a run. */
   record SetUpCompleted() implements Fact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "completed the set-up, so the load and the faults begin";
     }
   }

@@ -57,7 +57,7 @@ public final class SessionPool<M>
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "opened session " + value;
     }
   }

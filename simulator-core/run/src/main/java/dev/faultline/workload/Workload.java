@@ -50,33 +50,6 @@ public final class Workload {
   private String probeKey = "k1";
   private int finalReaders;
 
-  /**
-   * Creates a workload that keeps its history and schedules nothing from virtual time {@code end}
-   * on.
-   *
-   * @param operations explicit operations instead of generated ones
-   * @throws IllegalArgumentException when an explicit operation names a client that does not exist
-   */
-  public Workload(
-      Engine engine,
-      Recorder recorder,
-      Choices choices,
-      Service service,
-      WorkloadSettings settings,
-      List<Machine<?>> machines,
-      Optional<List<PlannedOperation>> operations,
-      long end) {
-    this(
-        engine,
-        recorder,
-        choices,
-        service,
-        settings,
-        machines,
-        operations,
-        new Ledger(end, Optional.empty()));
-  }
-
   /** Creates a workload with a ledger that may count operations instead of keeping them. */
   public Workload(
       Engine engine,
@@ -258,16 +231,9 @@ public final class Workload {
   }
 
   /**
-   * Starts the probes: every client drops its queue, lets open operations end, and then retries
-   * writes with this timeout until one succeeds.
-   */
-  public void probe(long timeoutNanos) {
-    probe(timeoutNanos, 0, drivers.size());
-  }
-
-  /**
-   * Like {@link #probe(long)}, for at most {@code most} clients from index {@code first}; only
-   * their progress is awaited from now on.
+   * Starts the probes of at most {@code most} clients from index {@code first}; only their progress
+   * is awaited from now on. Each of these clients drops its queue, lets open operations end, and
+   * then retries writes with this timeout until one succeeds.
    */
   public void probe(long timeoutNanos, int first, int most) {
     probing = List.copyOf(drivers.subList(first, Math.min(first + most, drivers.size())));

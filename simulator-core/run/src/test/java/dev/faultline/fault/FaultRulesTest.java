@@ -124,8 +124,8 @@ class FaultRulesTest {
             .toList();
     assertThat(alone).hasSizeGreaterThan(3);
     assertThat(together)
-        .extracting(FaultAction::anchor)
-        .isEqualTo(alone.stream().map(FaultAction::anchor).toList());
+        .extracting(FaultAction::start)
+        .isEqualTo(alone.stream().map(FaultAction::start).toList());
     assertThat(together).isEqualTo(alone);
   }
 

@@ -54,9 +54,10 @@ class GatedRestartSchedulerTest {
   }
 
   /** Returns the times, in nanoseconds, at which a restart that begins now says that it is over. */
-  private List<Long> begin(long lasts, Effect effect) {
+  private List<Long> begin(long duration, Effect effect) {
     List<Long> over = new ArrayList<>();
-    bed.faults().begin(fault("r", 0, lasts, effect), 0, () -> over.add(bed.world().engine().now()));
+    bed.faults()
+        .begin(fault("r", 0, duration, effect), 0, () -> over.add(bed.world().engine().now()));
     return over;
   }
 
@@ -82,14 +83,14 @@ class GatedRestartSchedulerTest {
 
   @ParameterizedTest
   @CsvSource({"20, cut short", "50, still waited"})
-  void noTurnBeginsOnceTheTimeIsUpAndTheRestIsReported(long lasts, String why) {
+  void noTurnBeginsOnceTheTimeIsUpAndTheRestIsReported(long duration, String why) {
     bed.at(100);
-    List<Long> over = begin(lasts, GATED);
+    List<Long> over = begin(duration, GATED);
     rejoin(200, "n1");
 
     assertThat(bed.injected()).hasSize(1);
     assertThat(bed.faults().spans().getLast().skipped()).contains(why).endsWith("restart n2 n3");
-    assertThat(over).containsExactly((100 + lasts) * MILLI - 1);
+    assertThat(over).containsExactly((100 + duration) * MILLI - 1);
   }
 
   @Test

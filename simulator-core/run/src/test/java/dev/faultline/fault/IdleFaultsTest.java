@@ -48,7 +48,7 @@ class IdleFaultsTest {
           .restart(0);
       simulation.runFor(Duration.ofMillis(5));
     }
-    assertThat(simulation.run().idleFaults())
+    assertThat(simulation.run().computeIdleFaults())
         .containsExactly(
             new IdleFault("late", "crash n2", "Seen came too late"),
             new IdleFault("rare", "crash n2", "Seen came twice, not 3 times"),
@@ -64,7 +64,7 @@ class IdleFaultsTest {
             fault("idle", 10, message(new Effect.Fate.Drop(), "n2", "n1", 1)));
     simulation.runUntil(Duration.ofMillis(20));
     stage.say("n1", "n2", "lost");
-    assertThat(simulation.run().idleFaults())
+    assertThat(simulation.run().computeIdleFaults())
         .containsExactly(
             new IdleFault("idle", "drop messages n2 → n1", "no matching message was sent"));
     assertThat(stage.log()).isEmpty();
@@ -84,7 +84,7 @@ class IdleFaultsTest {
     simulation.runUntil(Duration.ofMillis(15));
     stage.say("n1", "n2", "lost");
     stage.say("n1", "n3", "held");
-    assertThat(simulation.run().idleFaults())
+    assertThat(simulation.run().computeIdleFaults())
         .containsExactly(
             new IdleFault("idle cut", "partition cut n2 → n1", "it hit no message"),
             new IdleFault("idle clog", "clog n1 → n2", "it hit no message"),
@@ -107,7 +107,7 @@ class IdleFaultsTest {
     writeAt(simulation, 12); // half a millisecond, but the disk is slow: until 22
     writeAt(simulation, 35);
     writeAt(simulation, 50);
-    assertThat(simulation.run().idleFaults())
+    assertThat(simulation.run().computeIdleFaults())
         .extracting(IdleFault::id, IdleFault::why)
         .containsExactly(
             tuple("idle slow", "no disk sync began during the fault"),
@@ -125,7 +125,7 @@ class IdleFaultsTest {
     writeAt(simulation, 50);
     simulation.runUntil(Duration.ofMillis(100));
     stage.context("n1").disk().journal("log").read(0);
-    assertThat(simulation.run().idleFaults()).isEmpty();
+    assertThat(simulation.run().computeIdleFaults()).isEmpty();
   }
 
   @Test
@@ -135,7 +135,9 @@ class IdleFaultsTest {
             fault("idle node", 10, 50, crash("n1")),
             fault("within", 20, 10, crash("n1")),
             fault("outlasts", 40, 50, crash("n1")));
-    assertThat(simulation.run().idleFaults()).extracting(IdleFault::id).containsExactly("within");
+    assertThat(simulation.run().computeIdleFaults())
+        .extracting(IdleFault::id)
+        .containsExactly("within");
   }
 
   @Test
@@ -147,8 +149,8 @@ class IdleFaultsTest {
     simulation.runUntil(Duration.ofMillis(15));
     stage.say("n1", "n2", "late");
     RunResult result = simulation.run();
-    assertThat(result.idleFaults()).extracting(IdleFault::id).containsExactly("factor");
-    assertThat(result.idleFaults().getFirst().why()).contains("by: ", "system.serviceTime");
+    assertThat(result.computeIdleFaults()).extracting(IdleFault::id).containsExactly("factor");
+    assertThat(result.computeIdleFaults().getFirst().why()).contains("by: ", "system.serviceTime");
     assertThat(result.faults()).as("gates still see both").allMatch(it -> it.skipped().isEmpty());
   }
 
@@ -165,7 +167,7 @@ class IdleFaultsTest {
       disk.sync(new BackgroundSync("flush: always", () -> {})); // slowed until 22
     }
     writeAt(simulation, 16);
-    assertThat(simulation.run().idleFaults())
+    assertThat(simulation.run().computeIdleFaults())
         .extracting(IdleFault::id)
         .containsExactly("unnoticed");
   }
@@ -184,7 +186,7 @@ class IdleFaultsTest {
         play(
             fault("leaderless", 10, 20, new Effect.Crash(new Target.Leader(), false)),
             fault("after the end", 300, 20, crash("n1")));
-    assertThat(simulation.run().idleFaults())
+    assertThat(simulation.run().computeIdleFaults())
         .containsExactly(
             new IdleFault("leaderless", "crash leader", "there was no leader"),
             new IdleFault("after the end", "crash n1", "the fault phase ends before 300ms"));
@@ -204,7 +206,7 @@ class IdleFaultsTest {
             .rule(new FaultRule("a", often, Optional.empty(), crash("n1")))
             .rule(new FaultRule("b", often, Optional.empty(), leader))
             .rule(new FaultRule("c", late, Optional.empty(), crash("n1")));
-    assertThat(stage.play(runs).run().idleFaults())
+    assertThat(stage.play(runs).run().computeIdleFaults())
         .containsExactly(
             new IdleFault("b", "crash leader", "there was no leader"),
             new IdleFault("c", "crash n1", "its trigger never fired"));
@@ -215,6 +217,6 @@ class IdleFaultsTest {
   void cutShort() {
     Simulation simulation = play(fault("later", 100, crash("n1")));
     simulation.runUntil(Duration.ofMillis(50));
-    assertThat(simulation.finish().idleFaults()).isEmpty();
+    assertThat(simulation.finish().computeIdleFaults()).isEmpty();
   }
 }

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PartitionNemesisTest {
   private static final PartitionNemesis NEMESIS = new PartitionNemesis(Duration.ofMillis(10));
 
-  private static Testbed run(int servers, long from, long lasts) {
-    return new Testbed(new Runs().nodes(servers)).plan(fault("p", from, lasts, NEMESIS)).drain();
+  private static Testbed run(int servers, long from, long duration) {
+    return new Testbed(new Runs().nodes(servers)).plan(fault("p", from, duration, NEMESIS)).drain();
   }
 
   /** Returns the size of what each server hears, including itself, in ascending order. */

@@ -128,7 +128,7 @@ class TriggeredFaultGeneratorTest {
   private static List<StartCondition> begins(FaultRule.Each each) {
     FaultRule rule = rule("r", each, "0ms", new Effect.Pause(new Target.Reporter()));
     return run(new Runs().lasting(Duration.ofSeconds(1)).nodes(5).rule(rule)).actions().stream()
-        .map(FaultAction::anchor)
+        .map(FaultAction::start)
         .toList();
   }
 
@@ -152,7 +152,7 @@ class TriggeredFaultGeneratorTest {
   }
 
   private static boolean isAt(StartCondition.DiskPoint point, FaultAction action) {
-    return action.anchor() instanceof StartCondition.OnDisk on
+    return action.start() instanceof StartCondition.OnDisk on
         && on.point() == point
         && action.effect().isAimedAt(new Target.Named(List.of(on.node().orElseThrow())));
   }

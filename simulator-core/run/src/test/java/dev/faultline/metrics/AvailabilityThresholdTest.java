@@ -33,7 +33,8 @@ class AvailabilityThresholdTest {
         .doesNotContain("outage");
     assertThat(verdict(availability("100%", "put"), ending)).isEqualTo(PASS);
     assertThat(verdict(availability("1%", "scan"), ending)).isEqualTo(UNDECIDED);
-    assertThat(availability("1%", "get").figureInWords(ending).orElseThrow()).contains("of get 80");
+    assertThat(availability("1%", "get").describeFigure(ending).orElseThrow())
+        .contains("of get 80");
   }
 
   @Test

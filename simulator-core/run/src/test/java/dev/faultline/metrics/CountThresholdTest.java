@@ -55,7 +55,7 @@ class CountThresholdTest {
 
     assertMeasures(CountThresholdTest::facts, ending, "2");
     assertMeasures(CountThresholdTest::messages, ending, "3");
-    assertThat(messages("< 9").figureInWords(ending)).contains("Vote messages: 3");
+    assertThat(messages("< 9").describeFigure(ending)).contains("Vote messages: 3");
     assertThat(verdict(messages("< 9"), counted(run(), facts("< 1")))).isEqualTo(UNDECIDED);
   }
 

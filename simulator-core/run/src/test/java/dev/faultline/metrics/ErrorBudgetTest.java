@@ -36,10 +36,10 @@ class ErrorBudgetTest {
 
     assertThat(budget.operations()).isEqualTo(500);
     assertThat(budget.objective()).isEqualTo(Share.parse("99.9%"));
-    assertThat(budget.inWords()).startsWith("500 errors").contains("99.9").doesNotContain("day");
+    assertThat(budget.describe()).startsWith("500 errors").contains("99.9").doesNotContain("day");
     assertThat(
             budget(run().lasting(100).sloAvailability("99.999%", Duration.ofDays(2)).sloLatency(50))
-                .inWords())
+                .describe())
         .contains("173 lost or slow", "2 days");
   }
 
@@ -78,13 +78,13 @@ class ErrorBudgetTest {
             .crash(9000, END, failing(9000, END))
             .ending();
 
-    assertThat(ErrorBudget.of(ending).orElseThrow().worst().orElseThrow().inWords())
+    assertThat(ErrorBudget.of(ending).orElseThrow().worst().orElseThrow().describe())
         .startsWith(">= 15");
     assertThat(verdict(errorBudget("< 20%"), ending)).isEqualTo(UNDECIDED);
     assertThat(why(errorBudget("< 20%"), ending)).contains("at 9s used at least 10%");
     assertThat(verdict(errorBudget("< 12%"), ending)).isEqualTo(VIOLATION);
     assertThat(verdict(errorBudget("> 5%"), ending)).isEqualTo(PASS);
-    assertThat(new Usage(1, 0.15, false).inWords()).startsWith("15");
+    assertThat(new Usage(1, 0.15, false).describe()).startsWith("15");
   }
 
   /** The last quarter of the fault begins at 8 s. */

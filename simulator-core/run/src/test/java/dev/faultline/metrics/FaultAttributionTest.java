@@ -281,7 +281,7 @@ class FaultAttributionTest {
     assertThat(added.getFirst().extent().share()).isCloseTo(0.25, within(0.01));
     assertThat(added.getFirst().extent().nanos()).isCloseTo(millis(4000), within(millis(20)));
     assertThat(added.getLast().extent().share()).isCloseTo(0.75, within(0.01));
-    assertThat(added.getLast().extent().inWords()).containsPattern("^1.* s \\(75.%\\)");
+    assertThat(added.getLast().extent().describe()).containsPattern("^1.* s \\(75.%\\)");
     assertThat(added).noneMatch(AddedOutage::hasSeveralParts);
   }
 
@@ -302,7 +302,7 @@ class FaultAttributionTest {
     assertThat(OutageExtent.of(List.of(), traffic.serviceLevels()))
         .isEqualTo(new OutageExtent(0, 1))
         .isEqualTo(AddedOutage.NONE.extent());
-    assertThat(new OutageExtent(millis(80_000), 0.995).inWords()).isEqualTo("80 s");
+    assertThat(new OutageExtent(millis(80_000), 0.995).describe()).isEqualTo("80 s");
   }
 
   @ParameterizedTest
@@ -392,7 +392,7 @@ class FaultAttributionTest {
                     took(3),
                     cutShort,
                     never)
-                .map(time -> time.inWords(ThresholdResultBuilder::time)))
+                .map(time -> time.describe(ThresholdResultBuilder::time)))
         .containsExactly("-", "no dip", "3ms", "> 2ms", "never");
   }
 

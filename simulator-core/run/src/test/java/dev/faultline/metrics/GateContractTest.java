@@ -73,7 +73,7 @@ class GateContractTest {
                 "facts.a-b < 1",
                 new CountThreshold(CountThreshold.Counted.FACTS, "a_b", limit("< 1"))))
         .forEach((words, gate) -> {
-          assertThat(gate.name() + " " + ((StatedLimit) gate).limitInWords()).isEqualTo(words);
+          assertThat(gate.name() + " " + ((StatedLimit) gate).describeLimit()).isEqualTo(words);
           assertThat(gate.readsHistory()).as(words).isEqualTo(gate instanceof WindowedThreshold);
         });
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The fault phase lasts 100 ms, and the run 200 ms. */
 class GaugeThresholdTest {
-  private static GaugeThreshold lasts(String limit) {
+  private static GaugeThreshold duration(String limit) {
     return new GaugeThreshold("queue", GaugeThreshold.Measure.LASTS, Threshold.parse(limit));
   }
 
@@ -61,7 +61,7 @@ class GaugeThresholdTest {
   void thePeakIsOfTheFaultPhaseAndAPeriodThatBeginsInItCountsToItsEnd(
       String changes, String peak, String longest) {
     assertMeasures(GaugeThresholdTest::most, ending(changes, 0), peak);
-    assertMeasures(GaugeThresholdTest::lasts, ending(changes, 0), longest);
+    assertMeasures(GaugeThresholdTest::duration, ending(changes, 0), longest);
   }
 
   @ParameterizedTest
@@ -81,13 +81,13 @@ class GaugeThresholdTest {
   })
   void aPeriodThatIsCutOffIsUndecidedUnlessItIsAtMostTwiceAsLongAsOthersUnderTheSameFaults(
       String changes, long faultEnd, Verdict expected) {
-    assertThat(verdict(lasts("< 1s"), ending(changes, faultEnd))).isEqualTo(expected);
+    assertThat(verdict(duration("< 1s"), ending(changes, faultEnd))).isEqualTo(expected);
     assertThat(verdict(most("< 9"), ending(changes, faultEnd))).isEqualTo(PASS);
   }
 
   @Test
   void aPeriodThatIsCutOffCanAlreadyMissTheLimit() {
-    assertThat(why(lasts("< 110ms"), ending("90=1", 100)))
+    assertThat(why(duration("< 110ms"), ending("90=1", 100)))
         .contains("for 110ms from 90ms", "expected");
   }
 
@@ -95,10 +95,10 @@ class GaugeThresholdTest {
   void theResultStatesTheFigureAndTheFirstOfTheLongestPeriods() {
     Ending ending = ending("10=3 20=0 30=1 40=0", 0);
 
-    assertThat(why(lasts("< 1s"), ending)).endsWith("10ms from 10ms");
+    assertThat(why(duration("< 1s"), ending)).endsWith("10ms from 10ms");
     assertThat(why(most("< 9"), ending)).endsWith("at most 3");
-    assertThat(why(lasts("< 1s"), ending("10=0", 0))).contains("never above 0");
-    assertThat(most("< 9").figureInWords(ending)).contains("queue peaked at 3");
-    assertThat(lasts("< 1s").figureInWords(ending).orElseThrow()).contains("above 0 for 10 ms");
+    assertThat(why(duration("< 1s"), ending("10=0", 0))).contains("never above 0");
+    assertThat(most("< 9").describeFigure(ending)).contains("queue peaked at 3");
+    assertThat(duration("< 1s").describeFigure(ending).orElseThrow()).contains("above 0 for 10 ms");
   }
 }

@@ -52,7 +52,7 @@ class LatencyThresholdTest {
               .as("round %d, p%d, %d.5 ms", round, percent, limit)
               .isEqualTo(below);
         }
-        assertThat(latency(quantile, "< 1s").figureInWords(ending).isPresent())
+        assertThat(latency(quantile, "< 1s").describeFigure(ending).isPresent())
             .as("round %d, p%d is exact", round, percent)
             .isEqualTo(least[rank] == most[rank]);
       }
@@ -65,7 +65,7 @@ class LatencyThresholdTest {
     Ending two = run(timingOut(500, 520, 102)).lasting(1000).ending();
 
     assertMeasures(limit -> latency(Quantile.MEAN, limit), one, "3ms");
-    assertThat(latency(Quantile.MEAN, "< 1s").figureInWords(one).orElseThrow())
+    assertThat(latency(Quantile.MEAN, "< 1s").describeFigure(one).orElseThrow())
         .contains("mean", "3 ms");
     assertThat(verdict(latency(Quantile.MEAN, "< 1s"), two)).isEqualTo(UNDECIDED);
     assertThat(why(latency(Quantile.MEAN, "< 1s"), two)).contains("at least 4ms", "2 unanswered");

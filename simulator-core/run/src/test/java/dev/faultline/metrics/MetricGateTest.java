@@ -107,9 +107,9 @@ class MetricGateTest {
     Ending ending = measured(ofOrders.atLeast(5, "growing")).ending();
 
     assertThat(gate.name()).isEqualTo("figure.orders.lag");
-    assertThat(gate.limitInWords()).isEqualTo("> 1 and < 4");
+    assertThat(gate.describeLimit()).isEqualTo("> 1 and < 4");
     assertThat(gate.readsHistory()).isFalse();
-    assertThat(gate.figureInWords(ending).orElseThrow())
+    assertThat(gate.describeFigure(ending).orElseThrow())
         .contains("orders", "at least 5 (growing)", "> 1 and < 4");
   }
 

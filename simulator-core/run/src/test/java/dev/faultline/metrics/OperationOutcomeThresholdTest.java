@@ -101,7 +101,7 @@ class OperationOutcomeThresholdTest {
     assertThat(why(outcomes("failed < 3, refused < 7"), ending))
         .contains("of 100", "failed 3 (3%), expected < 3")
         .doesNotContain("refused", "7");
-    assertThat(outcomes("failed < 4, refused < 7").figureInWords(ending).orElseThrow())
+    assertThat(outcomes("failed < 4, refused < 7").describeFigure(ending).orElseThrow())
         .contains("failed 3", "refused 2");
   }
 

@@ -33,8 +33,8 @@ class TimeToRecoverTest {
     assertThat(verdict(timeToRecover("<= 3002ms"), ending)).isEqualTo(PASS);
     assertThat(why(timeToRecover("< 3002ms"), ending))
         .contains("at 2s: recovery after 3.002s, expected");
-    assertThat(timeToRecover("< 9s").figureInWords(ending).orElseThrow()).contains("3.002s");
-    assertThat(timeToRecover("> 1s").figureInWords(ending)).isEmpty();
+    assertThat(timeToRecover("< 9s").describeFigure(ending).orElseThrow()).contains("3.002s");
+    assertThat(timeToRecover("> 1s").describeFigure(ending)).isEmpty();
   }
 
   @Test
@@ -56,7 +56,7 @@ class TimeToRecoverTest {
     assertThat(warning(timeToRecover("> 1s"), ending)).isEmpty();
     assertThat(why(timeToRecover("< 302ms"), withoutFaults))
         .contains("500ms, which no fault caused", "302ms, expected");
-    assertThat(timeToRecover("< 1s").figureInWords(withoutFaults).orElseThrow()).contains("302ms");
+    assertThat(timeToRecover("< 1s").describeFigure(withoutFaults).orElseThrow()).contains("302ms");
     assertThat(why(timeToRecover("< 1s"), run(failing(500, 800)).crash(2000, 3000).ending()))
         .contains("without faults too");
   }
@@ -66,7 +66,7 @@ class TimeToRecoverTest {
     Ending ending = run().lasting(1000).crash(200, 300).ending();
 
     assertThat(why(timeToRecover("< 1s"), ending)).contains("200ms: no dip");
-    assertThat(timeToRecover("< 1s").figureInWords(ending).orElseThrow())
+    assertThat(timeToRecover("< 1s").describeFigure(ending).orElseThrow())
         .startsWith("no interruption");
     assertThat(why(timeToRecover("< 1s"), run().withLongOperations().crash(200, 300).ending()))
         .isEqualTo(ThresholdResultBuilder.NO_RECOVERY_TIME);

@@ -67,7 +67,7 @@ class UnattributedLossesTest {
             .ending();
 
     assertThat(warning(requestsLost("<= 30"), ending)).isEmpty();
-    assertThat(requestsLost("< 32").figureInWords(ending).orElseThrow()).endsWith("500ms: 30");
+    assertThat(requestsLost("< 32").describeFigure(ending).orElseThrow()).endsWith("500ms: 30");
   }
 
   @Test

@@ -62,6 +62,6 @@ class DegradedPeriodTest {
 
   @Test
   void itsWordsHaveOnlyTheSharesAboveZero() {
-    assertThat(new DegradedPeriod(0, ms(2000), 0.25, 0).inWords("lost")).endsWith(": 25 % lost");
+    assertThat(new DegradedPeriod(0, ms(2000), 0.25, 0).describe("lost")).endsWith(": 25 % lost");
   }
 }

@@ -25,7 +25,7 @@ class FailureReasonTest {
       OperationClass type, String error, String words, boolean isIndefinite) {
     FailureReason reason = new FailureReason(type, Optional.ofNullable(error));
 
-    assertThat(reason.inWords()).isEqualTo(words);
+    assertThat(reason.describe()).isEqualTo(words);
     assertThat(reason.withLastError()).isEqualTo(words.replace(" after ", ", last error: "));
     assertThat(reason.isIndefiniteReply()).isEqualTo(isIndefinite);
   }
@@ -33,7 +33,7 @@ class FailureReasonTest {
   @ParameterizedTest
   @CsvSource({"60, ''", "61, …"})
   void anErrorIsCutAfterSixtyCharacters(int length, String suffix) {
-    assertThat(new FailureReason(OperationClass.FAILED, Optional.of("x".repeat(length))).inWords())
+    assertThat(new FailureReason(OperationClass.FAILED, Optional.of("x".repeat(length))).describe())
         .isEqualTo("failed: " + "x".repeat(60) + suffix);
   }
 }

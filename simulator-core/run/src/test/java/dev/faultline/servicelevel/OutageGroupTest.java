@@ -19,7 +19,7 @@ class OutageGroupTest {
         List.of(outage("1", 10, 20), outage("2", 10, 14, 5), outage("2", 16, 20, 5));
 
     assertThat(OutageGroup.of(outages))
-        .map(OutageGroup::inWords)
+        .map(OutageGroup::describe)
         .containsExactly(
             "no operation succeeded on shards 1, 2 from 10 s to 20 s (50 % of the load)");
   }
@@ -29,7 +29,7 @@ class OutageGroupTest {
     List<SubjectOutage> outages =
         Stream.of("n1+n3", "n2+n3", "n3", "n3+n4").map(name -> outage(name, 10, 20)).toList();
 
-    assertThat(OutageGroup.of(outages).getFirst().inWords()).contains("on 4 shards with n3 from");
+    assertThat(OutageGroup.of(outages).getFirst().describe()).contains("on 4 shards with n3 from");
   }
 
   @Test
@@ -52,7 +52,7 @@ class OutageGroupTest {
         .containsExactly(
             "shards 2, 3 (50 % of the load)", "all operations", "shard 1 (25 % of the load)");
     assertThat(groups.getFirst().outages()).startsWith(longest);
-    assertThat(groups.get(1).inWords()).endsWith("from 50 s on");
+    assertThat(groups.get(1).describe()).endsWith("from 50 s on");
   }
 
   @ParameterizedTest
@@ -69,7 +69,7 @@ class OutageGroupTest {
     OutageGroup group =
         new OutageGroup(List.of(new SubjectOutage(subject, 0, SECOND, true, 0.125, 0, 0)));
 
-    assertThat(group.inWords()).startsWith("no write succeeded for clients in east from");
+    assertThat(group.describe()).startsWith("no write succeeded for clients in east from");
     assertThat(group.label()).isEqualTo("write, clients in east (13 % of the load)");
   }
 

@@ -29,7 +29,7 @@ class RecoveryRangeTest {
     assertThat(range).isEqualTo(new RecoveryRange(ms(990) + 1, OptionalLong.of(ms(5005))));
     assertThat(LongStream.of(range.least(), ms(991), ms(5005)).mapToObj(range::contains))
         .containsExactly(false, true, false);
-    assertThat(range.inWords()).startsWith("0.99").contains("5");
+    assertThat(range.describe()).startsWith("0.99").contains("5");
   }
 
   /** At a share of 0.1, four successes have a probability below 0.001, and two do not. */
@@ -70,7 +70,7 @@ class RecoveryRangeTest {
         .contains(new RecoveryRange(ms(980) + 1, OptionalLong.of(ms(4005))));
     RecoveryRange open = range(run.idle(2000, 9000)).orElseThrow();
     assertThat(open.most()).isEmpty();
-    assertThat(open.inWords()).endsWith("or more");
+    assertThat(open.describe()).endsWith("or more");
   }
 
   @Test

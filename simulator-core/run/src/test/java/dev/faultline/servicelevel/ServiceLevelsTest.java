@@ -83,7 +83,7 @@ class ServiceLevelsTest {
     fail(EAST_A, 12, 30, 50 * MILLI, "no quorum");
 
     assertThat(openLoop().failures(10 * SECOND, 20 * SECOND))
-        .extracting(count -> count.reason().inWords(), FailureReason.Count::operations)
+        .extracting(count -> count.reason().describe(), FailureReason.Count::operations)
         .containsExactly(tuple("failed: no quorum", 160L), tuple("failed: not leader", 40L));
   }
 

@@ -286,10 +286,12 @@ class DeterminismTest {
                 .replayed());
     assertThat(replayed.fingerprint()).isEqualTo(original.fingerprint());
     // What did nothing is told in the words of what was asked for: there a rule, here its actions.
-    assertThat(replayed.idleFaults())
+    assertThat(replayed.computeIdleFaults())
         .extracting(IdleFault::id, IdleFault::why)
         .isEqualTo(
-            original.idleFaults().stream().map(idle -> tuple(idle.id(), idle.why())).toList());
+            original.computeIdleFaults().stream()
+                .map(idle -> tuple(idle.id(), idle.why()))
+                .toList());
     assertThat(replayed)
         .usingRecursiveComparison()
         .ignoringFields("idleFaults")

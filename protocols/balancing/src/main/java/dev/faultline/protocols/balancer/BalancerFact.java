@@ -11,7 +11,7 @@ public sealed interface BalancerFact extends Fact {
   /** A round-robin policy picked a server; {@code session} is the picker's incarnation id. */
   record Picked(NodeId server, int session) implements BalancerFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "picked " + server;
     }
   }
@@ -19,7 +19,7 @@ public sealed interface BalancerFact extends Fact {
   /** A request was sent again, as a retry or a hedge; attempts on this hop count from 1. */
   record Repeated(RequestId request, int attempt) implements BalancerFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "made attempt " + attempt + " of " + request;
     }
   }
@@ -39,7 +39,7 @@ public sealed interface BalancerFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "executed " + request;
     }
   }
@@ -54,7 +54,7 @@ public sealed interface BalancerFact extends Fact {
   record CountedRequests(NodeId at, long sent, long succeeded, long failed, int inFlight)
       implements BalancerFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "counted "
           + sent
           + " sent to "
@@ -79,7 +79,7 @@ public sealed interface BalancerFact extends Fact {
   record TimedRequests(NodeId at, long inFlightNanos, long latencyNanos, long ageNanos)
       implements BalancerFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "measured "
           + NumberFormats.duration(latencyNanos + ageNanos)
           + " in all for requests to "

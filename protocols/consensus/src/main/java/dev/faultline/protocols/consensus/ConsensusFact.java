@@ -21,7 +21,7 @@ public sealed interface ConsensusFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "has group " + group + "'s votes for ballot " + ballot + " of " + key + from(voters);
     }
   }
@@ -34,7 +34,7 @@ public sealed interface ConsensusFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "has group " + group + "'s votes for " + key + " = " + proposal + from(voters);
     }
   }
@@ -47,7 +47,7 @@ public sealed interface ConsensusFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "took over group " + group + " from " + silent + ", which was silent";
     }
   }
@@ -55,7 +55,7 @@ public sealed interface ConsensusFact extends Fact {
   /** A proposer has acceptances from a quorum of groups, so its value is chosen. */
   record Decided(String key, Proposal proposal) implements ConsensusFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "has the votes of enough groups: " + key + " = " + proposal;
     }
   }

@@ -19,7 +19,7 @@ public interface MultiPaxosDiagnosticFact extends Fact {
   record ReadsBegan(Ballot ballot, long executed, boolean alone)
       implements MultiPaxosDiagnosticFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader with ballot "
           + ballot
           + " began to answer reads as of slot "
@@ -38,7 +38,7 @@ public interface MultiPaxosDiagnosticFact extends Fact {
   record ReadByLateLease(Ballot ballot, long age, boolean handedOver)
       implements MultiPaxosDiagnosticFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader with ballot "
           + ballot
           + " answered reads by a lease that is "
@@ -54,7 +54,7 @@ public interface MultiPaxosDiagnosticFact extends Fact {
    */
   record HeededRival(Ballot ballot, NodeId candidate) implements MultiPaxosDiagnosticFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "heeded " + candidate + " although there is a leader with ballot " + ballot;
     }
   }

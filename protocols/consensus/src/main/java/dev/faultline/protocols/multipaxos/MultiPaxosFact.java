@@ -24,7 +24,7 @@ public sealed interface MultiPaxosFact extends Fact {
   record Recovered(long disk, Ballot promised, long snapshot, long chosen, long lastSlot)
       implements MultiPaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       String slots = lastSlot == 0 ? "" : ", with slots up to " + lastSlot;
       if (promised.round() > 0) {
         return "started with ballot " + promised + slots;
@@ -35,7 +35,7 @@ public sealed interface MultiPaxosFact extends Fact {
     /** Also matches the text that earlier Faultline builds stored, which omitted a blank disk. */
     @Override
     public boolean isToldBy(String words) {
-      return words.equals(inWords()) || (promised.round() == 0 && words.equals("started"));
+      return words.equals(describe()) || (promised.round() == 0 && words.equals("started"));
     }
   }
 
@@ -46,7 +46,7 @@ public sealed interface MultiPaxosFact extends Fact {
    */
   record FoundDamage(long position) implements MultiPaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found record " + position + " of its disk damaged";
     }
   }
@@ -54,7 +54,7 @@ public sealed interface MultiPaxosFact extends Fact {
   /** A leader or candidate stepped down. */
   record BecameFollower(Ballot ballot) implements MultiPaxosFact, Following {
     @Override
-    public String inWords() {
+    public String describe() {
       return "became a follower of ballot " + ballot;
     }
   }
@@ -62,7 +62,7 @@ public sealed interface MultiPaxosFact extends Fact {
   /** A server became a candidate: it starts phase 1 with its own ballot. */
   record BecameCandidate(Ballot ballot) implements MultiPaxosFact, Candidacy {
     @Override
-    public String inWords() {
+    public String describe() {
       return "stood for election with ballot " + ballot;
     }
   }
@@ -84,7 +84,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "became leader with ballot " + ballot + ", from slot " + firstSlot + " on";
     }
   }
@@ -92,7 +92,7 @@ public sealed interface MultiPaxosFact extends Fact {
   /** An acceptor sent a promise, or a candidate counted its own promise toward its quorum. */
   record Promised(long disk, Ballot ballot) implements MultiPaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "promised to accept nothing below ballot " + ballot;
     }
   }
@@ -100,32 +100,32 @@ public sealed interface MultiPaxosFact extends Fact {
   /** A leader proposed a value. */
   record Proposed(long slot, Ballot ballot, Command value) implements MultiPaxosFact {
     @Override
-    public String inWords() {
-      return "proposed for slot " + slot + " under ballot " + ballot + ": " + value.inWords();
+    public String describe() {
+      return "proposed for slot " + slot + " under ballot " + ballot + ": " + value.describe();
     }
   }
 
   /** An acceptor accepted a value, durably. */
   record Accepted(long disk, long slot, Ballot ballot, Command value) implements MultiPaxosFact {
     @Override
-    public String inWords() {
-      return "accepted for slot " + slot + " under ballot " + ballot + ": " + value.inWords();
+    public String describe() {
+      return "accepted for slot " + slot + " under ballot " + ballot + ": " + value.describe();
     }
   }
 
   /** A leader knows that a quorum accepted its value. */
   record Chosen(long slot, Ballot ballot, Command value) implements MultiPaxosFact {
     @Override
-    public String inWords() {
-      return "knows that slot " + slot + " is chosen: " + value.inWords();
+    public String describe() {
+      return "knows that slot " + slot + " is chosen: " + value.describe();
     }
   }
 
   /** A server applied a chosen value to its state machine. */
   record Executed(long slot, Command value) implements MultiPaxosFact {
     @Override
-    public String inWords() {
-      return "executed slot " + slot + ": " + value.inWords();
+    public String describe() {
+      return "executed slot " + slot + ": " + value.describe();
     }
   }
 
@@ -142,7 +142,7 @@ public sealed interface MultiPaxosFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "knows all that earlier members decided; from slot "
           + (position + 1)
           + " on, only "
@@ -154,7 +154,7 @@ public sealed interface MultiPaxosFact extends Fact {
   /** A server took a snapshot and compacted the slots up to {@code slot}. */
   record TookSnapshot(long slot, long digest) implements MultiPaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "took a snapshot of the slots up to " + slot;
     }
   }
@@ -162,7 +162,7 @@ public sealed interface MultiPaxosFact extends Fact {
   /** A server installed another server's snapshot for slots that it lacked. */
   record InstalledSnapshot(long slot, long digest) implements MultiPaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "installed a snapshot of the slots up to " + slot;
     }
   }
@@ -183,15 +183,15 @@ public sealed interface MultiPaxosFact extends Fact {
     }
 
     @Override
-    public String inWords() {
-      return "learned that from slot " + from + " on, these decide: " + configuration.inWords();
+    public String describe() {
+      return "learned that from slot " + from + " on, these decide: " + configuration.describe();
     }
   }
 
   /** A leader heard from no quorum for an election timeout. */
   record LostQuorum(Ballot ballot) implements MultiPaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "heard from no quorum as leader with ballot " + ballot;
     }
   }
@@ -199,7 +199,7 @@ public sealed interface MultiPaxosFact extends Fact {
   /** A leader served its first lease read under its ballot. */
   record ReadByLease(Ballot ballot) implements MultiPaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader with ballot " + ballot + " answered reads by its lease";
     }
   }
@@ -207,7 +207,7 @@ public sealed interface MultiPaxosFact extends Fact {
   /** A leader acknowledged to a client that its write took effect in this slot. */
   record Acknowledged(Session session, long sequence, long slot) implements MultiPaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "acknowledged command " + sequence + " of " + session.client() + ", slot " + slot;
     }
   }

@@ -13,7 +13,7 @@ public sealed interface PaxosFact extends Fact {
    */
   record Started(long instances) implements PaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "started with what its disk knew of " + instances + " keys";
     }
   }
@@ -25,7 +25,7 @@ public sealed interface PaxosFact extends Fact {
    */
   record FoundDamage(long position) implements PaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found record " + position + " of its disk damaged";
     }
   }
@@ -33,7 +33,7 @@ public sealed interface PaxosFact extends Fact {
   /** A proposer got a value from a client. */
   record Proposed(String key, String value) implements PaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "was asked to propose " + key + " = " + value;
     }
   }
@@ -41,7 +41,7 @@ public sealed interface PaxosFact extends Fact {
   /** A proposer began a ballot. */
   record BallotStarted(String key, Ballot ballot) implements PaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "began ballot " + ballot + " for " + key;
     }
   }
@@ -49,17 +49,17 @@ public sealed interface PaxosFact extends Fact {
   /** An acceptor sent a promise, which reported {@code accepted}. */
   record Promised(String key, Ballot ballot, Optional<Proposal> accepted) implements PaxosFact {
     @Override
-    public String inWords() {
-      return inWords(", having accepted " + accepted.map(Proposal::toString).orElse("nothing"));
+    public String describe() {
+      return describe(", having accepted " + accepted.map(Proposal::toString).orElse("nothing"));
     }
 
     /** Also matches the text that earlier Faultline builds stored, without "accepted nothing". */
     @Override
     public boolean isToldBy(String words) {
-      return words.equals(inWords()) || (accepted.isEmpty() && words.equals(inWords("")));
+      return words.equals(describe()) || (accepted.isEmpty() && words.equals(describe("")));
     }
 
-    private String inWords(String told) {
+    private String describe(String told) {
       return "promised ballot " + ballot + " for " + key + told;
     }
   }
@@ -80,21 +80,21 @@ public sealed interface PaxosFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "proposed " + key + " = " + proposal;
     }
 
     /** Also matches the text that earlier Faultline builds stored, with the paper's "issued". */
     @Override
     public boolean isToldBy(String words) {
-      return words.equals(inWords()) || words.equals("issued " + key + " = " + proposal);
+      return words.equals(describe()) || words.equals("issued " + key + " = " + proposal);
     }
   }
 
   /** An acceptor sent an acceptance. */
   record ProposalAccepted(String key, Proposal proposal) implements PaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "accepted " + key + " = " + proposal;
     }
   }
@@ -106,7 +106,7 @@ public sealed interface PaxosFact extends Fact {
    */
   record Learned(String key, Proposal proposal, boolean counted) implements PaxosFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return (counted ? "counted that " : "was told that ") + key + " is decided: " + proposal;
     }
   }

@@ -38,16 +38,6 @@ public final class Synod {
     HALTED
   }
 
-  /** Creates a server that never compacts its log. */
-  public Synod(
-      Context<?> context,
-      Roles roles,
-      ProposerBackoff pace,
-      PaxosRules rules,
-      PaxosTransport wires) {
-    this(context, roles, pace, rules, wires, 0);
-  }
-
   /**
    * Creates a server that takes a snapshot after every {@code compactEvery} records, or never for
    * 0.

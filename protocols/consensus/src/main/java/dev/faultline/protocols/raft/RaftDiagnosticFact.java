@@ -17,7 +17,7 @@ public interface RaftDiagnosticFact extends Fact {
    */
   record ReadsBegan(long term, boolean alone) implements RaftDiagnosticFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader of term " + term + " began to answer reads" + (alone ? ", alone" : "");
     }
   }
@@ -31,7 +31,7 @@ public interface RaftDiagnosticFact extends Fact {
    */
   record ReadByLateLease(long term, long age, boolean handedOver) implements RaftDiagnosticFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader of term "
           + term
           + " answered reads by a lease that is "
@@ -48,7 +48,7 @@ public interface RaftDiagnosticFact extends Fact {
    */
   record HeededRival(long term, NodeId candidate, boolean transfer) implements RaftDiagnosticFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "heeded " + candidate + " although there is a leader in term " + term;
     }
   }
@@ -56,7 +56,7 @@ public interface RaftDiagnosticFact extends Fact {
   /** A leader sends nothing to a follower that needs a compacted entry. */
   record LeftBehind(long term, NodeId follower, long nextIndex) implements RaftDiagnosticFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader of term "
           + term
           + " sent "
@@ -70,7 +70,7 @@ public interface RaftDiagnosticFact extends Fact {
     @Override
     public boolean isToldBy(String words) {
       String earlier = "as leader of term " + term + " had no entry " + nextIndex;
-      return words.equals(inWords()) || words.equals(earlier + " for " + follower);
+      return words.equals(describe()) || words.equals(earlier + " for " + follower);
     }
   }
 
@@ -81,7 +81,7 @@ public interface RaftDiagnosticFact extends Fact {
    */
   record KeptOwnEntry(long index, long term, long snapshotTerm) implements RaftDiagnosticFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "kept its entry "
           + index
           + " of term "
@@ -94,7 +94,7 @@ public interface RaftDiagnosticFact extends Fact {
   /** A server does not answer a request of an older term. */
   record LeftUnanswered(long term, NodeId asking, long requestTerm) implements RaftDiagnosticFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "in term " + term + " left " + asking + " of term " + requestTerm + " without answer";
     }
   }

@@ -18,18 +18,18 @@ public sealed interface RaftFact extends Fact {
   record Recovered(long term, Optional<NodeId> votedFor, long lastIndex, long lastTerm)
       implements RaftFact {
     @Override
-    public String inWords() {
-      return inWords(
+    public String describe() {
+      return describe(
           term == 0 ? "" : ", having voted for " + votedFor.map(NodeId::toString).orElse("nobody"));
     }
 
     /** Also matches the text that earlier Faultline builds stored, without "voted for nobody". */
     @Override
     public boolean isToldBy(String words) {
-      return words.equals(inWords()) || (votedFor.isEmpty() && words.equals(inWords("")));
+      return words.equals(describe()) || (votedFor.isEmpty() && words.equals(describe("")));
     }
 
-    private String inWords(String vote) {
+    private String describe(String vote) {
       String log =
           lastIndex == 0 ? "" : ", with entries up to " + lastIndex + " of term " + lastTerm;
       return "started in term " + term + vote + log;
@@ -43,7 +43,7 @@ public sealed interface RaftFact extends Fact {
    */
   record FoundBlankDisk(long disk) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found its disk blank and numbered it " + disk;
     }
   }
@@ -55,7 +55,7 @@ public sealed interface RaftFact extends Fact {
    */
   record FoundDamage(long position) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found record " + position + " of its disk damaged";
     }
   }
@@ -63,7 +63,7 @@ public sealed interface RaftFact extends Fact {
   /** A server entered a newer term, or stepped down as candidate or leader. */
   record BecameFollower(long term) implements RaftFact, Following {
     @Override
-    public String inWords() {
+    public String describe() {
       return "became a follower in term " + term;
     }
   }
@@ -71,7 +71,7 @@ public sealed interface RaftFact extends Fact {
   /** A server started a pre-vote for the term after {@code term}. */
   record BecamePreCandidate(long term) implements RaftFact, Candidacy {
     @Override
-    public String inWords() {
+    public String describe() {
       return "asked for pre-votes in term " + term;
     }
   }
@@ -79,7 +79,7 @@ public sealed interface RaftFact extends Fact {
   /** A server started an election. */
   record BecameCandidate(long term) implements RaftFact, Candidacy {
     @Override
-    public String inWords() {
+    public String describe() {
       return "stood for election in term " + term;
     }
   }
@@ -87,7 +87,7 @@ public sealed interface RaftFact extends Fact {
   /** A server won an election; {@code lastIndex} and {@code lastTerm} describe its log. */
   record BecameLeader(long term, long lastIndex, long lastTerm) implements RaftFact, Leadership {
     @Override
-    public String inWords() {
+    public String describe() {
       return "became leader of term " + term;
     }
   }
@@ -95,7 +95,7 @@ public sealed interface RaftFact extends Fact {
   /** A leader heard from no majority for an election timeout. */
   record LostQuorum(long term) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "no longer reached a majority as leader of term " + term;
     }
   }
@@ -103,7 +103,7 @@ public sealed interface RaftFact extends Fact {
   /** A leader served its first lease read in its term. */
   record ReadByLease(long term) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader of term " + term + " answered reads by its lease";
     }
   }
@@ -111,7 +111,7 @@ public sealed interface RaftFact extends Fact {
   /** A leader started a leadership transfer. */
   record TransferStarted(long term, NodeId to) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader of term " + term + " began to hand over to " + to;
     }
   }
@@ -119,7 +119,7 @@ public sealed interface RaftFact extends Fact {
   /** A leader aborted a transfer because the target did not take over in time. */
   record TransferGivenUp(long term, NodeId to) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader of term " + term + " gave up handing over to " + to;
     }
   }
@@ -127,7 +127,7 @@ public sealed interface RaftFact extends Fact {
   /** A server sent its vote to a candidate, or a candidate counted its vote for itself. */
   record Voted(long term, NodeId candidate) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "voted for " + candidate + " in term " + term;
     }
   }
@@ -137,15 +137,15 @@ public sealed interface RaftFact extends Fact {
    */
   record Appended(long index, long term, long previousTerm, Command command) implements RaftFact {
     @Override
-    public String inWords() {
-      return "appended entry " + index + " of term " + term + ": " + command.inWords();
+    public String describe() {
+      return "appended entry " + index + " of term " + term + ": " + command.describe();
     }
   }
 
   /** A server removed the entries from this index on. */
   record Truncated(long fromIndex) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "removed its entries from " + fromIndex + " on";
     }
   }
@@ -157,8 +157,8 @@ public sealed interface RaftFact extends Fact {
    */
   record Configured(long index, Configuration configuration) implements RaftFact {
     @Override
-    public String inWords() {
-      return "goes by " + configuration.inWords();
+    public String describe() {
+      return "goes by " + configuration.describe();
     }
   }
 
@@ -171,15 +171,15 @@ public sealed interface RaftFact extends Fact {
     }
 
     @Override
-    public String inWords() {
-      return "committed " + configuration.inWords();
+    public String describe() {
+      return "committed " + configuration.describe();
     }
   }
 
   /** A leader found that a learner has caught up with its log. */
   record CaughtUp(long term, NodeId learner) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader of term " + term + " found that " + learner + " has caught up";
     }
   }
@@ -187,7 +187,7 @@ public sealed interface RaftFact extends Fact {
   /** A server learned that it has been removed from the cluster. */
   record Removed(long index) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "learned with entry " + index + " that it is no member any more";
     }
   }
@@ -195,7 +195,7 @@ public sealed interface RaftFact extends Fact {
   /** A leader raised its match index for a follower. */
   record Matched(long term, NodeId follower, long index) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "as leader of term " + term + " learned that " + follower + " has entry " + index;
     }
   }
@@ -209,7 +209,7 @@ public sealed interface RaftFact extends Fact {
    */
   record Committed(long index, long entryTerm, long term, boolean counted) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "committed entry " + index + " of term " + entryTerm + " in term " + term;
     }
   }
@@ -217,15 +217,15 @@ public sealed interface RaftFact extends Fact {
   /** A server applied a committed entry to its state machine. */
   record Applied(long index, long term, Command command) implements RaftFact {
     @Override
-    public String inWords() {
-      return "applied entry " + index + " of term " + term + ": " + command.inWords();
+    public String describe() {
+      return "applied entry " + index + " of term " + term + ": " + command.describe();
     }
   }
 
   /** A leader acknowledged to a client that its write took effect at {@code index}. */
   record Acknowledged(Session session, long sequence, long index) implements RaftFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "acknowledged command " + sequence + " of " + session.client() + ", entry " + index;
     }
   }
@@ -245,7 +245,7 @@ public sealed interface RaftFact extends Fact {
   /** A server took a snapshot and compacted its log. */
   record SnapshotTaken(long index, long term, long digest) implements OfSnapshot {
     @Override
-    public String inWords() {
+    public String describe() {
       return "took a snapshot of entries 1 to " + index;
     }
   }
@@ -253,7 +253,7 @@ public sealed interface RaftFact extends Fact {
   /** A server replaced its log with a leader's snapshot. */
   record SnapshotInstalled(long index, long term, long digest) implements OfSnapshot {
     @Override
-    public String inWords() {
+    public String describe() {
       return "installed a snapshot of entries 1 to " + index;
     }
   }
@@ -261,7 +261,7 @@ public sealed interface RaftFact extends Fact {
   /** A server loaded a snapshot from disk after a restart. */
   record SnapshotLoaded(long index, long term, long digest) implements OfSnapshot {
     @Override
-    public String inWords() {
+    public String describe() {
       return "came back with a snapshot of entries 1 to " + index;
     }
   }

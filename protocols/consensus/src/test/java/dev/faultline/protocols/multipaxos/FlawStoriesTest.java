@@ -91,7 +91,7 @@ class FlawStoriesTest {
     /** What a leader knows as chosen, slot by slot. */
     private static List<String> chosen(MultiPaxosStory story, String leader) {
       return story.facts(leader, Chosen.class).stream()
-          .map(chosen -> chosen.value().inWords())
+          .map(chosen -> chosen.value().describe())
           .toList();
     }
   }

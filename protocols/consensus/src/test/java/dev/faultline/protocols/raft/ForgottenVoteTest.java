@@ -29,7 +29,7 @@ class ForgottenVoteTest {
     RaftStory story = play(RaftStory.of(3));
 
     assertThat(story.facts("n3", Recovered.class))
-        .extracting(Recovered::inWords)
+        .extracting(Recovered::describe)
         .containsExactly("started in term 0", "started in term 1, having voted for n1");
     assertThat(story.facts("n3", Voted.class)).containsExactly(new Voted(1, NodeId.of("n1")));
     assertThat(story.violated()).isEmpty();
@@ -40,7 +40,7 @@ class ForgottenVoteTest {
   void votesTwiceWithoutTheRule() {
     RaftStory story = play(RaftStory.of(3).flaw("R04"));
 
-    assertThat(story.facts("n3", Recovered.class).get(1).inWords())
+    assertThat(story.facts("n3", Recovered.class).get(1).describe())
         .isEqualTo("started in term 1, having voted for nobody");
     assertThat(story.facts("n3", Voted.class))
         .containsExactly(new Voted(1, NodeId.of("n1")), new Voted(1, NodeId.of("n2")));

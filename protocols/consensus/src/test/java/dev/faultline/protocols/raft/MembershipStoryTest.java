@@ -28,7 +28,7 @@ class MembershipStoryTest {
 
   private static List<String> configurations(RaftStory story, String server) {
     return story.facts(server, Configured.class).stream()
-        .map(fact -> fact.configuration().inWords())
+        .map(fact -> fact.configuration().describe())
         .toList();
   }
 

@@ -98,8 +98,8 @@ class RaftFactTest {
   @ParameterizedTest
   @MethodSource("facts")
   void namesItsValuesAndRecognizesOnlyItsOwnDescription(Fact fact, String pattern) {
-    assertThat(fact.inWords()).containsPattern(pattern);
-    assertThat(fact.isToldBy(fact.inWords())).isTrue();
+    assertThat(fact.describe()).containsPattern(pattern);
+    assertThat(fact.isToldBy(fact.describe())).isTrue();
     assertThat(fact.isToldBy("did something else")).isFalse();
   }
 

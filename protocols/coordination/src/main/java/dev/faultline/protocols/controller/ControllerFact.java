@@ -8,7 +8,7 @@ public sealed interface ControllerFact extends Fact {
   /** A controller won the election. */
   record TookControl(long epoch) implements ControllerFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "became controller of epoch " + epoch;
     }
   }
@@ -16,7 +16,7 @@ public sealed interface ControllerFact extends Fact {
   /** A worker has started a release, on a command or after a restart. */
   record Obeyed(long epoch, String release) implements ControllerFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "ran " + release + " by order of epoch " + epoch;
     }
   }
@@ -24,7 +24,7 @@ public sealed interface ControllerFact extends Fact {
   /** A worker rejected a command from a deposed controller. */
   record Disobeyed(long epoch, long greatest) implements ControllerFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "refused an order of epoch " + epoch + ", having seen " + greatest;
     }
   }

@@ -16,7 +16,7 @@ public sealed interface CoordinationFact extends Fact {
   /** A session was opened; its id is the revision. */
   record SessionBegan(long revision, NodeId client) implements Step {
     @Override
-    public String inWords() {
+    public String describe() {
       return "opened session " + revision + " for " + client;
     }
   }
@@ -24,7 +24,7 @@ public sealed interface CoordinationFact extends Fact {
   /** A session expired; its ephemeral entries were deleted in the preceding revisions. */
   record SessionEnded(long revision, long session, NodeId suspect) implements Step, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "ended session " + session + " of " + suspect;
     }
   }
@@ -32,14 +32,14 @@ public sealed interface CoordinationFact extends Fact {
   /** An entry was created; {@code owner} is its session if it is ephemeral, otherwise 0. */
   record EntryCreated(long revision, EntryPath path, String data, long owner) implements Step {
     @Override
-    public String inWords() {
+    public String describe() {
       return "created " + path + ownerSuffix(data, owner);
     }
   }
 
   record EntryChanged(long revision, EntryPath path, String data) implements Step {
     @Override
-    public String inWords() {
+    public String describe() {
       return "set " + path + " = " + data;
     }
   }
@@ -47,7 +47,7 @@ public sealed interface CoordinationFact extends Fact {
   /** An entry was deleted; {@code owner} was its session if it was ephemeral, otherwise 0. */
   record EntryDeleted(long revision, EntryPath path, String data, long owner) implements Step {
     @Override
-    public String inWords() {
+    public String describe() {
       return "deleted " + path + ownerSuffix(data, owner);
     }
   }
@@ -60,7 +60,7 @@ public sealed interface CoordinationFact extends Fact {
   /** A session set a watch, and will be notified of the next change. */
   record WatchSet(long revision, long session, Watch watch) implements Step {
     @Override
-    public String inWords() {
+    public String describe() {
       return "set a watch of session " + session + " on " + watch;
     }
   }
@@ -68,7 +68,7 @@ public sealed interface CoordinationFact extends Fact {
   /** A client delivered a watch notification to the application. */
   record Notified(long session, Watch watch, long revision) implements CoordinationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "heard of the change of " + watch + " at revision " + revision;
     }
   }
@@ -76,7 +76,7 @@ public sealed interface CoordinationFact extends Fact {
   /** A client with pending watches observed the tree at a revision. */
   record SawRevision(long session, long revision) implements CoordinationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "saw the tree as of revision " + revision;
     }
   }
@@ -84,7 +84,7 @@ public sealed interface CoordinationFact extends Fact {
   /** A client learned that its session has expired. */
   record SessionLost(long session) implements CoordinationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "learnt that session " + session + " has ended";
     }
   }
@@ -95,7 +95,7 @@ public sealed interface CoordinationFact extends Fact {
    */
   record CameFirst(EntryPath line, long token) implements CoordinationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "took its turn at " + line + " with token " + token;
     }
   }
@@ -103,7 +103,7 @@ public sealed interface CoordinationFact extends Fact {
   /** The winner of an election performed an action that only the leader may perform. */
   record ActedAsLeader(EntryPath line, long token) implements CoordinationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "acted as leader of " + line + " with token " + token;
     }
   }
@@ -111,7 +111,7 @@ public sealed interface CoordinationFact extends Fact {
   /** A client passed a barrier for {@code parties} clients. */
   record PassedBarrier(EntryPath barrier, int parties) implements CoordinationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "passed " + barrier;
     }
   }

@@ -11,7 +11,7 @@ public sealed interface DiscoveryFact extends Fact {
   /** An instance became healthy, after a failed health check or after starting. */
   record CheckPassed() implements DiscoveryFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "passed its health check";
     }
   }
@@ -19,7 +19,7 @@ public sealed interface DiscoveryFact extends Fact {
   /** A healthy instance failed its health check. */
   record CheckFailed(NodeId suspect) implements DiscoveryFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "failed its health check";
     }
   }
@@ -27,7 +27,7 @@ public sealed interface DiscoveryFact extends Fact {
   /** A client without a cache began an operation, which must use endpoints read after this time. */
   record Resolving() implements DiscoveryFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "began to look up the endpoints";
     }
   }
@@ -39,7 +39,7 @@ public sealed interface DiscoveryFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "served the endpoints " + instances;
     }
   }

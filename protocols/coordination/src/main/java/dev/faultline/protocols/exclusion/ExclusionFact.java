@@ -8,7 +8,7 @@ public sealed interface ExclusionFact extends Fact {
   /** A client believes that it holds a lock. */
   record Locked(String lock, LockAttemptId tenure) implements ExclusionFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "got the lock " + lock;
     }
   }
@@ -16,7 +16,7 @@ public sealed interface ExclusionFact extends Fact {
   /** A resource served a holder's read. */
   record ValueRead(String lock, LockAttemptId tenure, long value) implements ExclusionFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "let " + tenure.session().client() + " read " + lock + " = " + value;
     }
   }
@@ -24,7 +24,7 @@ public sealed interface ExclusionFact extends Fact {
   /** A resource persisted a holder's write. */
   record ValueStored(String lock, LockAttemptId tenure, long value) implements ExclusionFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "let " + tenure.session().client() + " write " + lock + " = " + value;
     }
   }
@@ -33,7 +33,7 @@ public sealed interface ExclusionFact extends Fact {
   record HolderFenced(String lock, LockAttemptId tenure, long token, long greatest)
       implements ExclusionFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "refused "
           + tenure.session().client()
           + " with token "

@@ -31,10 +31,6 @@ public final class FencedResourceServer extends DurableNode<ResourceMessage> {
   /** The tier of resources, which all lock protocols share. */
   public static final Tier TIER = new Tier("resources", 'r', 1, 1);
 
-  public FencedResourceServer(Context<ResourceMessage> context, Fence fence) {
-    this(context, fence, 0);
-  }
-
   /** Creates a resource that takes a snapshot every {@code compactEvery} records; 0 for never. */
   public FencedResourceServer(Context<ResourceMessage> context, Fence fence, int compactEvery) {
     super(context, new Store(context, fence, compactEvery), FoundDamage::new);

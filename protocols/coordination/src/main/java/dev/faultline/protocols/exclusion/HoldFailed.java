@@ -5,7 +5,7 @@ import dev.faultline.trace.SilentFact;
 /** A holder reported its operation as failed, which promises that it wrote nothing. */
 public record HoldFailed(LockAttemptId tenure) implements SilentFact {
   @Override
-  public String inWords() {
+  public String describe() {
     return "reported its work as failed";
   }
 }

@@ -8,7 +8,7 @@ public sealed interface TimedLockFact extends Fact {
   /** The server granted a lock to an owner. */
   record LockTaken(String lock, LockAttemptId owner) implements TimedLockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "gave " + lock + " to " + owner;
     }
   }
@@ -16,7 +16,7 @@ public sealed interface TimedLockFact extends Fact {
   /** The server found that a lock had expired, by its own clock. */
   record LockRanOut(String lock, LockAttemptId owner) implements TimedLockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found that " + lock + " of " + owner + " had run out";
     }
   }
@@ -24,7 +24,7 @@ public sealed interface TimedLockFact extends Fact {
   /** The server removed a lock on a release request. */
   record LockRemoved(String lock, LockAttemptId owner, LockAttemptId by) implements TimedLockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return owner.equals(by)
           ? "released " + lock + " of " + owner
           : "removed " + lock + " of " + owner + " when " + by + " released";

@@ -14,7 +14,7 @@ public sealed interface ClockFact extends Fact {
   /** The server had an event. */
   record Stamped(EventType type, Timestamps timestamps) implements ClockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "stamped a " + type.name().toLowerCase(Locale.ROOT) + " event: " + timestamps;
     }
   }
@@ -22,7 +22,7 @@ public sealed interface ClockFact extends Fact {
   /** The server ignored a message because of {@code maxOffset}. */
   record Rejected(long wallMicros) implements ClockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "rejected a message at wall time " + HybridTime.instant(wallMicros);
     }
   }
@@ -30,7 +30,7 @@ public sealed interface ClockFact extends Fact {
   /** The server started with this many of its events; a crash has rolled back any later ones. */
   record Recovered(int events) implements ClockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return events == 0
           ? "started with an empty log"
           : "recovered its clocks as of its event " + events;

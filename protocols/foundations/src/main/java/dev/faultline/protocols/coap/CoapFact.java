@@ -35,7 +35,7 @@ public sealed interface CoapFact extends Fact {
       long nanoTime)
       implements ExchangeFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return (retransmission == 0 ? "sent" : "retransmitted")
           + " message "
           + messageId
@@ -47,7 +47,7 @@ public sealed interface CoapFact extends Fact {
   record Acknowledged(NodeId server, int messageId, long token, int reading)
       implements ExchangeFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "learned that " + server + " stored message " + messageId + " as reading " + reading;
     }
   }
@@ -56,14 +56,14 @@ public sealed interface CoapFact extends Fact {
   record GaveUp(NodeId server, int messageId, long token, boolean unknown, long nanoTime)
       implements ExchangeFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "gave up on message " + messageId + " to " + server;
     }
   }
 
   record OutOfMessageIds(NodeId server) implements CoapFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "had no free message ID for " + server;
     }
   }
@@ -72,7 +72,7 @@ public sealed interface CoapFact extends Fact {
   record ReadingStored(NodeId client, int messageId, long token, int reading, long nanoTime)
       implements RequestFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "stored message " + messageId + " of " + client + " as reading " + reading;
     }
   }
@@ -80,7 +80,7 @@ public sealed interface CoapFact extends Fact {
   record DuplicateDetected(NodeId client, int messageId, long token, int reading, long nanoTime)
       implements RequestFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "treated message "
           + messageId
           + " of "
@@ -93,7 +93,7 @@ public sealed interface CoapFact extends Fact {
   /** A server recovered this many readings from its disk. */
   record ServerStarted(int readings, long nanoTime) implements CoapFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "started with a reading count of " + readings;
     }
   }

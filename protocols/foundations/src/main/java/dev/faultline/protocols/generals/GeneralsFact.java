@@ -11,14 +11,14 @@ public sealed interface GeneralsFact extends Fact {
 
   record Proposed(AgreementId id, AttackOrRetreat order) implements GeneralsFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "proposed " + order + " in agreement " + id;
     }
   }
 
   record Joined(AgreementId id) implements GeneralsFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "joined agreement " + id;
     }
   }
@@ -28,7 +28,7 @@ public sealed interface GeneralsFact extends Fact {
    */
   record Received(AgreementId id, AttackOrRetreat order, NodeId from) implements GeneralsFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "received " + order + " from " + from + " in agreement " + id;
     }
   }
@@ -36,7 +36,7 @@ public sealed interface GeneralsFact extends Fact {
   /** A general has finished the last round, after sending {@code messages} to lieutenants. */
   record Decided(AgreementId id, AttackOrRetreat order, int messages) implements GeneralsFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "decided to " + order + " in agreement " + id;
     }
   }
@@ -44,7 +44,7 @@ public sealed interface GeneralsFact extends Fact {
   /** A client has enough equal replies. */
   record Learned(AgreementId id, AttackOrRetreat order) implements GeneralsFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "learned " + order + " as the result of agreement " + id;
     }
   }

@@ -8,7 +8,7 @@ import dev.faultline.values.NodeId;
 public sealed interface LinkFact extends Fact {
   record EpochStarted(int epoch) implements LinkFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "started epoch " + epoch;
     }
   }
@@ -21,7 +21,7 @@ public sealed interface LinkFact extends Fact {
   record MessageSent(Session session, long position, long submission, String text)
       implements LinkFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "sent \"" + text + "\" as message " + position;
     }
   }
@@ -29,7 +29,7 @@ public sealed interface LinkFact extends Fact {
   /** A send timed out while it waited for the link, and is never transmitted. */
   record SendDropped() implements LinkFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "dropped a send that had timed out in its queue";
     }
   }
@@ -38,7 +38,7 @@ public sealed interface LinkFact extends Fact {
   record MessageDelivered(NodeId sender, Session session, long position, String text)
       implements LinkFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "delivered \"" + text + "\" as message " + position + " of " + sender;
     }
   }
@@ -46,7 +46,7 @@ public sealed interface LinkFact extends Fact {
   /** The sender told its application that a message was delivered. */
   record MessageConfirmed(Session session, long position) implements LinkFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "confirmed message " + position;
     }
   }
@@ -58,7 +58,7 @@ public sealed interface LinkFact extends Fact {
    */
   record FrameTransmitted(long position, long localNanos) implements LinkFact, SilentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "transmitted message " + position;
     }
   }
@@ -66,21 +66,21 @@ public sealed interface LinkFact extends Fact {
   /** The sender waits for acknowledgements, for at most {@code waitNanos}. */
   record SenderIdle(long localNanos, long waitNanos) implements LinkFact, SilentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "became idle";
     }
   }
 
   record FrameTimedOut(long position, long localNanos) implements LinkFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "timed out on message " + position;
     }
   }
 
   record FrameCorrupted(int bitErrors, boolean detected) implements LinkFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return (detected ? "discarded" : "accepted")
           + " a frame with an error in "
           + bitErrors
@@ -91,7 +91,7 @@ public sealed interface LinkFact extends Fact {
   /** The channel discarded a frame that had reached its lifetime. */
   record FrameLate() implements LinkFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "lost a late frame";
     }
   }

@@ -25,7 +25,7 @@ public sealed interface MqttFact extends Fact {
 
   record Published(ApplicationMessage message) implements MqttFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "published " + message.payload();
     }
   }
@@ -33,28 +33,28 @@ public sealed interface MqttFact extends Fact {
   /** The device got PUBACK or PUBCOMP, or has written a message of QoS 0 to its connection. */
   record PublishCompleted(ApplicationMessage message) implements MqttFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "completed the publication of " + message.payload();
     }
   }
 
   record Delivered(ApplicationMessage message, int packetId) implements MqttFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "delivered " + message.payload() + " to its application";
     }
   }
 
   record Subscribed() implements MqttFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "subscribed";
     }
   }
 
   record Connecting(long localNanos) implements MqttFact, SilentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "sent CONNECT";
     }
   }
@@ -62,14 +62,14 @@ public sealed interface MqttFact extends Fact {
   /** The broker accepted a CONNECT, or a client got its CONNACK. */
   record Connected(NodeId peer, boolean sessionPresent, long localNanos) implements MqttFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return (sessionPresent ? "resumed its session with " : "began a session with ") + peer;
     }
   }
 
   record Closed(NodeId peer, Cause cause, long localNanos) implements MqttFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "closed its connection to " + peer + " because " + cause.words;
     }
   }
@@ -77,7 +77,7 @@ public sealed interface MqttFact extends Fact {
   /** A client has chosen its wait before the next CONNECT. */
   record BackingOff(long waitNanos) implements MqttFact, SilentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "chose to reconnect in " + Durations.format(waitNanos);
     }
   }
@@ -92,7 +92,7 @@ public sealed interface MqttFact extends Fact {
   record MessageDropped(ApplicationMessage message, NodeId subscriber, int length)
       implements MqttFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "dropped " + message.payload() + ", because the queue of " + subscriber + " was full";
     }
   }
@@ -111,14 +111,14 @@ public sealed interface MqttFact extends Fact {
   /** The broker exits, and its disk has all its sessions. */
   record SavedAtShutdown() implements MqttFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "saved its sessions before it exited";
     }
   }
 
   record PacketSent(NodeId peer, Packet packet) implements MqttFact, SilentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "sent " + packet + " to " + peer;
     }
   }
@@ -126,7 +126,7 @@ public sealed interface MqttFact extends Fact {
   record PacketReceived(NodeId peer, Packet packet, long localNanos)
       implements MqttFact, SilentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "received " + packet + " from " + peer;
     }
   }

@@ -36,7 +36,7 @@ public sealed interface BlockFact extends Fact {
    */
   record ReplicaStored(Block block, Optional<Block> base) implements BlockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "stored " + block;
     }
   }
@@ -59,7 +59,7 @@ public sealed interface BlockFact extends Fact {
    */
   record ReplicaServed(long requestedStamp, Block content) implements BlockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "served " + content + " for stamp " + requestedStamp;
     }
   }
@@ -122,7 +122,7 @@ public sealed interface BlockFact extends Fact {
 
   record BecameActive(long term) implements BlockFact, Leadership {
     @Override
-    public String inWords() {
+    public String describe() {
       return "became the active name node in epoch " + term;
     }
   }

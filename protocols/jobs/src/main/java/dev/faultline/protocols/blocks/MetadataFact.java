@@ -24,7 +24,7 @@ public sealed interface MetadataFact extends Fact {
   record EditApplied(int txid, Edit edit, Optional<NameNodeCallResult> result)
       implements MetadataFact, SilentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "applied edit " + txid + ", " + edit.mutation();
     }
   }
@@ -41,7 +41,7 @@ public sealed interface MetadataFact extends Fact {
   record CallAnswered(RequestId id, NameNodeCall call, NameNodeCallResult result, int txid)
       implements MetadataFact, SilentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "answered " + call + " after edit " + txid;
     }
   }
@@ -57,7 +57,7 @@ public sealed interface MetadataFact extends Fact {
    */
   record LeaseExpired(long lease, long clockNanos, boolean hardLimit) implements MetadataFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "expired lease " + lease + " at the " + (hardLimit ? "hard" : "soft") + " limit";
     }
   }

@@ -22,7 +22,7 @@ public sealed interface MapReduceFact extends Fact {
 
   record JobSubmitted(RequestId request) implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "submitted a job";
     }
   }
@@ -37,7 +37,7 @@ public sealed interface MapReduceFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "listed the output of job " + job;
     }
   }
@@ -47,7 +47,7 @@ public sealed interface MapReduceFact extends Fact {
 
   record JobAccepted(int job, RequestId request) implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "accepted job " + job;
     }
   }
@@ -61,7 +61,7 @@ public sealed interface MapReduceFact extends Fact {
   record MasterLost(MasterId master, NodeId suspect, boolean exited, long silentNanos)
       implements MapReduceFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "declared " + master + " on " + suspect + " lost";
     }
   }
@@ -72,7 +72,7 @@ public sealed interface MapReduceFact extends Fact {
   /** After a restart, it is repeated for the last job that ran. */
   record JobFinished(int job, JobOutcome outcome) implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "recorded that job " + job + " " + outcome.description();
     }
   }
@@ -81,7 +81,7 @@ public sealed interface MapReduceFact extends Fact {
 
   record MasterStarted(MasterId master) implements MapReduceFact, Appointment {
     @Override
-    public String inWords() {
+    public String describe() {
       return "started " + master;
     }
   }
@@ -98,7 +98,7 @@ public sealed interface MapReduceFact extends Fact {
   record TaskRecovered(MasterId master, int task, Optional<NodeId> worker)
       implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "recovered task "
           + task
           + " of job "
@@ -123,7 +123,7 @@ public sealed interface MapReduceFact extends Fact {
   record WorkerLost(MasterId master, NodeId suspect, boolean restarted, long silentNanos)
       implements MapReduceFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "declared worker " + suspect + " lost";
     }
   }
@@ -141,7 +141,7 @@ public sealed interface MapReduceFact extends Fact {
       long clockNanos)
       implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "scheduled " + attempt + " on " + worker + (backup ? " as a backup" : "");
     }
   }
@@ -150,7 +150,7 @@ public sealed interface MapReduceFact extends Fact {
   record AttemptEnded(AttemptId attempt, AttemptOutcome outcome, long silentNanos, long clockNanos)
       implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "ended " + attempt + ": " + outcome.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
@@ -161,7 +161,7 @@ public sealed interface MapReduceFact extends Fact {
   record OutputLost(MasterId master, int task, NodeId worker, int fetchFailures)
       implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "gave up the output of task "
           + task
           + " of job "
@@ -174,7 +174,7 @@ public sealed interface MapReduceFact extends Fact {
 
   record CommitGranted(AttemptId attempt) implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "allowed " + attempt + " to commit";
     }
   }
@@ -182,7 +182,7 @@ public sealed interface MapReduceFact extends Fact {
   /** The output is in place; {@code renamed} is false if another master put it there. */
   record JobCommitted(MasterId master, boolean renamed) implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return (renamed ? "committed" : "found") + " the output of job " + master.job();
     }
   }
@@ -190,7 +190,7 @@ public sealed interface MapReduceFact extends Fact {
   /** A task has reached its limit of attempts. */
   record JobFailed(MasterId master, int task) implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "failed job " + master.job() + " because of task " + task;
     }
   }
@@ -200,14 +200,14 @@ public sealed interface MapReduceFact extends Fact {
   /** The worker was stopped, and has told its master. */
   record WorkerUnregistered(MasterId master) implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "unregistered from " + master;
     }
   }
 
   record AttemptStarted(AttemptId attempt) implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "started " + attempt;
     }
   }
@@ -230,7 +230,7 @@ public sealed interface MapReduceFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "failed to fetch from " + source + " for " + attempt;
     }
   }
@@ -244,7 +244,7 @@ public sealed interface MapReduceFact extends Fact {
   record AttemptComputed(AttemptId attempt, long blockDigest, int fetchedOutputs, long outputDigest)
       implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "computed the output of " + attempt;
     }
   }
@@ -252,7 +252,7 @@ public sealed interface MapReduceFact extends Fact {
   /** The task's output is committed; {@code renamed} is false if it is that of another attempt. */
   record TaskCommitted(AttemptId attempt, boolean renamed) implements MapReduceFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return renamed
           ? "committed " + attempt
           : "found that another attempt had committed before " + attempt;

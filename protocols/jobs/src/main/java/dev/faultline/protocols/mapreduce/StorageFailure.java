@@ -16,7 +16,7 @@ public record StorageFailure(AttemptId attempt, Operation operation) implements 
       this.words = words;
     }
 
-    public String inWords() {
+    public String describe() {
       return words;
     }
   }

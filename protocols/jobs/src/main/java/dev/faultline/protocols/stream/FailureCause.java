@@ -20,7 +20,7 @@ public enum FailureCause {
     this.words = words;
   }
 
-  public String inWords() {
+  public String describe() {
     return words;
   }
 }

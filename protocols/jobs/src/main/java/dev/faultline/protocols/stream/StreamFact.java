@@ -24,8 +24,8 @@ public sealed interface StreamFact extends Fact {
   /** The job manager no longer uses a task manager. */
   record TaskManagerLost(NodeId suspect, FailureCause cause) implements StreamFact, Detection {
     @Override
-    public String inWords() {
-      return "lost task manager " + suspect + ": " + cause.inWords();
+    public String describe() {
+      return "lost task manager " + suspect + ": " + cause.describe();
     }
   }
 
@@ -44,7 +44,7 @@ public sealed interface StreamFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "started attempt "
           + attempt
           + (checkpoint == 0 ? " without a checkpoint" : " from checkpoint " + checkpoint);
@@ -57,11 +57,11 @@ public sealed interface StreamFact extends Fact {
   /** An attempt has failed; if the failure is terminal, no other follows. */
   record JobFailed(long attempt, FailureCause cause, boolean terminal) implements StreamFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "failed attempt "
           + attempt
           + (terminal ? " and will not restart the job: " : ": ")
-          + cause.inWords();
+          + cause.describe();
     }
   }
 

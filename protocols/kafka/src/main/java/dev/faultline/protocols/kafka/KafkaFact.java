@@ -32,14 +32,14 @@ public sealed interface KafkaFact extends Fact {
 
   record ControllerActivated() implements KafkaFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "became the active controller";
     }
   }
 
   record BrokerSessionExpired(NodeId suspect) implements KafkaFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "expired the session of " + suspect;
     }
   }
@@ -48,7 +48,7 @@ public sealed interface KafkaFact extends Fact {
   record PartitionChanged(TopicPartition partition, PartitionState state)
       implements ReplicationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "recorded "
           + state.leader().map(leader -> "leader " + leader).orElse("no leader")
           + " for "
@@ -71,7 +71,7 @@ public sealed interface KafkaFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "assigned " + partition + " to " + replicas;
     }
   }
@@ -88,21 +88,21 @@ public sealed interface KafkaFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "changed the servers to " + members;
     }
   }
 
   record BrokerRegistered(long epoch) implements KafkaFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "registered with broker epoch " + epoch;
     }
   }
 
   record ShutDownCleanly() implements KafkaFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "flushed its logs and shut down";
     }
   }
@@ -110,14 +110,14 @@ public sealed interface KafkaFact extends Fact {
   record LogRecovered(TopicPartition partition, LogPosition end, boolean blankDisk)
       implements ReplicationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "recovered " + partition + " up to offset " + end.offset();
     }
   }
 
   record BecameLeader(TopicPartition partition, int epoch) implements ReplicationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "became leader of " + partition + " in epoch " + epoch;
     }
   }
@@ -126,18 +126,18 @@ public sealed interface KafkaFact extends Fact {
   record LeadsFirstPartition(long term) implements KafkaFact, Leadership {
     @Override
     public String role() {
-      return inWords();
+      return describe();
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "leads the first partition in epoch " + term;
     }
   }
 
   record Appended(TopicPartition partition, LogEntry entry) implements ReplicationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       Marker marker = entry.batch().marker();
       String what =
           marker == null ? "" : marker.commit() ? "a commit marker at " : "an abort marker at ";
@@ -153,14 +153,14 @@ public sealed interface KafkaFact extends Fact {
 
   record Replicated(TopicPartition partition, LogPosition end) implements ReplicationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "replicated " + partition + " up to offset " + end.offset();
     }
   }
 
   record Truncated(TopicPartition partition, LogPosition end) implements ReplicationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "truncated " + partition + " to offset " + end.offset();
     }
   }
@@ -169,14 +169,14 @@ public sealed interface KafkaFact extends Fact {
   record Committed(TopicPartition partition, int epoch, LogPosition end)
       implements ReplicationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "committed " + partition + " up to offset " + end.offset() + " in epoch " + epoch;
     }
   }
 
   record SegmentsDeleted(TopicPartition partition, long logStartOffset) implements ReplicationFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "deleted the segments of " + partition + " below offset " + logStartOffset;
     }
   }
@@ -228,7 +228,7 @@ public sealed interface KafkaFact extends Fact {
   record Acknowledged(TopicPartition partition, LogPosition end, RecordBatch batch)
       implements KafkaFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return end.equals(LogPosition.START)
           ? "sent a batch to " + partition + " without waiting for a response"
           : "got an acknowledgement for "
@@ -241,14 +241,14 @@ public sealed interface KafkaFact extends Fact {
   /** A producer gave up on a batch that it had sent. */
   record SendFailed(TopicPartition partition, ProducerEpoch producer) implements KafkaFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "gave up on a batch for " + partition;
     }
   }
 
   record CommitRequested(ProducerEpoch producer) implements KafkaFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "asked to commit its transaction in producer epoch " + producer.epoch();
     }
   }
@@ -262,7 +262,7 @@ public sealed interface KafkaFact extends Fact {
 
   record TransactionEnded(ProducerEpoch producer, TransactionOutcome outcome) implements KafkaFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "ended its transaction in producer epoch "
           + producer.epoch()
           + " as "
@@ -272,7 +272,7 @@ public sealed interface KafkaFact extends Fact {
 
   record TransactionTimedOut(String transactionalId) implements KafkaFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "aborted the transaction of " + transactionalId + " after its timeout";
     }
   }
@@ -283,21 +283,21 @@ public sealed interface KafkaFact extends Fact {
 
   record MemberSessionExpired(String group, NodeId suspect) implements GroupFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "expired the session of " + suspect + " in " + group;
     }
   }
 
   record RebalanceStarted(String group, String reason) implements GroupFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "began to rebalance " + group + " because " + reason;
     }
   }
 
   record RebalanceCompleted(String group, int generation) implements GroupFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "completed the assignment of " + group + " in generation " + generation;
     }
   }
@@ -310,7 +310,7 @@ public sealed interface KafkaFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return partitions.isEmpty()
           ? "owns no partition"
           : "owns " + partitions + " in generation " + generation;
@@ -319,7 +319,7 @@ public sealed interface KafkaFact extends Fact {
 
   record PollIntervalExceeded(String group) implements GroupFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "exceeded max.poll.interval.ms";
     }
   }
@@ -328,7 +328,7 @@ public sealed interface KafkaFact extends Fact {
   record Processed(String group, TopicPartition partition, long from, LogPosition end)
       implements GroupFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "processed " + offsets(from, end.offset()) + " of " + partition;
     }
   }
@@ -354,7 +354,7 @@ public sealed interface KafkaFact extends Fact {
   /** A consumer starts at the group's committed offset. */
   record Resumed(String group, TopicPartition partition, long offset) implements GroupFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return offset == GroupOffset.NONE
           ? "found no committed offset for " + partition
           : "resumed " + partition + " at offset " + offset;
@@ -365,7 +365,7 @@ public sealed interface KafkaFact extends Fact {
   record PositionReset(String group, TopicPartition partition, long from, long to)
       implements GroupFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return from == GroupOffset.NONE
           ? "began " + partition + " at offset " + to
           : "reset its position in " + partition + " from offset " + from + " to " + to;

@@ -10,21 +10,21 @@ public sealed interface GossipFact extends Fact {
   /** The member's own detector suspects a peer, which may still refute the suspicion. */
   record MemberSuspected(NodeId suspect) implements GossipFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "suspected " + suspect;
     }
   }
 
   record MemberDown(NodeId member) implements GossipFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "took " + member + " for down";
     }
   }
 
   record MemberUp(NodeId member) implements GossipFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "took " + member + " for up again";
     }
   }

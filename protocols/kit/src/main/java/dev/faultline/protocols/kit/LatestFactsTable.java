@@ -17,7 +17,7 @@ record LatestFactsTable(List<Class<? extends Fact>> facts) implements StateView.
     return (fact, node) -> {
       for (Class<? extends Fact> type : facts) {
         if (type.isInstance(fact)) {
-          table.set(node, type.getSimpleName(), fact.inWords(), Tone.NEUTRAL);
+          table.set(node, type.getSimpleName(), fact.describe(), Tone.NEUTRAL);
         }
       }
     };

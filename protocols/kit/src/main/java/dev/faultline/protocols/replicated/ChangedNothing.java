@@ -7,7 +7,7 @@ import dev.faultline.trace.SilentFact;
  */
 public record ChangedNothing(Session session, long sequence) implements SilentFact {
   @Override
-  public String inWords() {
+  public String describe() {
     return "changed no data for command " + sequence + " of " + session.client();
   }
 }

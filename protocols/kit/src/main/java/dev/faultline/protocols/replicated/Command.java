@@ -10,12 +10,12 @@ import org.apiguardian.api.API;
 public sealed interface Command
     permits Command.NoOp, Command.OpenSession, Command.Write, Command.Own, Configuration {
   /** Returns a description for users. */
-  String inWords();
+  String describe();
 
   /** A no-op: a new leader's first entry, which lets it commit (dissertation, section 6.4). */
   record NoOp() implements Command {
     @Override
-    public String inWords() {
+    public String describe() {
       return "no-op";
     }
   }
@@ -32,7 +32,7 @@ public sealed interface Command
    */
   record OpenSession(Session asking, long sequence, int most) implements Command {
     @Override
-    public String inWords() {
+    public String describe() {
       return "open a session for " + asking.client();
     }
   }
@@ -46,7 +46,7 @@ public sealed interface Command
   record Write(Session session, long sequence, Object operation) implements Command {
 
     @Override
-    public String inWords() {
+    public String describe() {
       return operation instanceof KvOperation kv
           ? new KvModel().describe(kv, Optional.empty())
           : operation.toString();
@@ -62,7 +62,7 @@ public sealed interface Command
    */
   record Own(long number, Object operation) implements Command {
     @Override
-    public String inWords() {
+    public String describe() {
       return operation.toString();
     }
   }

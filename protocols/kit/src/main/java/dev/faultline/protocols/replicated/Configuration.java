@@ -123,7 +123,7 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
   }
 
   @Override
-  public String inWords() {
+  public String describe() {
     String from = isJoint() ? "members " + names(outgoing) + " and " : "members ";
     String learning = learners.isEmpty() ? "" : ", learning " + names(learners);
     return from + names(voters) + learning;

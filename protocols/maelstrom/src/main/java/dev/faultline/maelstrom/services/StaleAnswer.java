@@ -7,7 +7,7 @@ import dev.faultline.trace.Fact;
  */
 public record StaleAnswer(boolean isRead, String newest) implements Fact {
   @Override
-  public String inWords() {
+  public String describe() {
     return (isRead ? "a legal stale read" : "a legal answer from a stale version")
         + "; the newest value is "
         + newest;

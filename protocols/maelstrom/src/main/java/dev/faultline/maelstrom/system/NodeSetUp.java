@@ -28,7 +28,7 @@ final class NodeSetUp {
   /** The node has answered {@code init}. */
   record Initialized() implements Fact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "answered init";
     }
   }

@@ -16,7 +16,7 @@ public record LimitExceeded(String description) implements Fact {
   }
 
   @Override
-  public String inWords() {
+  public String describe() {
     return "ended the run: " + description;
   }
 }

@@ -6,7 +6,7 @@ import dev.faultline.trace.Fact;
 public record MalformedReply(
     String kind, String request, String sender, String problem, String body) implements Fact {
   @Override
-  public String inWords() {
+  public String describe() {
     return "received a malformed reply to " + request + " from " + sender + ": " + problem;
   }
 

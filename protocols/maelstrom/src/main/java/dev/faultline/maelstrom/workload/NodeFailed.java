@@ -5,7 +5,7 @@ import dev.faultline.trace.Fact;
 /** A node has failed by itself, which is a violation of this check and ends the run. */
 public record NodeFailed(String check) implements Fact {
   @Override
-  public String inWords() {
+  public String describe() {
     return "violated " + check;
   }
 }

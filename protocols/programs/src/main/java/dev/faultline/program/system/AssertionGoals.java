@@ -41,7 +41,7 @@ record AssertionGoals(List<GuestAssertion> catalog, List<String> ignored) {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "reached '" + name + "'";
     }
   }
@@ -60,7 +60,7 @@ record AssertionGoals(List<GuestAssertion> catalog, List<String> ignored) {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return (isReached ? "evaluated the assertion '" : "has not yet reached '") + message + "'";
     }
   }

@@ -60,7 +60,7 @@ final class ProgramNode
   /** Triggers know it as {@link ProgramConfig#STARTED}. */
   record ProcessStarted() implements Fact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "started a process";
     }
   }

@@ -23,7 +23,7 @@ public sealed interface TcpSegment extends Packet {
   }
 
   @Override
-  default String inWords() {
+  default String describe() {
     return switch (this) {
       case Syn syn -> "a connection request for port " + syn.port();
       case SynAck accepted -> "the acceptance of a connection";

@@ -47,7 +47,7 @@ public sealed interface UdpPacket extends Packet, ConnectionlessMessage {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "a datagram for " + destination();
     }
 
@@ -73,7 +73,7 @@ public sealed interface UdpPacket extends Packet, ConnectionlessMessage {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "the ICMP error that port " + port + " is unreachable";
     }
   }

@@ -18,7 +18,7 @@ public record BadShareEvaluated(String alert, String service, double share, doub
   }
 
   @Override
-  public String inWords() {
+  public String describe() {
     return "evaluated the share of bad requests for " + alert;
   }
 }

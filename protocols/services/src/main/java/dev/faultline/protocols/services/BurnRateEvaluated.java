@@ -15,7 +15,7 @@ public record BurnRateEvaluated(String alert, double rate, double threshold) imp
   }
 
   @Override
-  public String inWords() {
+  public String describe() {
     return "evaluated the burn rate of " + alert;
   }
 }

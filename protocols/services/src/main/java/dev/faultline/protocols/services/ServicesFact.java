@@ -11,14 +11,14 @@ public sealed interface ServicesFact extends Fact {
 
   record PodScheduled(NodeId pod, NodeId host) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "bound " + pod + " to " + host;
     }
   }
 
   record PodUnschedulable(NodeId pod) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found no host for " + pod;
     }
   }
@@ -27,7 +27,7 @@ public sealed interface ServicesFact extends Fact {
   record EndpointChanged(NodeId pod, ApiObject.Routing routing, long revision)
       implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return routing == ApiObject.Routing.READY
           ? "added " + pod + " to the endpoints"
           : "removed " + pod + " from the endpoints";
@@ -36,7 +36,7 @@ public sealed interface ServicesFact extends Fact {
 
   record PodTerminating(NodeId pod) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "began to terminate " + pod;
     }
   }
@@ -44,28 +44,28 @@ public sealed interface ServicesFact extends Fact {
   /** A probe has reached its failure threshold. A startup or liveness probe orders a restart. */
   record ProbeFailed(NodeId pod, ServicesMessage.ProbeKind probe) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "saw " + pod + " fail its " + probe.name().toLowerCase(Locale.ROOT) + " probe";
     }
   }
 
   record ContainerRestarted(NodeId pod, int restarts) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "restarted " + pod + " (restart " + restarts + ")";
     }
   }
 
   record ImagePullFailed(NodeId pod) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "could not pull the image of " + pod;
     }
   }
 
   record RolloutStarted(NodeId service, int revision) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "began to roll out revision " + revision + " of " + service;
     }
   }
@@ -90,7 +90,7 @@ public sealed interface ServicesFact extends Fact {
       int lostUnseen)
       implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "left "
           + service
           + " with "
@@ -105,7 +105,7 @@ public sealed interface ServicesFact extends Fact {
 
   record RolloutCompleted(NodeId service, int revision) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "completed revision " + revision + " of " + service;
     }
   }
@@ -113,14 +113,14 @@ public sealed interface ServicesFact extends Fact {
   /** A rollout has exceeded its progress deadline. It is not rolled back. */
   record RolloutStalled(NodeId service, int revision) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "saw revision " + revision + " of " + service + " exceed its progress deadline";
     }
   }
 
   record Scaled(NodeId service, int from, int to) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "scaled " + service + " from " + from + " to " + to + " replicas";
     }
   }
@@ -128,7 +128,7 @@ public sealed interface ServicesFact extends Fact {
   /** A drain has evicted a ready pod, and left {@code ready} others. */
   record PodEvicted(NodeId pod, NodeId service, int replicas, int ready) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "evicted " + pod + ", which left " + ready + " of " + replicas + " replicas ready";
     }
   }
@@ -140,35 +140,35 @@ public sealed interface ServicesFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "marked " + host + " as not ready";
     }
   }
 
   record HostReady(NodeId host) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "marked " + host + " as ready";
     }
   }
 
   record PrimaryPromoted(NodeId pod) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "promoted " + pod + " to primary";
     }
   }
 
   record AlertFired(String alert, boolean pages, long lagNanos) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return (pages ? "paged for " : "filed a ticket for ") + alert;
     }
   }
 
   record AlertResolved(String alert, boolean pages, long lagNanos) implements ServicesFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "resolved " + alert;
     }
   }

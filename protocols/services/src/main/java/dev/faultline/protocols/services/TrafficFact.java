@@ -14,21 +14,21 @@ public sealed interface TrafficFact extends SilentFact {
    */
   record AttemptSent(int edge, NodeId to, long appliedRevision) implements TrafficFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "sent a request to " + to;
     }
   }
 
   record RequestAccepted(int edge) implements TrafficFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "accepted a request";
     }
   }
 
   record RequestServed(int edge) implements TrafficFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "served a request";
     }
   }
@@ -36,7 +36,7 @@ public sealed interface TrafficFact extends SilentFact {
   /** A call is still open so long after its deadline. */
   record CallOverdue(int edge, long overdueNanos) implements TrafficFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "has a call that is open after its deadline";
     }
   }

@@ -42,7 +42,7 @@ final class Database {
   }
 
   /** Decides for how long a statement may wait for a lock. */
-  interface Patience {
+  interface LockWaitPolicy {
     /** Returns the time that is left, or throws the statement's error if there is none. */
     long remainingMillis(long waitedMillis) throws SqlError;
   }
@@ -117,14 +117,15 @@ final class Database {
   }
 
   /** Starts the session's transaction in H2, unless it has one. */
-  synchronized void begin(H2Session session, String isolation, Patience patience) throws SqlError {
+  synchronized void begin(H2Session session, String isolation, LockWaitPolicy waitPolicy)
+      throws SqlError {
     if (inTransaction.contains(session)) {
       return;
     }
     if (isolation.equals("serializable")) {
       long start = System.nanoTime();
       while (serializable != null) {
-        await(session, List.of(serializable), start, patience);
+        await(session, List.of(serializable), start, waitPolicy);
       }
       serializable = session;
     }
@@ -138,7 +139,7 @@ final class Database {
   }
 
   /** Executes a query or a change of rows. If it fails, it has had no effect. */
-  synchronized Result execute(H2Session session, Call<Result> statement, Patience patience)
+  synchronized Result execute(H2Session session, Call<Result> statement, LockWaitPolicy waitPolicy)
       throws SqlError {
     long start = System.nanoTime();
     while (true) {
@@ -160,7 +161,7 @@ final class Database {
         holders = possibleHolders(session, e);
       }
       session.internal().rollbackTo(before);
-      await(session, holders, start, patience);
+      await(session, holders, start, waitPolicy);
     }
   }
 
@@ -171,7 +172,7 @@ final class Database {
   }
 
   /** Changes the schema. The session must have no uncommitted changes, which H2 would commit. */
-  void define(H2Session session, String sql, Patience patience) throws SqlError {
+  void define(H2Session session, String sql, LockWaitPolicy waitPolicy) throws SqlError {
     synchronized (this) {
       long start = System.nanoTime();
       while (true) {
@@ -182,7 +183,7 @@ final class Database {
           if (!isLockConflict(e)) {
             throw SqlError.of(e);
           }
-          await(session, possibleHolders(session, e), start, patience);
+          await(session, possibleHolders(session, e), start, waitPolicy);
         }
       }
       DefaultNames.assign(session);
@@ -291,7 +292,8 @@ final class Database {
     return List.of();
   }
 
-  private void await(H2Session waiter, List<H2Session> holders, long startNanos, Patience patience)
+  private void await(
+      H2Session waiter, List<H2Session> holders, long startNanos, LockWaitPolicy waitPolicy)
       throws SqlError {
     if (holders.isEmpty()) {
       throw new SqlError(SqlError.INTERNAL_ERROR, "H2 reported a lock that nobody holds");
@@ -300,7 +302,7 @@ final class Database {
     try {
       while (waits.isWaiting(waiter)) {
         long waitedMillis = (System.nanoTime() - startNanos) / 1_000_000;
-        long remainingMillis = patience.remainingMillis(waitedMillis);
+        long remainingMillis = waitPolicy.remainingMillis(waitedMillis);
         if (waitedMillis >= DEADLOCK_TIMEOUT_MILLIS && waits.isDeadlocked(waiter)) {
           throw new SqlError("40P01", "deadlock detected");
         }

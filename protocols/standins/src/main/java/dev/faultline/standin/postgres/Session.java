@@ -144,7 +144,7 @@ final class Session implements AutoCloseable {
     }
     selectSchema();
     begin();
-    Database.Patience none =
+    Database.LockWaitPolicy none =
         waitedMillis -> {
           throw new SqlError("55P03", "could not obtain lock on row");
         };

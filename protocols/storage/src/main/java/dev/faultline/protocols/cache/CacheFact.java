@@ -26,7 +26,7 @@ public sealed interface CacheFact extends Fact {
   record EntryStored(String key, CachedValue value, boolean isRefill, long uptime)
       implements CacheFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "cached " + value.result() + " for " + key;
     }
   }
@@ -34,7 +34,7 @@ public sealed interface CacheFact extends Fact {
   record EntryServed(RequestId read, String key, CachedValue value, long uptime)
       implements CacheFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "served " + value.result() + " for " + key;
     }
   }
@@ -43,14 +43,14 @@ public sealed interface CacheFact extends Fact {
   record EntryMissed(RequestId read, String key, MissCause cause, long uptime)
       implements CacheFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "told " + read.session().client() + " to refill " + key;
     }
   }
 
   record EntryInvalidated(RequestId write, String key) implements CacheFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "invalidated " + key + " for a write of " + write.session().client();
     }
   }
@@ -74,14 +74,14 @@ public sealed interface CacheFact extends Fact {
 
   record DatabaseCalled(RequestId id, Object operation) implements CacheFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "sent " + operation + " to the database";
     }
   }
 
   record DatabaseReturned(RequestId id, Outcome<Object> outcome) implements CacheFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "got " + outcome + " from the database";
     }
   }
@@ -89,7 +89,7 @@ public sealed interface CacheFact extends Fact {
   /** A client sent an invalidation, or queued it for {@code invalidationDelay}. */
   record InvalidationIssued(RequestId write, String key) implements CacheFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "issued an invalidation of " + key;
     }
   }
@@ -98,7 +98,7 @@ public sealed interface CacheFact extends Fact {
   record CallFinished(RequestId id, Object operation, Outcome<Object> outcome, AnswerSource source)
       implements CacheFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "finished " + operation + " with " + outcome;
     }
   }

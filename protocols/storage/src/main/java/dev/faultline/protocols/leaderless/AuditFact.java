@@ -16,7 +16,7 @@ public sealed interface AuditFact extends SilentFact {
   /** A client sends a write that is based on the row {@code read}. */
   record WriteIssued(String key, Version version, Row read) implements AuditFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "sent '" + version + "' on " + key;
     }
   }
@@ -24,7 +24,7 @@ public sealed interface AuditFact extends SilentFact {
   /** A client reports that a write has certainly failed. */
   record WriteFailed(String key, Edit edit) implements AuditFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "reported that '" + edit + "' on " + key + " failed";
     }
   }
@@ -43,7 +43,7 @@ public sealed interface AuditFact extends SilentFact {
 
   record ReadResolved(Dot id, String key, Row row) implements AuditFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "read " + row + " for " + key;
     }
   }
@@ -52,7 +52,7 @@ public sealed interface AuditFact extends SilentFact {
   record RowMerged(Dot id, NodeId from, RowOrigin source, String key, Row received, Row result)
       implements AuditFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "merged " + received + " from " + from + " into " + key + ", giving " + result;
     }
   }
@@ -65,7 +65,7 @@ public sealed interface AuditFact extends SilentFact {
 
   record HintRemoved(Hint hint, long clockMicros) implements AuditFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "removed its hint on " + hint.key() + " for " + hint.target();
     }
   }
@@ -77,7 +77,7 @@ public sealed interface AuditFact extends SilentFact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "found " + rows.size() + " rows to repair on " + peer;
     }
   }
@@ -106,7 +106,7 @@ public sealed interface AuditFact extends SilentFact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "recovered " + rows.size() + " rows in generation " + generation;
     }
   }

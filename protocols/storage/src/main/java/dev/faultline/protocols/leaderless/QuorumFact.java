@@ -16,7 +16,7 @@ public sealed interface QuorumFact extends Fact {
   /** A coordinator has its quorum for the request {@code id}. */
   record WriteAcknowledged(Dot id, String key, Edit edit) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "acknowledged '" + edit + "' on " + key;
     }
   }
@@ -28,21 +28,21 @@ public sealed interface QuorumFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "returned " + (siblings.isEmpty() ? "nothing" : siblings) + " for " + key;
     }
   }
 
   record Unavailable(String key) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "had too few live replicas for " + key;
     }
   }
 
   record TimedOut(String key) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "timed out waiting for the replicas of " + key;
     }
   }
@@ -50,21 +50,21 @@ public sealed interface QuorumFact extends Fact {
   /** A client gives up on a silent coordinator, and sends its request to another. */
   record FailedOver(String key, NodeId coordinator) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "failed over to " + coordinator + " for " + key;
     }
   }
 
   record Speculated(String key, NodeId replica) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "also asked " + replica + " for " + key;
     }
   }
 
   record FallbackUsed(String key, NodeId fallback) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "used " + fallback + " as a fallback for " + key;
     }
   }
@@ -72,28 +72,28 @@ public sealed interface QuorumFact extends Fact {
   /** A replica's row has changed. */
   record RowUpdated(String key, RowOrigin source) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "updated " + key + " by " + source.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
 
   record HintStored(String key, NodeId target) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "stored a hint on " + key + " for " + target;
     }
   }
 
   record HintWindowExceeded(String key, NodeId target) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "stored no hint on " + key + " for " + target + ", which has been down too long";
     }
   }
 
   record HintExpired(String key, NodeId target) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "dropped an expired hint on " + key + " for " + target;
     }
   }
@@ -101,7 +101,7 @@ public sealed interface QuorumFact extends Fact {
   /** A server drops a hint, because it or the hint's target was declared dead. */
   record HintDiscarded(String key, NodeId target) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "discarded a hint on " + key + " for " + target;
     }
   }
@@ -109,28 +109,28 @@ public sealed interface QuorumFact extends Fact {
   /** A replica drops a tombstone, at this reading of its wall clock. */
   record TombstonePurged(String key, Version tombstone, long clockMicros) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "purged the tombstone of " + key;
     }
   }
 
   record ChunkSent(NodeId to, RowOrigin source, long bytes) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "streamed " + bytes + " bytes to " + to;
     }
   }
 
   record MarkedDown(NodeId suspect) implements QuorumFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "marked " + suspect + " down";
     }
   }
 
   record MarkedUp(NodeId peer) implements QuorumFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "marked " + peer + " up";
     }
   }
@@ -153,7 +153,7 @@ public sealed interface QuorumFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return switch (ring.phase()) {
             case STREAMING -> "began to move ranges to the ring ";
             case SWITCHING -> "switched reads to the ring ";

@@ -15,7 +15,7 @@ public sealed interface PrimaryBackupFact extends Fact {
   /** A monitor suspects a primary, or a primary suspects a backup. */
   record Suspected(NodeId suspect) implements PrimaryBackupFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "suspected " + suspect;
     }
   }
@@ -31,7 +31,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "became primary of epoch "
           + epoch
           + (base.index() == 0 ? "" : ", with a log up to " + base);
@@ -41,7 +41,7 @@ public sealed interface PrimaryBackupFact extends Fact {
   /** The server became the primary of group 1, which faults and charts treat as the leader. */
   record Leads(long term) implements PrimaryBackupFact, Leadership {
     @Override
-    public String inWords() {
+    public String describe() {
       return "led in epoch " + term;
     }
   }
@@ -49,7 +49,7 @@ public sealed interface PrimaryBackupFact extends Fact {
   /** The server is no longer the primary. */
   record SteppedDown(int group, long epoch) implements PrimaryBackupFact, Following {
     @Override
-    public String inWords() {
+    public String describe() {
       return "stepped down as primary of epoch " + epoch;
     }
   }
@@ -61,7 +61,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "had " + servers + " in sync";
     }
   }
@@ -74,7 +74,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "executed " + write + " as " + position;
     }
   }
@@ -90,7 +90,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "acknowledged " + write + ", " + position;
     }
   }
@@ -98,7 +98,7 @@ public sealed interface PrimaryBackupFact extends Fact {
   /** A backup replaced its log with a snapshot from the primary. */
   record Rewound(Position from, Position to) implements PrimaryBackupFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "replaced its log up to " + from + " by a snapshot up to " + to;
     }
   }
@@ -106,7 +106,7 @@ public sealed interface PrimaryBackupFact extends Fact {
   /** A hash of the server's keys and values, reported at most one heartbeat after each change. */
   record Holds(int group, Position end, long digest) implements PrimaryBackupFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "held the data up to " + end;
     }
   }
@@ -114,7 +114,7 @@ public sealed interface PrimaryBackupFact extends Fact {
   /** A fallback server acknowledged a write, which it stores as a hint. */
   record Hinted(WriteId write) implements PrimaryBackupFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "stood in for " + write;
     }
   }
@@ -130,7 +130,7 @@ public sealed interface PrimaryBackupFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "measured a lag of " + value;
     }
   }

@@ -21,8 +21,8 @@ public sealed interface ShardAudit extends SilentFact {
     }
 
     @Override
-    public String inWords() {
-      return fact.inWords() + ", in the log of " + replicas;
+    public String describe() {
+      return fact.describe() + ", in the log of " + replicas;
     }
   }
 
@@ -42,7 +42,7 @@ public sealed interface ShardAudit extends SilentFact {
   record WriteApplied(Shard shard, int count, RequestId id, TableOperation.Write write)
       implements ShardAudit {
     @Override
-    public String inWords() {
+    public String describe() {
       return "applied " + write + " to " + shard;
     }
   }
@@ -50,7 +50,7 @@ public sealed interface ShardAudit extends SilentFact {
   /** A replica served a read that a client had sent to {@code route}. */
   record ReadExecuted(Shard shard, Shard route) implements ShardAudit {
     @Override
-    public String inWords() {
+    public String describe() {
       return "served a read from " + shard;
     }
   }
@@ -64,13 +64,13 @@ public sealed interface ShardAudit extends SilentFact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "holds " + cells.size() + " cells of " + shard;
     }
 
     @Override
     public String toString() {
-      return inWords();
+      return describe();
     }
   }
 

@@ -15,7 +15,7 @@ public sealed interface ShardFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "became leader of " + replicas + " in term " + term;
     }
   }
@@ -48,7 +48,7 @@ public sealed interface ShardFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "began to move " + shard + " to " + to;
     }
   }
@@ -56,7 +56,7 @@ public sealed interface ShardFact extends Fact {
   /** The source stopped serving the shard. */
   record ShardFenced(long move, Shard shard) implements Committed {
     @Override
-    public String inWords() {
+    public String describe() {
       return "fenced " + shard;
     }
   }
@@ -64,7 +64,7 @@ public sealed interface ShardFact extends Fact {
   /** The directory made the destination the owner. */
   record OwnerSwitched(long move, Shard shard) implements Committed {
     @Override
-    public String inWords() {
+    public String describe() {
       return "switched the route to " + shard;
     }
   }
@@ -72,7 +72,7 @@ public sealed interface ShardFact extends Fact {
   /** The destination began to serve the shard. */
   record ShardActivated(long move, Shard shard) implements Committed {
     @Override
-    public String inWords() {
+    public String describe() {
       return "began to serve " + shard;
     }
   }
@@ -80,7 +80,7 @@ public sealed interface ShardFact extends Fact {
   /** The source deleted its copy. */
   record SourceDeleted(long move, Shard shard) implements Committed {
     @Override
-    public String inWords() {
+    public String describe() {
       return "deleted " + shard;
     }
   }
@@ -100,7 +100,7 @@ public sealed interface ShardFact extends Fact {
   /** The owner split a shard. */
   record ShardSplit(long change, Shard parent, Shard left, Shard right) implements Committed {
     @Override
-    public String inWords() {
+    public String describe() {
       return "split " + parent + " at " + right.interval().from();
     }
   }
@@ -108,7 +108,7 @@ public sealed interface ShardFact extends Fact {
   /** The owner merged two adjacent shards. */
   record ShardsMerged(long change, Shard left, Shard right, Shard merged) implements Committed {
     @Override
-    public String inWords() {
+    public String describe() {
       return "merged shards " + left.id() + " and " + right.id() + " into " + merged;
     }
   }

@@ -196,7 +196,7 @@ final class PhaseComparison {
             && IntStream.range(0, script.incidents().size())
                 .filter(index -> script.incidents().get(index).start() < after.to())
                 .allMatch(index -> !isBackloggedAt(index, late.from()));
-    boolean lasts =
+    boolean duration =
         delayed >= 2 * GroundTruth.ENOUGH_OPERATIONS
             && faults().noneMatch(fault -> fault.from() < after.to() && fault.to() > after.from())
             && IntStream.range(0, script.incidents().size())
@@ -206,9 +206,9 @@ final class PhaseComparison {
                 .noneMatch(each -> each.isOutage() && each.period().overlaps(after));
     if (isReported && hasReturned) {
       findings.mismatch(Figure.LASTING_LATENCY, Grade.FALSE, "after " + after);
-    } else if (lasts && !isReported) {
+    } else if (duration && !isReported) {
       findings.mismatch(Figure.LASTING_LATENCY, Grade.MISSED, delayed + " delayed " + after);
-    } else if (lasts || hasReturned) {
+    } else if (duration || hasReturned) {
       findings.right(Figure.LASTING_LATENCY);
     } else {
       findings.notMeasurable(Figure.LASTING_LATENCY);

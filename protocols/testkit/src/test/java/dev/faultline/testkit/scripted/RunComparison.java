@@ -109,7 +109,7 @@ final class RunComparison {
                   && (reason.error().isEmpty() || each.error().equals(reason.error())));
       findings.checkRange(
           Figure.REASONS,
-          reason.inWords(),
+          reason.describe(),
           reported.getOrDefault(reason, 0L),
           least,
           least + unfinished);

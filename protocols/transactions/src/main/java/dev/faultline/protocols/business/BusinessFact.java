@@ -16,7 +16,7 @@ public sealed interface BusinessFact extends Fact {
    */
   record FoundDamage(long position) implements BusinessFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found record " + position + " of its disk damaged";
     }
   }
@@ -28,21 +28,21 @@ public sealed interface BusinessFact extends Fact {
   /** The server that manages an order has durably recorded it. */
   record Recorded(Txid id) implements About {
     @Override
-    public String inWords() {
+    public String describe() {
       return "recorded order " + id;
     }
   }
 
   record Asked(Txid id, String step) implements About {
     @Override
-    public String inWords() {
+    public String describe() {
       return "asked to " + step + " for " + id;
     }
   }
 
   record AskedToUndo(Txid id, String step) implements About {
     @Override
-    public String inWords() {
+    public String describe() {
       return "asked to undo " + step + " for " + id;
     }
   }
@@ -63,7 +63,7 @@ public sealed interface BusinessFact extends Fact {
 
   record CarriedOut(long line, Txid id, String step, Optional<Shift> shift) implements OfService {
     @Override
-    public String inWords() {
+    public String describe() {
       return "did " + step + " for " + id + change(shift);
     }
   }
@@ -75,7 +75,7 @@ public sealed interface BusinessFact extends Fact {
    */
   record Declined(long line, Txid id, String step, Optional<Shift> shift) implements OfService {
     @Override
-    public String inWords() {
+    public String describe() {
       return "refused to "
           + step
           + " for "
@@ -87,7 +87,7 @@ public sealed interface BusinessFact extends Fact {
   /** A service compensated a step, or will never execute it. */
   record Undone(long line, Txid id, String step, Optional<Shift> shift) implements OfService {
     @Override
-    public String inWords() {
+    public String describe() {
       return "undid " + step + " for " + id + change(shift);
     }
   }
@@ -95,7 +95,7 @@ public sealed interface BusinessFact extends Fact {
   /** A compensation failed, and will fail until the order is resumed. */
   record CannotUndo(long line, Txid id, String step, Optional<Shift> shift) implements OfService {
     @Override
-    public String inWords() {
+    public String describe() {
       return "could not undo " + step + " for " + id;
     }
   }
@@ -118,7 +118,7 @@ public sealed interface BusinessFact extends Fact {
   record UnmatchedEffect(long line, Txid id, String step, Optional<Shift> shift, boolean duplicate)
       implements Unmatched {
     @Override
-    public String inWords() {
+    public String describe() {
       return "did "
           + step
           + " for "
@@ -136,7 +136,7 @@ public sealed interface BusinessFact extends Fact {
   record Reconciled(long line, Txid id, String step, Optional<Shift> shift, boolean undone)
       implements Unmatched {
     @Override
-    public String inWords() {
+    public String describe() {
       return (undone ? "undid " : "could not undo ")
           + step
           + " for "
@@ -149,14 +149,14 @@ public sealed interface BusinessFact extends Fact {
   /** An order is set aside (dead-lettered) until an operator resumes it. */
   record SetAside(Txid id, String step) implements About, DeadLetterFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "set " + id + " aside, for nobody can undo " + step;
     }
   }
 
   record Resumed(Txid id) implements About {
     @Override
-    public String inWords() {
+    public String describe() {
       return "resumed " + id;
     }
   }
@@ -168,7 +168,7 @@ public sealed interface BusinessFact extends Fact {
    */
   record Ended(Txid id, boolean completed) implements About {
     @Override
-    public String inWords() {
+    public String describe() {
       return completed ? "completed " + id : "undid all of " + id;
     }
   }
@@ -196,7 +196,7 @@ public sealed interface BusinessFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "has " + value + " " + gauge.words();
     }
   }

@@ -6,7 +6,7 @@ import dev.faultline.trace.SilentFact;
 /** The caller of a step stopped waiting for it. */
 public record StepTimedOut(Txid id, String step) implements SilentFact {
   @Override
-  public String inWords() {
+  public String describe() {
     return "stopped waiting for " + step + " for " + id;
   }
 }

@@ -8,7 +8,7 @@ public sealed interface ChoreographyFact extends Fact {
   /** The broker received an event, possibly a duplicate. */
   record Heard(Event event) implements ChoreographyFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "heard that " + words(event);
     }
   }
@@ -21,7 +21,7 @@ public sealed interface ChoreographyFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "has " + value + " events to deliver";
     }
   }

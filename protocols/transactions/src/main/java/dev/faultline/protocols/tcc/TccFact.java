@@ -8,7 +8,7 @@ public sealed interface TccFact extends Fact {
   /** A service confirmed its reservation. It may report this again after a restart. */
   record Confirmed(Txid id, String step) implements TccFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "confirmed " + step + " for " + id;
     }
   }

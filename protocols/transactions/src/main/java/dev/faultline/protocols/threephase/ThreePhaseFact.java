@@ -17,7 +17,7 @@ public sealed interface ThreePhaseFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "pre-committed " + id;
     }
   }
@@ -30,20 +30,20 @@ public sealed interface ThreePhaseFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "suspects " + server;
     }
 
     @Override
     public boolean isToldBy(String words) {
-      return words.equals(inWords()) || words.equals("takes " + server + " for dead");
+      return words.equals(describe()) || words.equals("takes " + server + " for dead");
     }
   }
 
   /** A participant took over a transaction from a suspected coordinator. */
   record TookOver(Txid id) implements ThreePhaseFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "took over the end of " + id;
     }
   }

@@ -10,14 +10,14 @@ public sealed interface LockFact extends SilentFact {
   /** The transaction has to wait for its locks. */
   record Waits(Txid id) implements LockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "lets " + id + " wait for a lock";
     }
   }
 
   record Acquired(Txid id) implements LockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "granted " + id + " its locks";
     }
   }
@@ -25,7 +25,7 @@ public sealed interface LockFact extends SilentFact {
   /** The transaction was rolled back before it prepared. */
   record Released(Txid id) implements LockFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "released the locks of " + id;
     }
   }

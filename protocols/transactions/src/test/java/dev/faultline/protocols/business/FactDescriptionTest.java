@@ -64,7 +64,7 @@ class FactDescriptionTest {
   @ParameterizedTest
   @MethodSource("facts")
   void aDescriptionNamesTheOrderTheStepAndTheOutcome(Fact fact, String pattern) {
-    assertThat(fact.inWords()).containsPattern(pattern);
+    assertThat(fact.describe()).containsPattern(pattern);
   }
 
   @Test

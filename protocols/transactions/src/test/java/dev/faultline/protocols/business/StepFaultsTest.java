@@ -186,7 +186,7 @@ class StepFaultsTest {
             shop(protocol, "faults=[{ at: 1s, for: 3s, errors: { target: bank } }]"));
 
     assertThat(result.traffic().answers()).containsOnlyKeys("completed", "timed out at pay");
-    assertThat(result.idleFaults()).isEmpty();
+    assertThat(result.computeIdleFaults()).isEmpty();
     assertThat(result.impacts()).hasSize(1);
   }
 

@@ -219,7 +219,7 @@ record PassingRunFinder(FailingRun run, Futures futures, SimulationStartListener
 
   private static boolean beginsBefore(Fault fault, Duration end) {
     return !(fault instanceof Fault.Once(FaultAction action)
-        && action.anchor() instanceof StartCondition.At(Duration time)
+        && action.start() instanceof StartCondition.At(Duration time)
         && time.compareTo(end) >= 0);
   }
 

@@ -93,7 +93,7 @@ final class StepLog {
         steps.add(new Step(event.id(), event.time(), true, action(event) + response(event)));
       } else if (entry instanceof TraceEntry.Reported fact && current >= 0) {
         Step step = steps.get(current);
-        String text = step.text() + "; " + fact.fact().inWords();
+        String text = step.text() + "; " + fact.fact().describe();
         steps.set(current, new Step(step.event(), step.time(), true, text));
       } else if (entry instanceof TraceEntry.Lost lost) {
         String why = lost.why().equals("lost") ? "" : " (" + lost.why() + ")";

@@ -63,7 +63,7 @@ final class ExplicitScenarioBuilder {
         scenario,
         ScenarioEditor.actions(scenario).stream()
             .map(action ->
-                begun.containsKey(action.id()) && CallTrigger.of(action.anchor()).isEmpty()
+                begun.containsKey(action.id()) && CallTrigger.of(action.start()).isEmpty()
                     ? ScenarioEditor.at(
                         action,
                         Duration.ofNanos(
@@ -73,7 +73,7 @@ final class ExplicitScenarioBuilder {
   }
 
   private static boolean isAfterSync(FaultAction action) {
-    return action.anchor() instanceof StartCondition.OnDisk disk
+    return action.start() instanceof StartCondition.OnDisk disk
         && disk.point() == DiskPoint.AFTER_SYNC;
   }
 

@@ -96,6 +96,6 @@ record FailureWitnessBuilder(ScenarioWithResult sample, ShrinkCandidateRunner ru
   }
 
   private static String words(NodeId node, Fact fact) {
-    return node + " " + fact.inWords();
+    return node + " " + fact.describe();
   }
 }

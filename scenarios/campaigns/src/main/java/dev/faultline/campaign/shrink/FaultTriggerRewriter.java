@@ -40,7 +40,7 @@ record FaultTriggerRewriter(RunTrace trace) {
    * @return the unchanged fault if it has no fixed time, or no trigger is found
    */
   FaultAction rebound(FaultAction action, TriggerKind kind, long begin) {
-    if (!(action.anchor() instanceof StartCondition.At(Duration time))) {
+    if (!(action.start() instanceof StartCondition.At(Duration time))) {
       return action;
     }
     if (kind == TriggerKind.SYNC) {
@@ -106,7 +106,7 @@ record FaultTriggerRewriter(RunTrace trace) {
       return action;
     }
     StartCondition anchor =
-        switch (action.anchor()) {
+        switch (action.start()) {
           case StartCondition.At at -> at;
           case StartCondition.OnEvent fact ->
               new StartCondition.OnEvent(

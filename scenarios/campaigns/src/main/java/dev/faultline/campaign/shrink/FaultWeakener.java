@@ -57,7 +57,7 @@ final class FaultWeakener {
     return ScenarioEditor.withOneFault(
         scenario,
         action ->
-            CallTrigger.of(action.anchor()).stream()
+            CallTrigger.of(action.start()).stream()
                 .flatMap(call ->
                     starts.stream()
                         .filter(from -> from.isZero() || from.compareTo(call.from()) < 0)
@@ -65,7 +65,7 @@ final class FaultWeakener {
   }
 
   private static FaultAction atFirst(FaultAction action, CallTrigger trigger) {
-    StartCondition.OnEvent on = (StartCondition.OnEvent) action.anchor();
+    StartCondition.OnEvent on = (StartCondition.OnEvent) action.start();
     return ScenarioEditor.withAnchor(
         action, new StartCondition.OnEvent(trigger, on.node(), 1, on.offset()));
   }

@@ -66,7 +66,8 @@ final class FaultsByStartEvent {
   private String length(FaultSpan span, @Nullable FaultAction action) {
     Duration actual = Duration.ofNanos(span.to() - span.from());
     boolean isCutShort =
-        action != null && action.lasts().filter(stated -> stated.compareTo(actual) > 0).isPresent();
+        action != null
+            && action.duration().filter(stated -> stated.compareTo(actual) > 0).isPresent();
     return isCutShort && span.to() == faultPhaseEnd
         ? " until the end of the fault phase"
         : " for " + Durations.format(actual.toNanos());

@@ -132,7 +132,7 @@ final class IdleTimeRemover {
     }
     FaultAction shorter =
         ScenarioEditor.lasting(
-            action, action.lasts().map(length -> interval.without(start, length)));
+            action, action.duration().map(length -> interval.without(start, length)));
     return action.effect() instanceof Effect.MessageFault fault
             && fault.fate() instanceof Fate.Delay(Duration by)
         ? ScenarioEditor.withEffect(

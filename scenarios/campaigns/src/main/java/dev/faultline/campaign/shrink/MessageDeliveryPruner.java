@@ -127,14 +127,14 @@ final class MessageDeliveryPruner {
 
   private boolean tryDropping(List<Message> messages) {
     List<FaultAction> actions = new ArrayList<>(ScenarioEditor.actions(smallest.scenario()));
-    Optional<Duration> lasts =
+    Optional<Duration> duration =
         order == Order.LAST_FIRST ? Optional.empty() : Optional.of(Duration.ofNanos(1));
     for (Message message : messages) {
       actions.add(
-          ScenarioEditor.lasting(message.fault(LOST + actions.size(), new Fate.Drop()), lasts));
+          ScenarioEditor.lasting(message.fault(LOST + actions.size(), new Fate.Drop()), duration));
     }
     // The end of such a fault is an event too.
-    long allowed = maxEvents + (lasts.isPresent() ? actions.size() : 0);
+    long allowed = maxEvents + (duration.isPresent() ? actions.size() : 0);
     Optional<ScenarioWithResult> same =
         runner
             .attempt(ScenarioEditor.withActions(smallest.scenario(), actions), allowed)

@@ -82,12 +82,12 @@ final class RunCropper {
   }
 
   private static Optional<FaultAction> shortened(FaultAction action, long from, long to) {
-    if (!(action.anchor() instanceof StartCondition.At(Duration time))
-        || action.lasts().isEmpty()) {
+    if (!(action.start() instanceof StartCondition.At(Duration time))
+        || action.duration().isEmpty()) {
       return Optional.of(action);
     }
     long start = time.toNanos();
-    long left = moved(start + action.lasts().get().toNanos(), from, to) - moved(start, from, to);
+    long left = moved(start + action.duration().get().toNanos(), from, to) - moved(start, from, to);
     return left == 0
         ? Optional.empty()
         : Optional.of(ScenarioEditor.lasting(action, Optional.of(Duration.ofNanos(left))));

@@ -111,9 +111,9 @@ record ScenarioCostFunction(Scenario defaults) {
 
   private static long of(FaultAction action) {
     return FAULT
-        + FaultDescriptors.of(action.effect()).strangeness(action.effect())
+        + FaultDescriptors.of(action.effect()).shrinkCost(action.effect())
         + SERVER * NodeRenamer.nodes(action.effect()).size()
-        + (action.anchor() instanceof StartCondition.At ? 0 : SERVER);
+        + (action.start() instanceof StartCondition.At ? 0 : SERVER);
   }
 
   private static long letters(Scenario scenario) {
@@ -137,7 +137,8 @@ record ScenarioCostFunction(Scenario defaults) {
     return Stream.concat(
             ScenarioEditor.actions(scenario).stream()
                 .flatMap(action ->
-                    Stream.concat(Stream.of(ScenarioEditor.time(action)), action.lasts().stream())),
+                    Stream.concat(
+                        Stream.of(ScenarioEditor.time(action)), action.duration().stream())),
             Stream.concat(
                 Stream.of(scenario.duration()),
                 scenario.operations().stream().map(PlannedOperation::at)))

@@ -54,9 +54,9 @@ final class ScenarioEditor {
 
   /** Returns the earliest time at which a fault can start. */
   static Duration time(FaultAction action) {
-    return action.anchor() instanceof StartCondition.At(Duration time)
+    return action.start() instanceof StartCondition.At(Duration time)
         ? time
-        : CallTrigger.of(action.anchor()).map(CallTrigger::from).orElse(Duration.ZERO);
+        : CallTrigger.of(action.start()).map(CallTrigger::from).orElse(Duration.ZERO);
   }
 
   /** Returns the named targets of a fault; empty for partitions and message faults. */
@@ -70,7 +70,7 @@ final class ScenarioEditor {
   static List<Long> times(Scenario scenario) {
     return Stream.concat(
             actions(scenario).stream()
-                .filter(action -> action.anchor() instanceof StartCondition.At)
+                .filter(action -> action.start() instanceof StartCondition.At)
                 .map(ScenarioEditor::time),
             scenario.operations().stream().map(PlannedOperation::at))
         .map(Duration::toNanos)
@@ -84,11 +84,11 @@ final class ScenarioEditor {
   }
 
   static FaultAction withAnchor(FaultAction action, StartCondition anchor) {
-    return new FaultAction(action.id(), anchor, action.lasts(), action.effect());
+    return new FaultAction(action.id(), anchor, action.duration(), action.effect());
   }
 
   static FaultAction withEffect(FaultAction action, Effect effect) {
-    return new FaultAction(action.id(), action.anchor(), action.lasts(), effect);
+    return new FaultAction(action.id(), action.start(), action.duration(), effect);
   }
 
   static Effect withFate(Effect.MessageFault fault, Effect.Fate fate) {
@@ -119,7 +119,7 @@ final class ScenarioEditor {
     List<FaultAction> actions =
         actions(scenario).stream()
             .map(action ->
-                action.anchor() instanceof StartCondition.At(Duration time)
+                action.start() instanceof StartCondition.At(Duration time)
                     ? at(action, moved(time, move))
                     : action)
             .toList();
@@ -134,7 +134,7 @@ final class ScenarioEditor {
   }
 
   static FaultAction lasting(FaultAction action, Optional<Duration> faultDuration) {
-    return new FaultAction(action.id(), action.anchor(), faultDuration, action.effect());
+    return new FaultAction(action.id(), action.start(), faultDuration, action.effect());
   }
 
   /** Returns one copy of the scenario for each replacement of each of its explicit faults. */

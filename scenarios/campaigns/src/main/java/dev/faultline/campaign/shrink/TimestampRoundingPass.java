@@ -86,7 +86,7 @@ final class TimestampRoundingPass {
     return ScenarioEditor.withOneFault(
         scenario,
         action ->
-            action.lasts().stream()
+            action.duration().stream()
                 .flatMap(TimestampRoundingPass::parts)
                 .map(length -> ScenarioEditor.lasting(action, Optional.of(length))));
   }
@@ -109,7 +109,7 @@ final class TimestampRoundingPass {
   }
 
   private static Stream<FaultAction> beginnings(FaultAction action) {
-    return action.anchor() instanceof StartCondition.At(Duration time)
+    return action.start() instanceof StartCondition.At(Duration time)
         ? round(time).map(rounder -> ScenarioEditor.at(action, rounder))
         : Stream.of();
   }
@@ -118,7 +118,7 @@ final class TimestampRoundingPass {
     Stream<FaultAction> endless = Stream.of(ScenarioEditor.lasting(action, Optional.empty()));
     return Stream.concat(
         endless,
-        action.lasts().stream()
+        action.duration().stream()
             .flatMap(TimestampRoundingPass::round)
             .filter(length -> !length.isZero())
             .map(length -> ScenarioEditor.lasting(action, Optional.of(length))));

@@ -99,10 +99,10 @@ final class VariationGenerator implements RandomCandidateGenerator {
     FaultAction rebound =
         random.nextBoolean() ? anchors.rebound(retargeted, kind, timeline.begin()) : retargeted;
     FaultAction triggered =
-        rebound.anchor() instanceof StartCondition.At(Duration time)
+        rebound.start() instanceof StartCondition.At(Duration time)
             ? ScenarioEditor.at(rebound, timeline.moved(time))
             : FaultTriggerRewriter.atSomeOccurrence(rebound, random);
-    return ScenarioEditor.lasting(triggered, action.lasts().map(timeline::scaled));
+    return ScenarioEditor.lasting(triggered, action.duration().map(timeline::scaled));
   }
 
   /** Maps the times of a run to new times, preserving their order. */

@@ -68,7 +68,7 @@ final class ViolationStepLister {
             .orElse(0);
     this.faults = new FaultsByStartEvent(sample, trace.events());
     for (Reported fact : trace.facts()) {
-      facts.computeIfAbsent(fact.event(), event -> new ArrayList<>()).add(fact.fact().inWords());
+      facts.computeIfAbsent(fact.event(), event -> new ArrayList<>()).add(fact.fact().describe());
     }
     for (Handled event : trace.events()) {
       if (event.kind() == EventKind.SYNC) {

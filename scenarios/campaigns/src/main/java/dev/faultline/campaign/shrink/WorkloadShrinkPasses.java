@@ -104,8 +104,9 @@ final class WorkloadShrinkPasses {
 
   private static FaultAction compressed(FaultAction action, int by) {
     FaultAction brief =
-        ScenarioEditor.lasting(action, action.lasts().map(length -> divideRoundingUp(length, by)));
-    return action.anchor() instanceof StartCondition.At(Duration time)
+        ScenarioEditor.lasting(
+            action, action.duration().map(length -> divideRoundingUp(length, by)));
+    return action.start() instanceof StartCondition.At(Duration time)
         ? ScenarioEditor.at(brief, divideRoundingUp(time, by))
         : brief;
   }

@@ -150,14 +150,14 @@ final class Continuations implements LongFunction<Scenario> {
 
   /** Gives a fault that the prefix leaves active a random end, so that seeds test its recovery. */
   private FaultAction withEnd(FaultAction fault, Duration rest, SeededRandom random) {
-    if (fault.lasts().isPresent()
+    if (fault.duration().isPresent()
         || fault.effect().kind().isAdminCommand()
-        || !(fault.anchor() instanceof StartCondition.At(Duration begin))) {
+        || !(fault.start() instanceof StartCondition.At(Duration begin))) {
       return fault;
     }
     Duration end = start().plus(random.at(fault.id()).multipleOf(rest, EARLIEST_END, 1));
     return new FaultAction(
-        fault.id(), fault.anchor(), Optional.of(end.minus(begin)), fault.effect());
+        fault.id(), fault.start(), Optional.of(end.minus(begin)), fault.effect());
   }
 
   /** A scenario either lists or generates its operations, so a run without faults lists them. */

@@ -106,7 +106,7 @@ final class ExplicitFaultRescheduler {
     }
     double least =
         FaultScheduleGenerator.minIntervalNanos(fault.effect().kind().injected(), duration, load);
-    Duration shortest = rule.lasts().orElseThrow().min();
+    Duration shortest = rule.duration().orElseThrow().min();
     return interval(rule.schedule(), shortest).toNanos() < least ? repeated(fault, least) : fault;
   }
 
@@ -130,8 +130,8 @@ final class ExplicitFaultRescheduler {
 
   private static Optional<DurationRange> durationOf(Fault fault) {
     return switch (fault) {
-      case Fault.Once(FaultAction action) -> action.lasts().map(DurationRange::of);
-      case Fault.Repeated(FaultRule rule) -> rule.lasts();
+      case Fault.Once(FaultAction action) -> action.duration().map(DurationRange::of);
+      case Fault.Repeated(FaultRule rule) -> rule.duration();
     };
   }
 
@@ -209,7 +209,7 @@ final class ExplicitFaultRescheduler {
   private static Optional<Duration> start(Fault fault) {
     return switch (fault) {
       case Fault.Once(FaultAction action) ->
-          action.anchor() instanceof StartCondition.At at
+          action.start() instanceof StartCondition.At at
               ? Optional.of(at.time())
               : Optional.empty();
       case Fault.Repeated(FaultRule rule) -> Optional.of(rule.schedule().from());

@@ -245,7 +245,7 @@ public record FaultGenerator(
                 new FaultParameterGenerator(scene, world, usual, schedule instanceof Each),
                 random.at("effect"));
     DurationRange duration =
-        effect instanceof Effect.Order ? commandTimeout(random) : timing.lasts();
+        effect instanceof Effect.Order ? commandTimeout(random) : timing.duration();
     return new Fault.Repeated(new FaultRule(id, schedule, Optional.of(duration), effect));
   }
 

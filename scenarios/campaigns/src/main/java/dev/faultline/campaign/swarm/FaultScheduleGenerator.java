@@ -94,7 +94,7 @@ final class FaultScheduleGenerator {
     return Math.clamp(MAX_REPLAY_COST / operations, MIN_RESTART_LIMIT, MAX_INJECTIONS);
   }
 
-  DurationRange lasts() {
+  DurationRange duration() {
     double longest = scene.duration().toNanos() / 2.0;
     SeededRandom own = random.at("for");
     double least =

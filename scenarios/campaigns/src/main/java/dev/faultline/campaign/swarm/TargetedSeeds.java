@@ -190,9 +190,9 @@ final class TargetedSeeds {
     Effect effect = fault.effect().aimedAt(new Target.RandomNodes(1));
     return switch (fault) {
       case Fault.Once(FaultAction once) ->
-          new Fault.Once(new FaultAction(once.id(), once.anchor(), once.lasts(), effect));
+          new Fault.Once(new FaultAction(once.id(), once.start(), once.duration(), effect));
       case Fault.Repeated(FaultRule rule) ->
-          new Fault.Repeated(new FaultRule(rule.id(), rule.schedule(), rule.lasts(), effect));
+          new Fault.Repeated(new FaultRule(rule.id(), rule.schedule(), rule.duration(), effect));
     };
   }
 

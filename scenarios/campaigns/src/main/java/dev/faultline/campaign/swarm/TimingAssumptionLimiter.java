@@ -143,7 +143,7 @@ final class TimingAssumptionLimiter {
         new FaultRule(
             rule.id(),
             rule.schedule(),
-            rule.lasts()
+            rule.duration()
                 .map(drawn -> new DurationRange(min(drawn.min(), limit), min(drawn.max(), limit))),
             rule.effect()));
   }

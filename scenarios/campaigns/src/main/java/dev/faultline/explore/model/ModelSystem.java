@@ -29,10 +29,6 @@ public final class ModelSystem {
   private final HandlerGuard guard;
   private final long operationTimeoutNanos;
 
-  public ModelSystem(Deployment<?> deployment, RunSettings settings, List<Class<?>> watched) {
-    this(deployment, settings, watched, CallWatcher.NONE);
-  }
-
   /**
    * @param watched the classes of messages and facts whose emission an invariant wants to see
    */

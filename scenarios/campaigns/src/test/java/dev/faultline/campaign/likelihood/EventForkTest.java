@@ -42,7 +42,7 @@ class EventForkTest {
     RunResult other = Scenarios.run(fork);
 
     assertThat(fingerprint(fork, 100)).isEqualTo(fingerprint(PLAIN, 100));
-    assertThat(other.actions().getLast().anchor()).isNotEqualTo(plain.actions().getLast().anchor());
+    assertThat(other.actions().getLast().start()).isNotEqualTo(plain.actions().getLast().start());
     assertThat(other.operations().getLast()).isNotEqualTo(plain.operations().getLast());
     assertThat(Scenarios.run(forked("{ after: 100, salt: 1 }")).fingerprint())
         .isNotEqualTo(other.fingerprint());

@@ -54,7 +54,7 @@ class MessageTriggerTest {
     RunResult result = run("on: { message: AppendEntries, when: sent, node: " + follower + " }");
 
     assertThat(result.faults()).isEmpty();
-    assertThat(result.idleFaults()).hasSize(1);
+    assertThat(result.computeIdleFaults()).hasSize(1);
   }
 
   @ParameterizedTest

@@ -86,7 +86,7 @@ class FailureWitnessBuilderTest {
     Violation violation =
         new Violation("toy/rule", "stale", 0, 0, List.of(crash), Optional.empty());
 
-    assertThat(FailureWitnessBuilder.last(violation)).isEqualTo("n2 " + crash.fact().inWords());
+    assertThat(FailureWitnessBuilder.last(violation)).isEqualTo("n2 " + crash.fact().describe());
     assertThat(FailureWitnessBuilder.last(violation.foundInRecovery())).isEqualTo("stale");
   }
 }

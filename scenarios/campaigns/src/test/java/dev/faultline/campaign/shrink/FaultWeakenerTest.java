@@ -56,7 +56,7 @@ class FaultWeakenerTest {
     actions.set(1, ScenarioEditor.withAnchor(actions.get(1), atRename(Duration.ofSeconds(3), 2)));
 
     assertThat(FaultWeakener.atFirstCall(ScenarioEditor.withActions(timed, actions)))
-        .map(candidate -> ScenarioEditor.actions(candidate).get(1).anchor())
+        .map(candidate -> ScenarioEditor.actions(candidate).get(1).start())
         .containsExactly(atRename(Duration.ZERO, 1), atRename(Duration.ofSeconds(1), 1));
   }
 }

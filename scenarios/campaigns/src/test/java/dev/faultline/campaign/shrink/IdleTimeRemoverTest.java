@@ -39,7 +39,7 @@ class IdleTimeRemoverTest {
     Scenario shortest = candidates("{ at: 100ms, for: 5s, crash: { target: n1 } }").getFirst();
 
     assertThat(removed(shortest)).isGreaterThan(Duration.ofSeconds(4));
-    assertThat(fault(shortest).lasts()).contains(Duration.ofSeconds(5).minus(removed(shortest)));
+    assertThat(fault(shortest).duration()).contains(Duration.ofSeconds(5).minus(removed(shortest)));
     assertThat(shortest.duration()).isEqualTo(Duration.ofMillis(5_300).minus(removed(shortest)));
   }
 

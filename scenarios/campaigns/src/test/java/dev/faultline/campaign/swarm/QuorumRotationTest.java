@@ -96,11 +96,11 @@ class QuorumRotationTest {
   }
 
   private static Duration start(FaultAction fault) {
-    return ((StartCondition.At) fault.anchor()).time();
+    return ((StartCondition.At) fault.start()).time();
   }
 
   private static Duration end(FaultAction fault) {
-    return start(fault).plus(fault.lasts().orElseThrow());
+    return start(fault).plus(fault.duration().orElseThrow());
   }
 
   @Test

@@ -163,7 +163,7 @@ class RelianceInSwarmsTest {
   private static boolean isOverBeforeTheNext(Fault fault) {
     FaultRule rule = ((Fault.Repeated) fault).rule();
     return !(rule.schedule() instanceof FaultRule.Every every)
-        || rule.lasts().orElseThrow().max().compareTo(every.period()) < 0;
+        || rule.duration().orElseThrow().max().compareTo(every.period()) < 0;
   }
 
   @Test

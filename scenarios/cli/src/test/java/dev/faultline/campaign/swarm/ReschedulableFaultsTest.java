@@ -72,16 +72,16 @@ class ReschedulableFaultsTest {
         .flatMap(fault ->
             fault instanceof Fault.Once(FaultAction action)
                     && action.id().equals(id)
-                    && action.anchor() instanceof StartCondition.At at
+                    && action.start() instanceof StartCondition.At at
                 ? Stream.of(at.time())
                 : Stream.empty())
         .findFirst();
   }
 
-  private static Duration lasts(Fault fault) {
+  private static Duration duration(Fault fault) {
     return switch (fault) {
-      case Fault.Once(FaultAction action) -> action.lasts().orElseThrow();
-      case Fault.Repeated(FaultRule rule) -> rule.lasts().orElseThrow().min();
+      case Fault.Once(FaultAction action) -> action.duration().orElseThrow();
+      case Fault.Repeated(FaultRule rule) -> rule.duration().orElseThrow().min();
     };
   }
 
@@ -113,7 +113,7 @@ class ReschedulableFaultsTest {
         .allSatisfy(seed -> {
           Fault pause = stated(seed).getFirst();
           assertThat(pause.effect()).isEqualTo(base.faults().getFirst().effect());
-          assertThat(lasts(pause)).isEqualTo(Duration.ofSeconds(7));
+          assertThat(duration(pause)).isEqualTo(Duration.ofSeconds(7));
           assertThat(start(seed, "own-pause").orElse(Duration.ZERO).plusSeconds(7))
               .isLessThanOrEqualTo(seed.duration());
           assertThat(seed.system()).isEqualTo(base.system());

@@ -228,8 +228,8 @@ class ServiceLevelPageTest {
 
   @Test
   void lossesThatAreSpreadOverTheRunOrBelongToAnOutageAreNoDip() {
-    assertThat(DominantDip.inWords(Told.text(OVERLOADED).run().result())).isEmpty();
-    assertThat(DominantDip.inWords(Told.text(TIMING_OUT).run().result())).isEmpty();
+    assertThat(DominantDip.describe(Told.text(OVERLOADED).run().result())).isEmpty();
+    assertThat(DominantDip.describe(Told.text(TIMING_OUT).run().result())).isEmpty();
   }
 
   @Test

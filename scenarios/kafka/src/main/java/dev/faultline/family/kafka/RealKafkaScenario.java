@@ -102,7 +102,7 @@ public final class RealKafkaScenario {
   private static Optional<String> unsupported(Fault fault) {
     return switch (fault) {
       case Fault.Once(FaultAction action) ->
-          unsupported(action.id(), action.effect(), action.anchor() instanceof StartCondition.At);
+          unsupported(action.id(), action.effect(), action.start() instanceof StartCondition.At);
       case Fault.Repeated(FaultRule rule) ->
           unsupported(rule.id(), rule.effect(), !(rule.schedule() instanceof FaultRule.Each));
     };
@@ -144,7 +144,7 @@ public final class RealKafkaScenario {
             fault instanceof Fault.Once(FaultAction action) ? Stream.of(action) : Stream.empty())
         .filter(action ->
             action.effect().keepsDown()
-                && action.anchor().equals(new StartCondition.At(Duration.ZERO)))
+                && action.start().equals(new StartCondition.At(Duration.ZERO)))
         .flatMap(action -> targets(action.effect()).stream())
         .toList();
   }

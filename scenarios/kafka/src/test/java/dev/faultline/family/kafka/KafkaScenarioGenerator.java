@@ -162,7 +162,7 @@ final class KafkaScenarioGenerator {
   }
 
   private String fault() {
-    String lasts = "for: " + pick(2, 6, 12, 20) + "s, ";
+    String duration = "for: " + pick(2, 6, 12, 20) + "s, ";
     String broker = "b" + (1 + random.nextInt(brokers));
     String node =
         pick(
@@ -181,32 +181,32 @@ final class KafkaScenarioGenerator {
     String quorum = isCombined ? others : "controllers";
     String servers = isCombined ? others : others + ", controllers";
     return switch (random.nextInt(14)) {
-      case 0, 1 -> lasts + "kill: { target: " + node + " }";
-      case 2, 3 -> lasts + "crash: { target: " + node + " }";
-      case 4 -> lasts + "stop: { target: " + node + " }";
-      case 5 -> lasts + "pause: { target: " + node + " }";
-      case 6 -> lasts + "wipe: { target: " + broker + " }";
+      case 0, 1 -> duration + "kill: { target: " + node + " }";
+      case 2, 3 -> duration + "crash: { target: " + node + " }";
+      case 4 -> duration + "stop: { target: " + node + " }";
+      case 5 -> duration + "pause: { target: " + node + " }";
+      case 6 -> duration + "wipe: { target: " + broker + " }";
       case 7 ->
-          lasts
+          duration
               + "partition: "
               + pick(
                   "{ isolate: " + broker + " }",
                   "[[" + broker + "], [" + others + "]]",
                   "[[" + broker + "], [" + quorum + "]]");
       case 8 ->
-          lasts
+          duration
               + "partition: "
               + pick(
                   "[[" + broker + "], [clients]]",
                   "[[" + broker + "], [" + servers + ", clients]]");
       case 9 ->
-          lasts
+          duration
               + pick(
                   "clog: { from: " + broker + ", to: [" + others + "] }",
                   "network: { from: " + broker + ", loss: 10% }",
                   "network: { from: " + broker + ", latency: 300ms }");
       case 10 ->
-          lasts
+          duration
               + "disk: { target: "
               + broker
               + ", "
@@ -219,10 +219,10 @@ final class KafkaScenarioGenerator {
                   + ", jump: "
                   + pick("2h", "-1m", "1m")
                   + " }",
-              lasts + "slow: { target: " + broker + ", by: 20ms }");
+              duration + "slow: { target: " + broker + ", by: 20ms }");
       case 12 -> "rollingRestart: { target: brokers, down: 2s, every: 8s }";
       default ->
-          lasts
+          duration
               + pick("kill", "crash")
               + ": { target: "
               + (hasRacks ? pick("east", "west") : "[" + others + "]")

@@ -51,7 +51,8 @@ record FaultWindow(long from, long to, long duration, Effect effect, PlannedFaul
     long duration = longest(fault.duration()).orElse(end);
     return starts(fault.start(), end)
         .map(start -> {
-          long to = longest(fault.lasts()).map(lasts -> start.latest + lasts).orElse(end);
+          long to =
+              longest(fault.statedDuration()).map(length -> start.latest + length).orElse(end);
           return new FaultWindow(start.earliest, Math.min(end, to), duration, effect, fault);
         });
   }

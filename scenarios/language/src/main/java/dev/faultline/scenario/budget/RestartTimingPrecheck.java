@@ -63,7 +63,8 @@ public final class RestartTimingPrecheck {
       return Optional.empty();
     }
     return fault.rollingRestart().stream()
-        .flatMap(rolling -> rolling.turns(targets, fault.lasts().map(DurationRange::max)).stream())
+        .flatMap(rolling ->
+            rolling.turns(targets, fault.statedDuration().map(DurationRange::max)).stream())
         .map(turn -> start.plus(turn.end()))
         .max(Comparator.naturalOrder())
         .filter(end -> end.compareTo(run.duration()) > 0)

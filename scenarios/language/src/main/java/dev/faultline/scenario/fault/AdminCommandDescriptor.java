@@ -103,7 +103,7 @@ record AdminCommandDescriptor(
   }
 
   @Override
-  public long strangeness(Order effect) {
+  public long shrinkCost(Order effect) {
     return 5;
   }
 

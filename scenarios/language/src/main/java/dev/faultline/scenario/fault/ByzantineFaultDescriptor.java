@@ -85,7 +85,7 @@ record ByzantineFaultDescriptor() implements FaultDescriptor<Effect.Traitor> {
   }
 
   @Override
-  public long strangeness(Effect.Traitor effect) {
+  public long shrinkCost(Effect.Traitor effect) {
     return 10 + effect.lies().stream().mapToLong(ByzantineFaultDescriptor::cost).sum();
   }
 

@@ -42,7 +42,7 @@ record ClockFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
-  public long strangeness(Effect effect) {
+  public long shrinkCost(Effect effect) {
     return 20;
   }
 

@@ -29,7 +29,7 @@ record ClogFaultDescriptor() implements DelayingFaultDescriptor<Effect> {
   }
 
   @Override
-  public long strangeness(Effect effect) {
+  public long shrinkCost(Effect effect) {
     return 10;
   }
 

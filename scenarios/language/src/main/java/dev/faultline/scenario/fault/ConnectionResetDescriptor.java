@@ -63,7 +63,7 @@ record ConnectionResetDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
-  public long strangeness(Effect effect) {
+  public long shrinkCost(Effect effect) {
     return 4;
   }
 

@@ -26,7 +26,7 @@ record CrashFaultDescriptor(boolean wipe) implements FaultDescriptor<Crash> {
   }
 
   @Override
-  public long strangeness(Crash effect) {
+  public long shrinkCost(Crash effect) {
     return wipe ? 20 : 0;
   }
 

@@ -59,7 +59,7 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
-  public long strangeness(Effect effect) {
+  public long shrinkCost(Effect effect) {
     return SlowSyncs.isSlowDisk(effect) || effect instanceof FailSyncs ? 15 : 20;
   }
 

@@ -24,7 +24,7 @@ record DrainFaultDescriptor() implements ContainerFaultDescriptor<Effect.Drain> 
   }
 
   @Override
-  public long strangeness(Effect.Drain effect) {
+  public long shrinkCost(Effect.Drain effect) {
     return 3;
   }
 }

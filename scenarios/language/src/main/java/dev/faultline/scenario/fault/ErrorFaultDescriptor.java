@@ -85,7 +85,7 @@ record ErrorFaultDescriptor() implements FaultDescriptor<Effect.Errors> {
   }
 
   @Override
-  public long strangeness(Effect.Errors effect) {
+  public long shrinkCost(Effect.Errors effect) {
     return 2;
   }
 }

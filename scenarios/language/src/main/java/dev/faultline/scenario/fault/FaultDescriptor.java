@@ -24,7 +24,7 @@ public interface FaultDescriptor<E extends Effect> {
   E draw(FaultParameterSource parameters, SeededRandom random);
 
   /** Returns how hard the fault is to understand, which shrinking minimizes; 0 for a crash. */
-  long strangeness(E effect);
+  long shrinkCost(E effect);
 
   /** Returns all weaker versions of a fault's effect, which shrinking tries in its place. */
   default Stream<E> milder(E effect) {

@@ -22,7 +22,7 @@ record KillFaultDescriptor() implements FaultDescriptor<Kill> {
   }
 
   @Override
-  public long strangeness(Kill effect) {
+  public long shrinkCost(Kill effect) {
     return 1;
   }
 

@@ -74,7 +74,7 @@ record MessageFaultDescriptor(
   }
 
   @Override
-  public long strangeness(MessageFault effect) {
+  public long shrinkCost(MessageFault effect) {
     return effect.count() == 1 ? 4 : 14;
   }
 

@@ -49,7 +49,7 @@ record NetworkFaultDescriptor() implements DelayingFaultDescriptor<Noise> {
   }
 
   @Override
-  public long strangeness(Noise noise) {
+  public long shrinkCost(Noise noise) {
     return 30 * degradations(noise).count();
   }
 

@@ -26,7 +26,7 @@ record PartitionFaultDescriptor() implements FaultDescriptor<Effect.Partition> {
   }
 
   @Override
-  public long strangeness(Effect.Partition effect) {
+  public long shrinkCost(Effect.Partition effect) {
     return effect.cut() instanceof Cut.Isolate ? 4 : 6;
   }
 

@@ -24,7 +24,7 @@ record PauseFaultDescriptor() implements FaultDescriptor<Pause> {
   }
 
   @Override
-  public long strangeness(Pause effect) {
+  public long shrinkCost(Pause effect) {
     return 2;
   }
 

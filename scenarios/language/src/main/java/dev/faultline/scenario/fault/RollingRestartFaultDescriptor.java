@@ -109,7 +109,7 @@ record RollingRestartFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
-  public long strangeness(Effect effect) {
+  public long shrinkCost(Effect effect) {
     return 20;
   }
 

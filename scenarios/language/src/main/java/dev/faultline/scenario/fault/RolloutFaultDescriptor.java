@@ -93,7 +93,7 @@ record RolloutFaultDescriptor() implements ContainerFaultDescriptor<Effect.Rollo
   }
 
   @Override
-  public long strangeness(Effect.Rollout effect) {
+  public long shrinkCost(Effect.Rollout effect) {
     return 2L + effect.release().defects().size();
   }
 

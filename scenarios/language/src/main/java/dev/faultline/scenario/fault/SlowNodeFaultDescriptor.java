@@ -35,7 +35,7 @@ record SlowNodeFaultDescriptor() implements FaultDescriptor<Slow> {
   }
 
   @Override
-  public long strangeness(Slow effect) {
+  public long shrinkCost(Slow effect) {
     return effect.by().isZero() ? 15 : 20;
   }
 

@@ -30,7 +30,7 @@ record StallFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
-  public long strangeness(Effect effect) {
+  public long shrinkCost(Effect effect) {
     return 0;
   }
 

@@ -22,7 +22,7 @@ interface StatedFaultDescriptor<E extends Effect> extends FaultDescriptor<E> {
   }
 
   @Override
-  default long strangeness(E effect) {
+  default long shrinkCost(E effect) {
     return 0;
   }
 }

@@ -32,7 +32,7 @@ record StopFaultDescriptor() implements FaultDescriptor<Stop> {
   }
 
   @Override
-  public long strangeness(Stop effect) {
+  public long shrinkCost(Stop effect) {
     return effect.grace().equals(Stop.USUAL_GRACE) ? 3 : 4;
   }
 

@@ -23,7 +23,7 @@ record UpgradeFaultDescriptor() implements FaultDescriptor<Upgrade> {
   }
 
   @Override
-  public long strangeness(Upgrade effect) {
+  public long shrinkCost(Upgrade effect) {
     return 6;
   }
 

@@ -135,11 +135,6 @@ public final class Codecs {
     return new NodeCodec(List.of(), roster.clients());
   }
 
-  /** Returns the codec for an entry of a server list: a name, a range or a group. */
-  public Codec<List<NodeId>> serverRange() {
-    return new NodeRangeCodec(oneServer(), roster.groups(), roster);
-  }
-
   public Codec<NodeId> node() {
     return oneNode();
   }

@@ -107,7 +107,7 @@ final class MessageSentences {
                 request.to(),
                 content(answer),
                 fate(answer),
-                stale.map(fact -> ": " + fact.inWords()).orElse(""));
+                stale.map(fact -> ": " + fact.describe()).orElse(""));
     Priority priority =
         stale.isPresent()
             ? Priority.CAUSE

@@ -184,7 +184,7 @@ class MaelstromRunExplainerTest {
     ExplanationInput account =
         record(counter("lin-kv"), ONE_ADD + "\nfaults: [{ at: 50ms, partition: { isolate: n1 } }]");
 
-    assertThat(account.result().idleFaults().getFirst().why())
+    assertThat(account.result().computeIdleFaults().getFirst().why())
         .endsWith("never cut off clients or services");
   }
 }

@@ -123,7 +123,7 @@ class NodeSetUpTest {
         .singleElement()
         .asString()
         .contains("raise duration", "[maelstrom/unfinished-set-up]");
-    assertThat(result.idleFaults())
+    assertThat(result.computeIdleFaults())
         .singleElement()
         .asString()
         .contains("before the nodes are set up");

@@ -65,7 +65,7 @@ class WorkloadClientTest {
           """)
   void anIndefiniteReplyIsNoTimeout(String body, String words) {
     assertThat(replying(body).run(ONE).traffic().serviceLevels().failures(0, Long.MAX_VALUE))
-        .extracting(loss -> loss.reason().inWords())
+        .extracting(loss -> loss.reason().describe())
         .containsExactly("with an unknown outcome: answered with " + words);
   }
 

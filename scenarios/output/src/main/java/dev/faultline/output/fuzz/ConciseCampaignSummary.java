@@ -70,7 +70,7 @@ public record ConciseCampaignSummary(
       layout.context(CampaignSummary.seeds(report));
     }
     if (!(scenario.expect() instanceof Expectation.Pass)) {
-      layout.context("Expected " + scenario.expect().inWords());
+      layout.context("Expected " + scenario.expect().describe());
     }
     return counts.total() == 0
         ? layout
@@ -106,7 +106,7 @@ public record ConciseCampaignSummary(
         .context(
             Optional.ofNullable(explained.get(finding.name()))
                 .flatMap(ExplainedFinding::shrunk)
-                .map(size -> "Shrunk to " + inWords(size))
+                .map(size -> "Shrunk to " + describe(size))
                 .orElse(""));
   }
 
@@ -133,7 +133,7 @@ public record ConciseCampaignSummary(
         + finding.seeds().getFirst();
   }
 
-  private static String inWords(Size size) {
+  private static String describe(Size size) {
     return NumberFormats.count(size.servers(), "server")
         + ", "
         + (size.faults() == 0 ? "no fault" : NumberFormats.count(size.faults(), "fault"))

@@ -49,7 +49,7 @@ public final class ExplorationJson {
     json.writeStringProperty("seed", Long.toString(exploration.scenario().seed()));
     json.writeStringProperty("version", version);
     json.writeStringProperty("verdict", ResultJson.word(exploration.verdict()));
-    json.writeStringProperty("expected", exploration.scenario().expect().inWords());
+    json.writeStringProperty("expected", exploration.scenario().expect().describe());
     json.writeBooleanProperty("asExpected", exploration.asExpected() && !diagnostics.hasErrors());
     json.writeStringProperty("end", word(search.end()));
     json.writeNumberProperty("states", search.states());

@@ -47,7 +47,7 @@ final class MermaidTraceFormat implements TraceFormat {
       case Lost lost ->
           Optional.of(arrow(lost.from(), "-x", lost.to(), lost.type() + " (" + lost.why() + ")"));
       case Reported reported when reported.fact() instanceof Level -> Optional.empty();
-      case Reported reported -> Optional.of(note(reported.node(), reported.fact().inWords()));
+      case Reported reported -> Optional.of(note(reported.node(), reported.fact().describe()));
       case TraceEntry.Sent sent -> Optional.empty(); // it arrives, or is lost
     };
   }

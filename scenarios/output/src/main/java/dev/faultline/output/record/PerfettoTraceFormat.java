@@ -163,7 +163,7 @@ final class PerfettoTraceFormat implements TraceFormat {
         json.writeNumberProperty("value", level.value());
         json.writeEndObject();
       } else {
-        begin("i", reported.fact().inWords(), reported.node(), reported.event(), reported.time());
+        begin("i", reported.fact().describe(), reported.node(), reported.event(), reported.time());
         json.writeStringProperty("s", "t");
       }
       json.writeEndObject();

@@ -84,7 +84,7 @@ public final class ResultJson {
 
   /** Returns an expectation in scenario syntax. */
   public static String words(Expectation expectation) {
-    return expectation.inWords();
+    return expectation.describe();
   }
 
   private void write(String version, String replay) {
@@ -104,7 +104,7 @@ public final class ResultJson {
     operations(result.traffic().outcomes());
     ledger(result.traffic());
     result.notes().schedule().ifPresentOrElse(this::schedule, this::figures);
-    JsonHelpers.objects(json, "idleFaults", result.idleFaults(), this::idleFault);
+    JsonHelpers.objects(json, "idleFaults", result.computeIdleFaults(), this::idleFault);
     JsonHelpers.objects(json, "violations", result.violations(), this::violation);
     if (!result.undecided().isEmpty()) {
       JsonHelpers.strings(json, UNDECIDED, result.undecided());

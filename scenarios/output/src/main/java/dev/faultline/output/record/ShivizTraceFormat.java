@@ -50,7 +50,7 @@ final class ShivizTraceFormat implements TraceFormat {
       if (entry instanceof Reported reported) {
         facts
             .computeIfAbsent(reported.event(), event -> new StringJoiner(", ", ": ", ""))
-            .add(reported.fact().inWords().replace('\n', ' '));
+            .add(reported.fact().describe().replace('\n', ' '));
       }
     }
     return facts;

@@ -363,6 +363,6 @@ final class ConciseSweepTable {
   }
 
   private static String outages(PointResult point) {
-    return point.outage().high() == 0 ? NONE : point.outageExtent().inWords();
+    return point.outage().high() == 0 ? NONE : point.outageExtent().describe();
   }
 }

@@ -254,7 +254,7 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
           .filter(lead -> lead.ahead().stream().allMatch(PointResult::holds))
           .map(lead ->
               new SweepConclusion(
-                  lead.inWords(name) + where + oneSeed() + (allHold() ? "" : "; " + failures()),
+                  lead.describe(name) + where + oneSeed() + (allHold() ? "" : "; " + failures()),
                   seeds == 1,
                   Optional.of(lead.figure())))
           .orElseGet(() ->
@@ -280,7 +280,7 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
               .filter(limit -> areAllMisses && failed.equals(List.of(limit.check())))
               .toList();
       return limits.size() == 1
-          ? (isPlural ? "keep " : "keeps ") + limits.getFirst().inWords()
+          ? (isPlural ? "keep " : "keeps ") + limits.getFirst().describe()
           : (isPlural ? "pass" : "passes") + " all checks";
     }
 

@@ -58,7 +58,7 @@ final class SweepMarkdown {
     report.notes().forEach(note -> blocks.add("Note: " + note + "."));
     report
         .scope()
-        .ifPresent(scope -> blocks.add("Not modelled: " + text(scope.notModelledInWords()) + "."));
+        .ifPresent(scope -> blocks.add("Not modelled: " + text(scope.describeNotModelled()) + "."));
     charts.forEach(chart -> blocks.add("![" + chart + "](" + chart + ".png)"));
     Grid grid = result.sweep().grid();
     grid.along()

@@ -47,7 +47,7 @@ record SweepSummaryTable(List<List<String>> rows) {
   private static final String NONE = "-";
 
   private static final Column ERROR_BUDGET =
-      new Column("error budget", point -> point.errorBudget().map(ErrorBudget.Usage::inWords));
+      new Column("error budget", point -> point.errorBudget().map(ErrorBudget.Usage::describe));
 
   private static final List<Column> IMPACT =
       List.of(
@@ -64,13 +64,13 @@ record SweepSummaryTable(List<List<String>> rows) {
           new Column("writes lost", point -> point.harm().writesLost().map(NumberFormats::count)),
           new Column(
               "detect",
-              point -> Optional.of(point.harm().detect().inWords(NumberFormats::duration))));
+              point -> Optional.of(point.harm().detect().describe(NumberFormats::duration))));
 
   private record Column(String heading, Function<PointResult, Optional<String>> cell) {
     static Column ofTimeTo(String verb) {
       return new Column(
           "time to " + verb,
-          point -> Optional.of(point.timeTo(verb).inWords(NumberFormats::duration)));
+          point -> Optional.of(point.timeTo(verb).describe(NumberFormats::duration)));
     }
 
     String of(PointResult point) {
@@ -170,7 +170,7 @@ record SweepSummaryTable(List<List<String>> rows) {
             row(
                 name,
                 columns.stream().map(column -> column.of(point)).toList(),
-                point.harm().recover().inWords(NumberFormats::duration))));
+                point.harm().recover().describe(NumberFormats::duration))));
     return Optional.of(new SweepSummaryTable(rows));
   }
 
@@ -322,7 +322,7 @@ record SweepSummaryTable(List<List<String>> rows) {
         time(point.latency(99).middle()),
         time(point.latency(99.9).middle()),
         NumberFormats.percent(point.availability().middle(), Rounding.DOWN),
-        point.outage().high() == 0 ? NONE : point.outageExtent().inWords());
+        point.outage().high() == 0 ? NONE : point.outageExtent().describe());
   }
 
   static String time(double nanos) {

@@ -109,7 +109,7 @@ final class AvailabilityPrinter {
     partialOutages.ifPresent(words -> rows.row("outage", words));
     DegradedPeriod.of(levels)
         .map(period ->
-            period.inWords(result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)))
+            period.describe(result.measurements().word(MetricReportSection.Term.LOST_OPERATIONS)))
         .or(() -> DominantDip.withOtherLosses(result))
         .ifPresent(words -> rows.row("degraded", words));
     losses(listsAll);
@@ -175,7 +175,7 @@ final class AvailabilityPrinter {
         groups.size() > 1
             ? ", and " + NumberFormats.count(groups.size() - 1L, "more partial outage")
             : "";
-    return groups.stream().findFirst().map(worst -> worst.inWords() + more);
+    return groups.stream().findFirst().map(worst -> worst.describe() + more);
   }
 
   /** Adds availability by operation kind, if any kind differs significantly from the total. */
@@ -212,7 +212,7 @@ final class AvailabilityPrinter {
             ServiceLevelFormatter.losses(
                 all,
                 SHOWN_REASONS,
-                listsAll ? FailureReason::withLastError : FailureReason::inWords));
+                listsAll ? FailureReason::withLastError : FailureReason::describe));
     if (!listsAll && measuredFrom > 0 && !levels.failures(0, measuredFrom).isEmpty()) {
       items.add("without those of the " + texts.unmeasuredPhase());
     }

@@ -31,7 +31,7 @@ record CheckListPrinter(Rows rows, CompletedRun run, TerminalStyle ink) {
     String headline = run.names().in(violation.headline());
     for (Validation gate : run.scenario().thresholds()) {
       if (gate.name().equals(violation.check()) && gate instanceof StatedLimit stated) {
-        return DurationRounder.in(headline, stated.limitInWords());
+        return DurationRounder.in(headline, stated.describeLimit());
       }
     }
     return headline;
@@ -113,11 +113,11 @@ record CheckListPrinter(Rows rows, CompletedRun run, TerminalStyle ink) {
             Verdict.PASS,
             DurationRounder.in(
                 stated
-                    .figureInWords(run.result().ending())
+                    .describeFigure(run.result().ending())
                     .or(() -> worstSpan(check))
                     .orElseGet(() -> named(check, run)),
-                stated.limitInWords()),
-            Optional.of(stated.limitInWords()))
+                stated.describeLimit()),
+            Optional.of(stated.describeLimit()))
         : line(Verdict.PASS, named(check, run));
   }
 

@@ -118,7 +118,7 @@ public final class ComparisonConclusion {
     return Lead.among(sides, ComparisonConclusion::samples)
         .map(lead ->
             luckOfLeader(lead)
-                .orElseGet(() -> inWords(lead) + ONE_SEED + drawback(lead.ahead(), sides)))
+                .orElseGet(() -> describe(lead) + ONE_SEED + drawback(lead.ahead(), sides)))
         .orElseGet(() ->
             "No clear winner"
                 + Lead.noWinnerDetail(sides, ComparisonConclusion::samples)
@@ -164,7 +164,7 @@ public final class ComparisonConclusion {
         .noneMatch(CommonDiagnostics.BEYOND_BUDGET::matches);
   }
 
-  private static String inWords(Lead<Side> lead) {
+  private static String describe(Lead<Side> lead) {
     boolean isOutageAgainstNone =
         lead.figure() == RankedFigure.AVAILABILITY
             && lead.coversAll()
@@ -176,7 +176,7 @@ public final class ComparisonConclusion {
         ? "Only "
             + Lead.names(lead.ahead().stream().map(ComparisonConclusion::name).toList())
             + " kept serving without an outage"
-        : lead.inWords(ComparisonConclusion::name);
+        : lead.describe(ComparisonConclusion::name);
   }
 
   /** A system that is fast because it loses writes must not be named without that loss. */

@@ -172,14 +172,14 @@ public final class ComparisonTable {
         side ->
             ErrorBudget.of(side.run().result().ending())
                 .flatMap(ErrorBudget::worst)
-                .map(ErrorBudget.Usage::inWords));
+                .map(ErrorBudget.Usage::describe));
     for (String verb : FaultTime.verbs(sides.stream().flatMap(ComparisonTable::faultTimes))) {
       table.addColumn(
           "time to",
           verb,
           side ->
               Optional.of(
-                  FaultTime.worst(verb, faultTimes(side)).inWords(NumberFormats::duration)));
+                  FaultTime.worst(verb, faultTimes(side)).describe(NumberFormats::duration)));
     }
     return table;
   }
@@ -235,7 +235,7 @@ public final class ComparisonTable {
         latency(measures, Latency::p99),
         latency(measures, Latency::max),
         availability(measures),
-        measures.longestOutage() == 0 ? NONE : side.longestOutage().inWords(),
+        measures.longestOutage() == 0 ? NONE : side.longestOutage().describe(),
         number(measures.messagesPerOperation()),
         number(measures.syncsPerOperation()));
   }

@@ -42,7 +42,7 @@ public final class ConciseRunSummary {
     answer.ifPresent(any -> layout.context(name + expectation()));
     if (answer.isEmpty()) {
       layout.context(
-          expectation().isEmpty() ? "" : "Expected " + run.scenario().expect().inWords());
+          expectation().isEmpty() ? "" : "Expected " + run.scenario().expect().describe());
     }
   }
 
@@ -61,7 +61,7 @@ public final class ConciseRunSummary {
     return expected instanceof Expectation.Pass || run.meetsExpectation()
         ? ""
         : "; expected "
-            + expected.inWords()
+            + expected.describe()
             + Expectations.unexcused(run.scenario(), result)
                 .map(bug -> ", which does not excuse " + bug.check() + ": fix that, or expect it")
                 .orElse("");

@@ -62,7 +62,7 @@ public final class CounterfactualSummary {
                     + (problem.isPresent() ? ", " + change : ""));
     Expectation expected = modified.scenario().expect();
     if (!(expected instanceof Expectation.Pass) && !modified.meetsExpectation()) {
-      layout.context("Expected " + expected.inWords());
+      layout.context("Expected " + expected.describe());
     }
     boolean hasNoEffect =
         recorded.result().fingerprint() == modified.result().fingerprint()

@@ -92,7 +92,7 @@ public final class CounterfactualTable {
   }
 
   private static String share(OutageExtent outage) {
-    return outage.nanos() == 0 ? MetricTable.NONE : outage.shareInWords();
+    return outage.nanos() == 0 ? MetricTable.NONE : outage.describeShare();
   }
 
   private void latency(String name, ToLongFunction<Latency> quantile) {

@@ -30,7 +30,7 @@ final class ErrorBudgetPrinter {
         results.stream()
             .flatMap(result -> ErrorBudget.of(result.ending()).stream())
             .filter(budget -> budget.worst().isPresent())
-            .map(ErrorBudget::inWords)
+            .map(ErrorBudget::describe)
             .distinct()
             .toList();
     if (!budgets.isEmpty()) {

@@ -260,7 +260,7 @@ public final class ExplorationSummary {
 
   private void expectation(Rows rows) {
     if (showsExpectation() && !exploration.asExpected()) {
-      rows.row("expected", exploration.scenario().expect().inWords() + otherCheckHint());
+      rows.row("expected", exploration.scenario().expect().describe() + otherCheckHint());
     }
   }
 

@@ -102,7 +102,7 @@ public record FailureSummary(
             .map(fault -> step(fault.from(), fault.title() + length(fault)));
     Stream<Story.Step> facts =
         violation().evidence().stream()
-            .map(each -> step(each.time(), each.node() + " " + each.fact().inWords()));
+            .map(each -> step(each.time(), each.node() + " " + each.fact().describe()));
     return Stream.concat(faults.toList().reversed().stream(), facts)
         .sorted(Comparator.comparingLong(Story.Step::time))
         .toList();

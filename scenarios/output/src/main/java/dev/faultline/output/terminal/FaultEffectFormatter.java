@@ -86,7 +86,7 @@ final class FaultEffectFormatter {
     return Stream.concat(
             ThroughputFall.of(impact, result.ending())
                 .filter(ThroughputFall::exceedsOutages)
-                .map(fall -> "throughput was " + fall.inWords())
+                .map(fall -> "throughput was " + fall.describe())
                 .stream(),
             LatencyPhaseFormatter.briefly(impact, result).stream())
         .toList();
@@ -167,7 +167,7 @@ final class FaultEffectFormatter {
                     + " outages")
             + (extent.isPartial()
                 ? " of "
-                    + extent.shareInWords()
+                    + extent.describeShare()
                     + " of the load"
                     + (added.hasSeveralParts() ? " on average" : "")
                 : "")

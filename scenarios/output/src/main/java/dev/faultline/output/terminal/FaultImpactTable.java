@@ -150,8 +150,8 @@ public final class FaultImpactTable {
             impact ->
                 impact.outages().isEmpty()
                     ? NONE
-                    : FaultImpactAnalysis.outage(impact, result.ending()).extent().inWords())
-        .column("detect", impact -> impact.detect().inWords(NumberFormats::duration))
+                    : FaultImpactAnalysis.outage(impact, result.ending()).extent().describe())
+        .column("detect", impact -> impact.detect().describe(NumberFormats::duration))
         .column("recover", impact -> recover(impact, levels))
         .column(
             "slow",
@@ -166,7 +166,7 @@ public final class FaultImpactTable {
             impact ->
                 budget
                     .flatMap(all -> all.usedBy(impact))
-                    .map(ErrorBudget.Usage::inWords)
+                    .map(ErrorBudget.Usage::describe)
                     .orElse(NONE))
         .column("twice", impact -> impact.executedTwice().map(NumberFormats::count).orElse(NONE))
         .column(
@@ -175,8 +175,8 @@ public final class FaultImpactTable {
 
   static String recover(FaultImpact impact, ServiceLevels levels) {
     return ServiceLevelFormatter.unknownRecovery(impact, levels)
-        .or(() -> impact.recoveryRange(levels).map(RecoveryRange::inWords))
-        .orElseGet(() -> impact.recover().inWords(NumberFormats::duration));
+        .or(() -> impact.recoveryRange(levels).map(RecoveryRange::describe))
+        .orElseGet(() -> impact.recover().describe(NumberFormats::duration));
   }
 
   public static String name(FaultImpact impact) {

@@ -51,7 +51,7 @@ public record GateLimit(String check, String figure, Threshold threshold) {
   }
 
   /** Returns a phrase such as {@code p99 under 800 ms}. */
-  public String inWords() {
+  public String describe() {
     return figure
         + switch (threshold.comparison()) {
           case BELOW -> " under " + amount();

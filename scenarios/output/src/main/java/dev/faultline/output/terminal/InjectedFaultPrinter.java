@@ -23,7 +23,9 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
     rows.sentences(
         "never acted",
         AbbreviatedLists.lines(
-            result.idleFaults(), SHOWN, fault -> names.in(fault.label() + ": " + fault.why())));
+            result.computeIdleFaults(),
+            SHOWN,
+            fault -> names.in(fault.label() + ": " + fault.why())));
   }
 
   /** Adds the row of the faults that had an effect, with only the last if there are many. */
@@ -47,7 +49,7 @@ public record InjectedFaultPrinter(Rows rows, RunResult result, NodeNames names)
   }
 
   private List<FaultSpan> faultsExcept(BiPredicate<IdleFault, FaultSpan> isLeftOut) {
-    List<IdleFault> idle = result.idleFaults();
+    List<IdleFault> idle = result.computeIdleFaults();
     return result.faults().stream()
         .filter(fault -> idle.stream().noneMatch(each -> isLeftOut.test(each, fault)))
         .toList();

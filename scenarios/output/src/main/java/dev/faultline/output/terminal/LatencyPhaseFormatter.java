@@ -54,23 +54,23 @@ final class LatencyPhaseFormatter {
         .flatMap(
             impact -> formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
         .max(
-            Comparator.comparing(Finding::lasts)
+            Comparator.comparing(Finding::persists)
                 .thenComparing(
                     found -> FaultImpactAnalysis.slow(found.impact(), result.ending()) > 0)
                 .thenComparingLong(Finding::increase))
-        .map(formatter::inWords);
+        .map(formatter::describe);
   }
 
   /** Returns a clause for the line of one fault, unless the latency rose only with an outage. */
   static Optional<String> briefly(FaultImpact impact, RunResult result) {
     return new LatencyPhaseFormatter(result)
         .finding(impact, new FaultPhases(impact, result.ending()))
-        .filter(found -> found.lasts() || impact.outages().isEmpty())
+        .filter(found -> found.persists() || impact.outages().isEmpty())
         .map(found ->
             "p"
                 + found.rise().percent()
                 + found.region().map(" in "::concat).orElse("")
-                + (found.lasts() ? " stayed at " : " was ")
+                + (found.persists() ? " stayed at " : " was ")
                 + NumberFormats.duration(found.rise().nanos())
                 + " instead of "
                 + NumberFormats.duration(found.rise().normal()));
@@ -133,7 +133,7 @@ final class LatencyPhaseFormatter {
 
   /** Names the regions in which a percentile of all clients rose, unless it rose in all. */
   private String affectedRegions(Finding found) {
-    Phase phase = found.lasts() ? Phase.AFTER : Phase.DURING;
+    Phase phase = found.persists() ? Phase.AFTER : Phase.DURING;
     BiFunction<Phase, String, Optional<Long>> percentile =
         (when, region) ->
             found
@@ -154,7 +154,7 @@ final class LatencyPhaseFormatter {
         : "; it rose for clients in " + String.join(", ", regions);
   }
 
-  private String inWords(Finding found) {
+  private String describe(Finding found) {
     int percent = found.rise().percent();
     String byPhase =
         Stream.of(Phase.values())
@@ -178,7 +178,7 @@ final class LatencyPhaseFormatter {
   /** A rise of the tail alone does not show that most operations were slower. */
   private static String medianToo(Finding found) {
     Optional<Long> before = median(found.figures(Phase.BEFORE));
-    Optional<Long> raised = median(found.figures(found.lasts() ? Phase.AFTER : Phase.DURING));
+    Optional<Long> raised = median(found.figures(found.persists() ? Phase.AFTER : Phase.DURING));
     return found.rise().percent() > 50 && isHigher(raised, before, SMALL_RISE)
         ? "; p50 rose from "
             + NumberFormats.duration(before.orElseThrow())
@@ -188,7 +188,7 @@ final class LatencyPhaseFormatter {
   }
 
   private static String outcome(Finding found) {
-    return found.lasts()
+    return found.persists()
         ? "; " + ServiceLevelFormatter.didNotReturn(found.rise())
         : found
             .phases()

@@ -57,7 +57,7 @@ public final class MainFigures {
     if (!result.endedInWarmUp()) {
       figures.put("availability", ComparisonTable.availability(measures));
       if (measures.longestOutage() > 0) {
-        figures.put("longest outage", side.longestOutage().inWords());
+        figures.put("longest outage", side.longestOutage().describe());
       }
     }
     measures

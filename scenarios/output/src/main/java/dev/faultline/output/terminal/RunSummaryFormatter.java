@@ -91,7 +91,7 @@ public final class RunSummaryFormatter {
 
   private void writeViolations() {
     if (!(run.scenario().expect() instanceof Expectation.Pass)) {
-      rows.row("expected", run.scenario().expect().inWords());
+      rows.row("expected", run.scenario().expect().describe());
     }
     new ViolationPrinter(rows, result.violations()).write();
     if (result.verdict() != Verdict.UNDECIDED) {

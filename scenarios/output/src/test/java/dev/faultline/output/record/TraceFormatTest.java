@@ -27,7 +27,7 @@ class TraceFormatTest {
 
   private record Knows(String what) implements Fact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "knows " + what;
     }
   }

@@ -86,9 +86,14 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
 
   /** Returns a fault at the first call within a period, so that its time is roughly known. */
   Fault atFirstCall(
-      String id, Location location, Point when, Effect effect, FaultPeriod begins, Duration lasts) {
+      String id,
+      Location location,
+      Point when,
+      Effect effect,
+      FaultPeriod begins,
+      Duration duration) {
     Duration after = effect instanceof Effect.Crash ? delivery : Duration.ZERO;
-    return rule(id, trigger(location, when, after), 1, begins, lasts, begins.length(), effect);
+    return rule(id, trigger(location, when, after), 1, begins, duration, begins.length(), effect);
   }
 
   /** Returns a fault before at most one call within a period, each with the same probability. */
@@ -98,13 +103,13 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
       double chance,
       Effect effect,
       FaultPeriod begins,
-      Duration lasts) {
+      Duration duration) {
     return rule(
         id,
         trigger(location, Point.BEFORE, Duration.ZERO),
         chance,
         begins,
-        lasts,
+        duration,
         begins.length(),
         effect);
   }
@@ -163,14 +168,14 @@ record CallSiteFaultGenerator(Duration delivery, Duration gap) {
       FaultRule.Trigger trigger,
       double chance,
       FaultPeriod begins,
-      Duration lasts,
+      Duration duration,
       Duration stability,
       Effect effect) {
     FaultRule.Each schedule =
         new FaultRule.Each(
             trigger, new Share(chance), stability, begins.from(), Optional.of(begins.at(1)));
     return new Fault.Repeated(
-        new FaultRule(id, schedule, Optional.of(DurationRange.of(lasts)), effect));
+        new FaultRule(id, schedule, Optional.of(DurationRange.of(duration)), effect));
   }
 
   private static Duration millis(double millis) {

@@ -145,7 +145,7 @@ record DowntimeFaultFilter(DowntimeLimits limits, FaultGenerationContext scene) 
     FaultRule.Schedule schedule =
         new FaultRule.Each(trigger, each.chance(), each.stability(), each.from(), each.until());
     return Optional.of(
-        new Fault.Repeated(new FaultRule(rule.id(), schedule, rule.lasts(), rule.effect())));
+        new Fault.Repeated(new FaultRule(rule.id(), schedule, rule.duration(), rule.effect())));
   }
 
   /** The target {@code reporter} includes clients in a system that has roles. */
@@ -178,9 +178,9 @@ record DowntimeFaultFilter(DowntimeLimits limits, FaultGenerationContext scene) 
     Effect effect = fault.effect().aimedAt(target);
     return switch (fault) {
       case Fault.Once(FaultAction action) ->
-          new Fault.Once(new FaultAction(action.id(), action.anchor(), action.lasts(), effect));
+          new Fault.Once(new FaultAction(action.id(), action.start(), action.duration(), effect));
       case Fault.Repeated(FaultRule rule) ->
-          new Fault.Repeated(new FaultRule(rule.id(), rule.schedule(), rule.lasts(), effect));
+          new Fault.Repeated(new FaultRule(rule.id(), rule.schedule(), rule.duration(), effect));
     };
   }
 }

@@ -97,7 +97,7 @@ final class ExchangeDescriber {
     List<List<Occurrence>> kept = ends(byIsSelect.getOrDefault(false, List.of()), most);
     kept.addAll(ends(byIsSelect.getOrDefault(true, List.of()), most - kept.size()));
     for (List<Occurrence> group : kept) {
-      boolean isVisible = pattern.matcher(group.getFirst().exchange().inWords()).find();
+      boolean isVisible = pattern.matcher(group.getFirst().exchange().describe()).find();
       describe(group, isVisible ? "" : ", about " + value);
     }
     return groups.stream()
@@ -203,7 +203,7 @@ final class ExchangeDescriber {
         exchange.sent(),
         first.event(),
         List.of(exchange.client()),
-        "to " + exchange.server() + topic + ": " + exchange.inWords() + repetitions,
+        "to " + exchange.server() + topic + ": " + exchange.describe() + repetitions,
         Priority.CONTEXT);
     events.add(first.event());
     // The first and the last segment suffice for the diagram.

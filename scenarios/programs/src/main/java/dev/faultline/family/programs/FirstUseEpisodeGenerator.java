@@ -131,7 +131,7 @@ record FirstUseEpisodeGenerator(FaultPlan plan) {
       Location location,
       Point when,
       Effect effect,
-      Duration lasts,
+      Duration duration,
       FaultPeriod period,
       SeededRandom random) {
     plan.add(
@@ -141,12 +141,12 @@ record FirstUseEpisodeGenerator(FaultPlan plan) {
                 location,
                 when,
                 effect,
-                begins(period, lasts),
-                lasts),
+                begins(period, duration),
+                duration),
         random);
   }
 
-  private static FaultPeriod begins(FaultPeriod period, Duration lasts) {
-    return new FaultPeriod(period.from(), period.length().minus(lasts));
+  private static FaultPeriod begins(FaultPeriod period, Duration duration) {
+    return new FaultPeriod(period.from(), period.length().minus(duration));
   }
 }

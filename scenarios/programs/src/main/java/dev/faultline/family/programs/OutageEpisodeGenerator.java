@@ -84,10 +84,12 @@ record OutageEpisodeGenerator(FaultPlan plan) {
             period.share(step),
             period.at(from),
             Optional.of(period.at(from).plus(period.share(step).multipliedBy(count))));
-    DurationRange lasts = new DurationRange(period.share(step * 0.4), period.share(step * longest));
+    DurationRange duration =
+        new DurationRange(period.share(step * 0.4), period.share(step * longest));
     if (plan.add(
             new Fault.Repeated(
-                new FaultRule(plan.id(effect.kind().word()), schedule, Optional.of(lasts), effect)),
+                new FaultRule(
+                    plan.id(effect.kind().word()), schedule, Optional.of(duration), effect)),
             random)
         && plan.general().hasLeaders()
         && !plan.isLimited()
@@ -125,10 +127,10 @@ record OutageEpisodeGenerator(FaultPlan plan) {
             period.from(),
             Optional.of(period.at(1)));
     Effect effect = new Effect.Partition(new Cut.Isolate(new Target.Reporter()));
-    DurationRange lasts = new DurationRange(longest.dividedBy(4), longest);
+    DurationRange duration = new DurationRange(longest.dividedBy(4), longest);
     plan.add(
         new Fault.Repeated(
-            new FaultRule(plan.id(effect.kind().word()), schedule, Optional.of(lasts), effect)),
+            new FaultRule(plan.id(effect.kind().word()), schedule, Optional.of(duration), effect)),
         random);
   }
 }

@@ -19,13 +19,13 @@ final class ProgramEventDescriber {
   static String of(Step step) {
     if (step.content() instanceof TrafficSegment segment) {
       return segment.payload().isEmpty()
-          ? "receives " + segment.inWords() + " from " + step.peer() + ", with " + segment.brief()
+          ? "receives " + segment.describe() + " from " + step.peer() + ", with " + segment.brief()
           : "receives \"" + segment.brief() + "\" from " + step.peer();
     }
     if (step.content() instanceof ByteStreamSegment segment) {
       String kind =
           segment instanceof UdpPacket.Datagram && !segment.payload().isEmpty()
-              ? " in " + segment.inWords()
+              ? " in " + segment.describe()
               : "";
       return "receives " + content(segment) + kind + " from " + step.peer();
     }
@@ -41,7 +41,7 @@ final class ProgramEventDescriber {
   private static String content(ByteStreamSegment segment) {
     String payload = segment.payload();
     if (payload.isEmpty()) {
-      return segment.inWords();
+      return segment.describe();
     }
     String start =
         payload.substring(0, Math.min(MAX_QUOTED, payload.length())).lines().findFirst().orElse("");

@@ -89,7 +89,7 @@ final class ProgramOperationDescriber {
             .step(ends)
             .map(step ->
                 step.content() instanceof ByteStreamSegment segment
-                    ? ", after " + segment.inWords() + " from " + step.peer()
+                    ? ", after " + segment.describe() + " from " + step.peer()
                     : "")
             .orElse("");
     builder.add(operation.completed(), ends, operation.client() + " " + what + after, priority);

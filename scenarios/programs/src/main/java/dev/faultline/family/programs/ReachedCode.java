@@ -125,17 +125,17 @@ record ReachedCode(
         .collect(Collectors.groupingBy(Visit::site, LinkedHashMap::new, Collectors.toList()))
         .forEach((call, visits) -> {
           site(run, visits, from)
-              .ifPresent(site -> moreSites.merge(call.inWords(), site, Site::mergedWith));
+              .ifPresent(site -> moreSites.merge(call.describe(), site, Site::mergedWith));
           site(run, visits, Duration.ZERO)
               .filter(site -> !site.isSwitchPoint())
-              .ifPresent(site -> moreCalls.merge(call.inWords(), site, Site::mergedWith));
+              .ifPresent(site -> moreCalls.merge(call.describe(), site, Site::mergedWith));
           List<Visit> later =
               visits.stream()
                   .filter(
                       visit -> visit.time() >= Incarnation.of(visit, run).start() + RECOVERY_NANOS)
                   .toList();
           site(run, later, from)
-              .ifPresent(site -> moreLater.merge(call.inWords(), site, Site::mergedWith));
+              .ifPresent(site -> moreLater.merge(call.describe(), site, Site::mergedWith));
         });
     Map<Object, Hits> moreFeatures = new LinkedHashMap<>(features);
     run.census()

@@ -92,7 +92,7 @@ class LifecycleEpisodesTest {
 
     assertThat(seeds).hasSize(10).anyMatch(seed -> seed.faults().size() == 2);
     assertThat(stops)
-        .map(stop -> ((Fault.Once) stop).action().lasts().orElseThrow().toSeconds())
+        .map(stop -> ((Fault.Once) stop).action().duration().orElseThrow().toSeconds())
         .allMatch(seconds -> seconds >= 9)
         .anyMatch(seconds -> seconds >= 18);
     assertThat(stops)
@@ -164,7 +164,7 @@ class LifecycleEpisodesTest {
     assertThat(rules)
         .filteredOn(rule -> rule.effect().named().contains(DATABASE))
         .isNotEmpty()
-        .allMatch(rule -> rule.lasts().orElseThrow().min().toSeconds() >= 3);
+        .allMatch(rule -> rule.duration().orElseThrow().min().toSeconds() >= 3);
   }
 
   @Test
@@ -201,7 +201,8 @@ class LifecycleEpisodesTest {
     assertThat(atFirstUse("system.config.maxDown=1"))
         .filteredOn(rule -> !rule.effect().named().contains(DATABASE))
         .isNotEmpty()
-        .map(rule -> rule.schedule().until().orElseThrow().plus(rule.lasts().orElseThrow().max()))
+        .map(
+            rule -> rule.schedule().until().orElseThrow().plus(rule.duration().orElseThrow().max()))
         .allMatch(end -> end.toMillis() <= 2_500);
   }
 
@@ -212,7 +213,7 @@ class LifecycleEpisodesTest {
     SiteEnumerator sites = new SiteEnumerator(reached, 1);
 
     assertThat(sites.next(site -> true)).isEmpty();
-    assertThat(sites.firstUses(site -> true).getFirst().call().inWords())
+    assertThat(sites.firstUses(site -> true).getFirst().call().describe())
         .contains("create in LifecycleEpisodesTest$Server.main");
   }
 }

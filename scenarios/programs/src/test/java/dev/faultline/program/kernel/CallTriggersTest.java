@@ -227,7 +227,7 @@ class CallTriggersTest {
                 .start(Options.DEFAULT)
                 .run()
                 .fingerprint());
-    assertThat(watched.idleFaults())
+    assertThat(watched.computeIdleFaults())
         .extracting(IdleFault::why)
         .contains("the point before a write came 126 times, not 1000 times");
   }
@@ -235,7 +235,8 @@ class CallTriggersTest {
   @Test
   void anIdleRuleNamesItsCallSite() {
     assertThat(
-            run(busy("{each: {call: rename}, for: 10ms, kill: {target: reporter}}")).idleFaults())
+            run(busy("{each: {call: rename}, for: 10ms, kill: {target: reporter}}"))
+                .computeIdleFaults())
         .extracting(IdleFault::why)
         .containsExactly("its trigger never fired at the point before a rename");
   }

@@ -132,7 +132,7 @@ class OwnLoaderTest {
 
     assertThat(run.log()).endsWith("n1 done");
     assertThat(run.result().faults()).hasSizeGreaterThan(5);
-    assertThat(run.result().idleFaults()).extracting(IdleFault::id).contains("held");
+    assertThat(run.result().computeIdleFaults()).extracting(IdleFault::id).contains("held");
   }
 
   private static void runInOwnLoader(Class<? extends Runnable> type) throws Exception {

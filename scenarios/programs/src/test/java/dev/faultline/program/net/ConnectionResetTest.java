@@ -118,7 +118,7 @@ class ConnectionResetTest {
     assertThat(run.result().faults())
         .extracting(fault -> fault.to() / 1_000_000_000)
         .containsExactly(1L, 3L);
-    assertThat(run.result().idleFaults()).isEmpty();
+    assertThat(run.result().computeIdleFaults()).isEmpty();
   }
 
   @Test
@@ -130,7 +130,7 @@ class ConnectionResetTest {
             "faults=[{id: reversed, at: 0s, reset: {from: n2, to: n1}},"
                 + " {id: expired, at: 100ms, for: 100ms, reset: {}}]");
     assertThat(run.log()).isEmpty();
-    assertThat(run.result().idleFaults())
+    assertThat(run.result().computeIdleFaults())
         .extracting(IdleFault::id)
         .containsExactly("reversed", "expired");
   }

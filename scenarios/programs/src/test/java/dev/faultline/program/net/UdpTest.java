@@ -139,7 +139,7 @@ class UdpTest {
                 + " {at: 100500us, for: 10ms, network: {duplicate: 100%}},"
                 + " {id: late, at: 5s, duplicate: {}}]");
     assertThat(run.log()).containsExactly("n1 213");
-    assertThat(run.result().idleFaults()).extracting(IdleFault::id).containsExactly("late");
+    assertThat(run.result().computeIdleFaults()).extracting(IdleFault::id).containsExactly("late");
   }
 
   @GuestTest(THREE_NODES)

@@ -27,10 +27,12 @@ public final class ServiceLevelAssertions {
     assertThat(groups).hasSize(1);
     OutageGroup group = groups.getFirst();
     assertThat(group.from() / 1e9)
-        .as(group.inWords())
+        .as(group.describe())
         .isCloseTo(fromSeconds, within(toleranceSeconds));
-    assertThat(group.to() / 1e9).as(group.inWords()).isCloseTo(toSeconds, within(toleranceSeconds));
-    assertThat(group.share()).as(group.inWords()).isCloseTo(share, within(0.05));
+    assertThat(group.to() / 1e9)
+        .as(group.describe())
+        .isCloseTo(toSeconds, within(toleranceSeconds));
+    assertThat(group.share()).as(group.describe()).isCloseTo(share, within(0.05));
     return group.outages().stream().map(outage -> outage.subject().name()).toList();
   }
 

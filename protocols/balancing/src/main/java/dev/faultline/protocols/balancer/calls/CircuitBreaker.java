@@ -77,7 +77,7 @@ public final class CircuitBreaker {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return switch (state) {
         case CLOSED -> "closed its circuit breaker";
         case OPEN -> "opened its circuit breaker";

@@ -11,7 +11,7 @@ public sealed interface HealthFact extends Fact {
   /** A node has started, and initially considers all its hosts healthy. */
   record Watching(int hosts) implements HealthFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "began to watch the health of " + hosts + (hosts == 1 ? " host" : " hosts");
     }
   }
@@ -19,7 +19,7 @@ public sealed interface HealthFact extends Fact {
   /** Too many probes of a host have failed. */
   record FoundUnhealthy(NodeId suspect) implements HealthFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found " + suspect + " unhealthy";
     }
   }
@@ -27,7 +27,7 @@ public sealed interface HealthFact extends Fact {
   /** A probe reply has shown that a host is draining. */
   record FoundDraining(NodeId host) implements HealthFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found " + host + " draining";
     }
   }
@@ -35,7 +35,7 @@ public sealed interface HealthFact extends Fact {
   /** A host that was unhealthy or draining has answered enough probes. */
   record FoundHealthy(NodeId host) implements HealthFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found " + host + " healthy";
     }
   }
@@ -43,7 +43,7 @@ public sealed interface HealthFact extends Fact {
   /** A host was ejected because too many of its requests failed. */
   record Ejected(NodeId suspect, long forNanos, String why) implements HealthFact, Detection {
     @Override
-    public String inWords() {
+    public String describe() {
       return "ejected " + suspect + " for " + Durations.format(forNanos) + ": " + why;
     }
   }
@@ -51,7 +51,7 @@ public sealed interface HealthFact extends Fact {
   /** An ejected host has returned to service. */
   record Readmitted(NodeId host) implements HealthFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "readmitted " + host;
     }
   }
@@ -59,7 +59,7 @@ public sealed interface HealthFact extends Fact {
   /** A priority level, counted from 0, enters or leaves panic mode, which ignores host health. */
   record Panic(int level, boolean on) implements HealthFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return (on ? "entered" : "left") + " panic mode in level " + level;
     }
   }
@@ -67,7 +67,7 @@ public sealed interface HealthFact extends Fact {
   /** The policy has picked a host that is unhealthy, ejected or draining. */
   record PickedWhileOut(NodeId host, int level) implements HealthFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "picked " + host + ", which is out";
     }
   }
@@ -80,7 +80,7 @@ public sealed interface HealthFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "has " + value + " of its hosts out";
     }
   }

@@ -43,7 +43,7 @@ final class LittlesLawInvariant extends NamedInvariant {
           List.of(verdicts.sighting()),
           ViolationMessage.of(
               "%s %s, but their time in flight adds up to %s; by Little's law the two must be equal",
-              node, timed.inWords(), Durations.format(timed.inFlightNanos())));
+              node, timed.describe(), Durations.format(timed.inFlightNanos())));
     }
   }
 }

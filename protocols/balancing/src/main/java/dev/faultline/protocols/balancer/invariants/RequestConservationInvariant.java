@@ -58,7 +58,7 @@ final class RequestConservationInvariant extends NamedInvariant {
       verdicts.violated(
           List.of(verdicts.sighting()),
           ViolationMessage.of(
-              "%s %s; these request counts are inconsistent", node, counted.inWords()));
+              "%s %s; these request counts are inconsistent", node, counted.describe()));
     }
   }
 
@@ -70,7 +70,7 @@ final class RequestConservationInvariant extends NamedInvariant {
           List.of(verdicts.sighting()),
           ViolationMessage.of(
               "%s %s, but servers had executed at most %d, fewer than it counted as succeeded",
-              node, counted.inWords(), executed));
+              node, counted.describe(), executed));
     }
   }
 

@@ -36,7 +36,7 @@ class BalancerInvariantsTest {
         .finds(
             node
                 + " "
-                + tooMany.inWords()
+                + tooMany.describe()
                 + ", but servers had executed at most 1, fewer than it counted as succeeded",
             tooMany);
   }

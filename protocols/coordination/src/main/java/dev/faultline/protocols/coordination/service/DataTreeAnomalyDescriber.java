@@ -17,7 +17,7 @@ final class DataTreeAnomalyDescriber {
   private DataTreeAnomalyDescriber() {}
 
   static Finding staleRead(DataTreeOperationSpec earlier, DataTreeOperationSpec read, Step missed) {
-    String change = "revision " + missed.revision() + ", which " + missed.inWords();
+    String change = "revision " + missed.revision() + ", which " + missed.describe();
     return new Finding(
         "stale-read",
         "Stale read",
@@ -71,7 +71,7 @@ final class DataTreeAnomalyDescriber {
     return new Finding(
         "unrequested-change",
         "Unrequested change",
-        "no operation accounts for revision " + step.revision() + ", which " + step.inWords(),
+        "no operation accounts for revision " + step.revision() + ", which " + step.describe(),
         1,
         List.of(),
         List.of());

@@ -52,6 +52,6 @@ public final class CoapInvariants {
   static void report(Verdicts verdicts, ViolationMessage problem, Sighting... evidence) {
     Sighting last = evidence[evidence.length - 1];
     verdicts.violated(
-        List.of(evidence), problem.withPrefix(last.node() + " " + last.fact().inWords()));
+        List.of(evidence), problem.withPrefix(last.node() + " " + last.fact().describe()));
   }
 }

@@ -322,7 +322,7 @@ public final class AgreementChecker extends PropertyChecker {
         .findFirst()
         .ifPresent(joined ->
             termination.violated(
-                joined, joined.node() + " " + joined.fact().inWords() + " and never decided"));
+                joined, joined.node() + " " + joined.fact().describe() + " and never decided"));
   }
 
   private static Optional<FactAssertion> claim(Fact fact) {

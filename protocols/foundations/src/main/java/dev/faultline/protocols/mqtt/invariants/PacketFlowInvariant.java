@@ -247,7 +247,7 @@ public final class PacketFlowInvariant extends NamedInvariant {
             || fact instanceof PacketReceived
             || fact instanceof PublishCompleted
             || fact instanceof Connected
-        ? Optional.of(new FactAssertion("the packets of " + node, fact.inWords()))
+        ? Optional.of(new FactAssertion("the packets of " + node, fact.describe()))
         : Optional.empty();
   }
 }

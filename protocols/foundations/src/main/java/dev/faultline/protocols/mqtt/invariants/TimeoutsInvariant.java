@@ -136,7 +136,7 @@ public final class TimeoutsInvariant extends NamedInvariant {
   @Override
   public Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return fact instanceof Connecting || fact instanceof BackingOff || fact instanceof Closed
-        ? Optional.of(new FactAssertion("the connections of " + node, fact.inWords()))
+        ? Optional.of(new FactAssertion("the connections of " + node, fact.describe()))
         : Optional.empty();
   }
 }

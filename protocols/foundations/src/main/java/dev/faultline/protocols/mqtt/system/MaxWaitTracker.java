@@ -33,7 +33,6 @@ final class MaxWaitTracker {
   /** The value is a lower bound if the longest wait is an unfinished one. */
   MetricValue as(Metric figure, String reasonIfNone) {
     if (unfinished > finished) {
-      // The reason is part of the signature of a missed gate, so its words must not change.
       return figure.atLeast(unfinished, "the wait outlasted the load");
     }
     return finished < 0 ? figure.unmeasured(reasonIfNone) : figure.exactly(finished);

@@ -73,7 +73,7 @@ class CoapInvariantsTest {
     afterOneReading(new DuplicateDetectionInvariant(DEFAULT), copy)
         .finds(
             "n1 "
-                + copy.inWords()
+                + copy.describe()
                 + ", although no unexpired entry of its deduplication cache should match it",
             copy);
   }
@@ -115,14 +115,14 @@ class CoapInvariantsTest {
             copy,
             stored(2, 300),
             acknowledgement(2))
-        .finds("n1 " + copy.inWords() + ", but did not acknowledge it", copy);
+        .finds("n1 " + copy.describe() + ", but did not acknowledge it", copy);
   }
 
   private static void assertCongestion(String problem, Fact... facts) {
     Fact last = facts[facts.length - 1];
     new InvariantHarness(new CongestionControlInvariant(DEFAULT))
         .sees("c1", facts)
-        .finds("c1 " + last.inWords() + problem, last);
+        .finds("c1 " + last.describe() + problem, last);
   }
 
   @Test

@@ -65,7 +65,7 @@ record CommittedOutputChange(int job, Kind kind, String source, String target) {
         : Optional.empty();
   }
 
-  String inWords() {
+  String describe() {
     return kind == Kind.DELETION ? "deleted " + target : "renamed " + source + " to " + target;
   }
 }

@@ -49,10 +49,10 @@ final class JobFactSummarizer {
 
   static Optional<FactAssertion> of(Fact fact) {
     if (fact instanceof MapReduceFact own) {
-      return Optional.of(new FactAssertion(subject(own), fact.inWords()));
+      return Optional.of(new FactAssertion(subject(own), fact.describe()));
     }
     return CommittedOutputChange.of(fact)
-        .map(change -> new FactAssertion("job " + change.job(), change.inWords()));
+        .map(change -> new FactAssertion("job " + change.job(), change.describe()));
   }
 
   private static String subject(MapReduceFact fact) {

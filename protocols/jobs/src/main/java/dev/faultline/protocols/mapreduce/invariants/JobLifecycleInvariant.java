@@ -120,7 +120,7 @@ final class JobLifecycleInvariant extends NamedInvariant {
           verdicts,
           ViolationMessage.of(
               "the resource manager %s, although the condition for that outcome did not hold",
-              job.inWords()));
+              job.describe()));
     }
   }
 }

@@ -28,7 +28,7 @@ final class TaskFailureCauses {
 
   void on(Fact fact) {
     if (fact instanceof StorageFailure failure) {
-      failed(failure.attempt(), failure.operation().inWords());
+      failed(failure.attempt(), failure.operation().describe());
     } else if (fact instanceof AttemptEnded ended && ended.outcome() == AttemptOutcome.TIMED_OUT) {
       failed(ended.attempt(), "reported no progress within mapreduce.task.timeout");
     } else if (fact instanceof OutputLost lost && lost.fetchFailures() > 0) {

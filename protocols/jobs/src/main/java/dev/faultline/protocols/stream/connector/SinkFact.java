@@ -10,7 +10,7 @@ public sealed interface SinkFact extends Fact {
 
   record ResultWritten(long attempt, int subtask, WindowResult result) implements SinkFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "wrote the result of "
           + result.key()
           + " for the window from "
@@ -33,27 +33,27 @@ public sealed interface SinkFact extends Fact {
 
   record PreCommitted(long attempt, int subtask, Committable transaction) implements SinkFact {
     @Override
-    public String inWords() {
-      return "pre-committed " + describe(transaction);
+    public String describe() {
+      return "pre-committed " + label(transaction);
     }
   }
 
   record CommitStarted(Committable transaction) implements SinkFact {
     @Override
-    public String inWords() {
-      return "asked to commit " + describe(transaction);
+    public String describe() {
+      return "asked to commit " + label(transaction);
     }
   }
 
   /** Kafka has refused the commit. As in Flink, the job continues without its output. */
   record CommitRefused(Committable transaction) implements SinkFact {
     @Override
-    public String inWords() {
-      return "could not commit " + describe(transaction);
+    public String describe() {
+      return "could not commit " + label(transaction);
     }
   }
 
-  private static String describe(Committable transaction) {
+  private static String label(Committable transaction) {
     return "transaction "
         + transaction.transactionalId()
         + " of checkpoint "

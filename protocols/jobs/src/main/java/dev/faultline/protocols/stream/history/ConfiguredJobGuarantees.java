@@ -43,7 +43,7 @@ public record ConfiguredJobGuarantees(StreamConfig config) {
   }
 
   /** Returns the promise for the output, as a sentence for the summary. */
-  public String inWords() {
+  public String describe() {
     if (!noLoss()) {
       return "with "
           + (flushes()

@@ -60,6 +60,6 @@ public final class JobStatusTracker {
 
   /** Says why the job has ended, if it has. */
   public Optional<String> permanentFailure() {
-    return terminal.map(cause -> "the job failed permanently: " + cause.inWords());
+    return terminal.map(cause -> "the job failed permanently: " + cause.describe());
   }
 }

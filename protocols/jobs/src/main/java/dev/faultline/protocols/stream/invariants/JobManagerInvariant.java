@@ -67,7 +67,7 @@ abstract class JobManagerInvariant extends RootCauseInvariant {
   @Override
   public final Optional<FactAssertion> claim(Fact fact, NodeId node) {
     return observes().contains(fact.getClass()) && !(fact instanceof ClockRead)
-        ? Optional.of(new FactAssertion("the job manager", fact.inWords()))
+        ? Optional.of(new FactAssertion("the job manager", fact.describe()))
         : Optional.empty();
   }
 

@@ -31,7 +31,7 @@ final class JobFailureNotes {
     } else if (fact instanceof JobFailed failed) {
       String error = sinkErrorByAttempt.remove(failed.attempt());
       boolean hasError = failed.cause() == FailureCause.SINK_FAILED && error != null;
-      add(failed.cause().inWords() + (hasError ? " with " + error : ""), time);
+      add(failed.cause().describe() + (hasError ? " with " + error : ""), time);
     } else if (fact instanceof Crashed && node.equals(jobManager)) {
       add("the job manager stopped", time);
     }

@@ -161,7 +161,7 @@ public final class StreamJobMetricCollector
         .map(StreamDiagnostics.PERMANENT_FAILURE::of)
         .or(() -> topics.loss().map(StreamDiagnostics.INPUT_LOST::of))
         .or(() ->
-            Optional.of(StreamDiagnostics.GUARANTEE.of(promises.inWords()))
+            Optional.of(StreamDiagnostics.GUARANTEE.of(promises.describe()))
                 .filter(any -> hasInexactResults(values)))
         .ifPresent(found::add);
     found.addAll(failures.notes());

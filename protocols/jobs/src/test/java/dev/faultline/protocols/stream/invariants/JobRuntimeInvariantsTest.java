@@ -193,7 +193,7 @@ class JobRuntimeInvariantsTest {
           .reports("j1", fact)
           .findsNothing()
           .reports("j1", fact, "log")
-          .finds("j1 " + fact.inWords() + " before its writes were synced");
+          .finds("j1 " + fact.describe() + " before its writes were synced");
     }
   }
 

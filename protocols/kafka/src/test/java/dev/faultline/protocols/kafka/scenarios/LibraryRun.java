@@ -49,7 +49,7 @@ record LibraryRun(RunResult result) {
   /** Returns how many sends did not succeed, by the words for their reason. */
   Map<String, Long> failures() {
     return result.traffic().serviceLevels().failures(0, result.duration()).stream()
-        .collect(Collectors.toMap(each -> each.reason().inWords(), each -> each.operations()));
+        .collect(Collectors.toMap(each -> each.reason().describe(), each -> each.operations()));
   }
 
   /** Returns the items of the summary's rows with this name. */

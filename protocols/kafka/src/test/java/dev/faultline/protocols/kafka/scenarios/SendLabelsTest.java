@@ -46,7 +46,7 @@ class SendLabelsTest {
 
   private static List<String> failures(LibraryRun run) {
     return levels(run).failures(0, run.result().duration()).stream()
-        .map(count -> count.reason().inWords())
+        .map(count -> count.reason().describe())
         .toList();
   }
 

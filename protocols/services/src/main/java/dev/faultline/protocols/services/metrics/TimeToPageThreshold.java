@@ -55,7 +55,7 @@ public record TimeToPageThreshold(Optional<String> fault, Threshold threshold)
     Optional<FaultPage> missed =
         pages.stream().filter(page -> page.page().isEmpty() && isOverdue(page, ending)).findFirst();
     if (missed.isPresent()) {
-      return judgement(false, pages, missed.get().impact().inWords() + " never paged", ending);
+      return judgement(false, pages, missed.get().impact().describe() + " never paged", ending);
     }
     Optional<FaultPage> worst =
         pages.stream()
@@ -67,12 +67,12 @@ public record TimeToPageThreshold(Optional<String> fault, Threshold threshold)
     if (pending.isPresent() && worst.map(this::admits).orElse(true)) {
       return ThresholdResultBuilder.undecided(
           "the run ended too soon after "
-              + pending.get().impact().inWords()
+              + pending.get().impact().describe()
               + " to wait for a page");
     }
     FaultPage page = worst.orElseThrow();
     String measured =
-        page.impact().inWords() + " paged after " + ThresholdResultBuilder.time(nanos(page));
+        page.impact().describe() + " paged after " + ThresholdResultBuilder.time(nanos(page));
     return judgement(admits(page), pages, measured, ending);
   }
 

@@ -54,7 +54,6 @@ public final class StaleEntryMetricCollector implements MetricCollector {
     }
 
     MetricValue value(Metric figure, long amount) {
-      // The reason is part of the signature of a missed gate, so its words must not change.
       return uncertain == 0
           ? figure.exactly(amount)
           : figure.atLeast(

@@ -95,7 +95,6 @@ public final class ReadFreshnessMetricCollector implements MetricCollector {
       }
       if (tally.staleShare() > STALE_TARGET) {
         if (later == null) {
-          // The reason is part of the signature of a missed gate, so its words must not change.
           return TIME_TO_FRESH.atLeast(tally.delay, "freshnessProbe has no longer delay");
         }
         return TIME_TO_FRESH.exactly(crossing(tally, later));

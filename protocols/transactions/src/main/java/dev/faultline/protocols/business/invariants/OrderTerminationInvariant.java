@@ -70,6 +70,6 @@ final class OrderTerminationInvariant extends NamedInvariant {
             verdicts.violated(
                 List.of(seen),
                 ViolationMessage.of(
-                    "%s %s, but that order never finished", seen.node(), seen.fact().inWords())));
+                    "%s %s, but that order never finished", seen.node(), seen.fact().describe())));
   }
 }

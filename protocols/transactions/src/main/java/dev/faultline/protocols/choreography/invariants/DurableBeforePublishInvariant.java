@@ -64,7 +64,7 @@ public final class DurableBeforePublishInvariant extends NamedInvariant implemen
               List.of(verdicts.sighting()),
               ViolationMessage.of(
                   "%s %s before the publishing service had made that event durable",
-                  node, fact.inWords()));
+                  node, fact.describe()));
       default -> {}
     }
   }

@@ -16,7 +16,7 @@ public sealed interface CommitmentFact extends Fact {
    */
   record FoundDamage(long position) implements CommitmentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "found record " + position + " of its disk damaged";
     }
   }
@@ -33,13 +33,13 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return term == 1 ? "became coordinator" : "became coordinator again, in life " + term;
     }
 
     @Override
     public boolean isToldBy(String words) {
-      return words.equals(inWords()) || words.equals("coordinates, in its life " + term);
+      return words.equals(describe()) || words.equals("coordinates, in its life " + term);
     }
   }
 
@@ -51,13 +51,13 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "voted to commit " + id;
     }
 
     @Override
     public boolean isToldBy(String words) {
-      return words.equals(inWords()) || words.equals("voted for " + id);
+      return words.equals(describe()) || words.equals("voted for " + id);
     }
   }
 
@@ -69,7 +69,7 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "recorded the decision to commit " + id;
     }
   }
@@ -93,7 +93,7 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "decided to " + (commit ? "commit " : "abort ") + id;
     }
   }
@@ -106,7 +106,7 @@ public sealed interface CommitmentFact extends Fact {
   record Finished(Txid id, boolean commit, long money)
       implements CommitmentFact, OutcomeFact, CommitTimes.Decision {
     @Override
-    public String inWords() {
+    public String describe() {
       return (commit ? "committed " : "aborted ") + id;
     }
   }
@@ -119,13 +119,13 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "is in doubt about " + value + " of its transactions";
     }
 
     @Override
     public boolean isToldBy(String words) {
-      return words.equals(inWords()) || words.equals("is in doubt about " + value);
+      return words.equals(describe()) || words.equals("is in doubt about " + value);
     }
   }
 
@@ -137,7 +137,7 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public String inWords() {
+    public String describe() {
       return "has " + value + " keys locked";
     }
   }
@@ -145,13 +145,13 @@ public sealed interface CommitmentFact extends Fact {
   /** A participant restarted and is in doubt about a transaction. */
   record InDoubt(Txid id) implements CommitmentFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "came back and does not know how " + id + " ended";
     }
 
     @Override
     public boolean isToldBy(String words) {
-      return words.equals(inWords()) || words.equals("came back in doubt about " + id);
+      return words.equals(describe()) || words.equals("came back in doubt about " + id);
     }
   }
 }

@@ -9,7 +9,7 @@ import dev.faultline.trace.SilentFact;
  */
 public record LockWaitAborted(Txid id, boolean byInquiry) implements SilentFact {
   @Override
-  public String inWords() {
+  public String describe() {
     return "aborted " + id + ", which waited for a lock";
   }
 }

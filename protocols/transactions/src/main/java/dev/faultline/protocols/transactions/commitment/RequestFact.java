@@ -15,7 +15,7 @@ public sealed interface RequestFact extends SilentFact {
   record Attempted(Session session, long number, Txid id)
       implements RequestFact, CommitTimes.Attempt {
     @Override
-    public String inWords() {
+    public String describe() {
       return "began " + id + " for request " + number + " of " + session.client();
     }
   }
@@ -27,7 +27,7 @@ public sealed interface RequestFact extends SilentFact {
    */
   record Answered(Session session, long number, boolean tookEffect) implements RequestFact {
     @Override
-    public String inWords() {
+    public String describe() {
       return "was told that request " + number + (tookEffect ? " succeeded" : " failed");
     }
   }

@@ -53,6 +53,6 @@ final class NoLeakedLocksInvariant extends NamedInvariant {
                 List.of(left.getValue()),
                 ViolationMessage.of(
                     "%s still %s at quiescence, when no transaction should be open",
-                    left.getKey(), left.getValue().fact().inWords())));
+                    left.getKey(), left.getValue().fact().describe())));
   }
 }

@@ -52,7 +52,7 @@ class CommitmentFactTest {
   @ParameterizedTest
   @MethodSource("facts")
   void aDescriptionNamesTheTransactionAndTheOutcome(Fact fact, String pattern) {
-    assertThat(fact.inWords()).containsPattern(pattern);
+    assertThat(fact.describe()).containsPattern(pattern);
   }
 
   static List<Arguments> reworded() {
@@ -67,7 +67,7 @@ class CommitmentFactTest {
   @MethodSource("reworded")
   void storedScenariosMayQuoteAFactInItsFormerWords(Fact fact, String former) {
     assertThat(fact.isToldBy(former)).isTrue();
-    assertThat(fact.isToldBy(fact.inWords())).isTrue();
+    assertThat(fact.isToldBy(fact.describe())).isTrue();
     assertThat(fact.isToldBy(former + "0")).isFalse();
   }
 

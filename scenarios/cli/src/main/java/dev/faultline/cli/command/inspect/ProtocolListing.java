@@ -53,8 +53,8 @@ final class ProtocolListing {
     rows.row(protocol.name(), protocol.about());
     rows.row("", "services: " + String.join(", ", protocol.services()));
     model.ifPresent(scope ->
-        rows.row("", "modelled: " + scope.modelledInWords())
-            .row("", "not modelled: " + scope.notModelledInWords()));
+        rows.row("", "modelled: " + scope.describeModelled())
+            .row("", "not modelled: " + scope.describeNotModelled()));
     Glossary.settings(protocol)
         .forEach((setting, about) -> rows.row("", "config " + setting + ": " + about));
     Glossary.invariants(protocol)

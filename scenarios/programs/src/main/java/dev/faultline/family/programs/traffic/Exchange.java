@@ -142,7 +142,7 @@ public final class Exchange {
   }
 
   /** Returns the request and all that became of it, short enough for a sentence. */
-  public String inWords() {
+  public String describe() {
     return ShownText.shortened(request, ShownText.MAX_IN_SENTENCE)
         + " -> "
         + ShownText.shortened(outcome(), ShownText.MAX_IN_SENTENCE)

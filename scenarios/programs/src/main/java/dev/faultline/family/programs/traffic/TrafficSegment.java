@@ -46,7 +46,7 @@ public final class TrafficSegment implements DecodedSegment {
   }
 
   @Override
-  public String inWords() {
+  public String describe() {
     return label;
   }
 

@@ -134,7 +134,7 @@ final class Transcript {
   DecodedSegment endSegment(TcpSegment data, boolean isFromClient) {
     String text = String.join("; ", lines) + (omitted > 0 ? "; and " + omitted + " more" : "");
     if (lines.isEmpty()) {
-      label = data.inWords();
+      label = data.describe();
       text = NumberFormats.count(data.payload().length(), "byte");
       if (!inSegment.isEmpty()) {
         text += (isFromClient ? " of " : " of the answer to ") + inSegment.getFirst().name();
@@ -160,6 +160,6 @@ final class Transcript {
             + " after "
             + NumberFormats.duration(now - open.sent())
             + open.lockWaitClause();
-    return Optional.of(new TrafficSegment(end, connection, false, end.inWords(), text, List.of()));
+    return Optional.of(new TrafficSegment(end, connection, false, end.describe(), text, List.of()));
   }
 }

@@ -67,7 +67,7 @@ public final class FakeConnection {
     return exchanges.stream()
         .distinct()
         .filter(exchange -> !exchange.isRoutine())
-        .map(Exchange::inWords)
+        .map(Exchange::describe)
         .toList();
   }
 

@@ -60,7 +60,7 @@ record KubernetesEventPrinter(Rows rows, ClusterLog log) {
 
   private static Line line(ClusterEvent event) {
     return new Line(
-        NumberFormats.since(event.first()), event.text() + ClusterEventRepeats.inWords(event));
+        NumberFormats.since(event.first()), event.text() + ClusterEventRepeats.describe(event));
   }
 
   private void write(String name, Stream<Line> selected, int total) {

@@ -65,12 +65,12 @@ public final class ServicesSummary implements RunSummaryPlugin {
     Stream<String> rates =
         result.measurements().details(BurnRateEvaluated.class).stream()
             .filter(peak -> peak.shareOfThreshold() <= 1 || !hasFired(peak.alert(), fired))
-            .map(ServicesSummary::inWords);
+            .map(ServicesSummary::describe);
     Stream<String> shares =
         result.measurements().details(BadShareEvaluated.class).stream()
             .filter(peak -> peak.share() > 0 || result.availability().share() < 1)
             .filter(peak -> !hasFired(peak.alert(), fired))
-            .map(ServicesSummary::inWords);
+            .map(ServicesSummary::describe);
     rows.row(
         "burn rate",
         Stream.concat(rates, shares)
@@ -86,7 +86,7 @@ public final class ServicesSummary implements RunSummaryPlugin {
     return shareOfThreshold > 1 ? ", but only if that lasts for its 'for'" : "";
   }
 
-  private static String inWords(BurnRateEvaluated peak) {
+  private static String describe(BurnRateEvaluated peak) {
     return "peaked at "
         + significant(peak.rate())
         + "; "
@@ -96,7 +96,7 @@ public final class ServicesSummary implements RunSummaryPlugin {
         + whyNotFired(peak.shareOfThreshold());
   }
 
-  private static String inWords(BadShareEvaluated peak) {
+  private static String describe(BadShareEvaluated peak) {
     return "peaked at "
         + significant(100 * peak.share())
         + " % of the requests that "

@@ -9,7 +9,7 @@ public final class ClusterEventRepeats {
   private ClusterEventRepeats() {}
 
   /** Returns the words that follow the event's text; none if it occurred once. */
-  public static String inWords(ClusterEvent event) {
+  public static String describe(ClusterEvent event) {
     if (event.count() == 1) {
       return "";
     }

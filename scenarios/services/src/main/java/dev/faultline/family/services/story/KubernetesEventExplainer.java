@@ -65,6 +65,6 @@ public final class KubernetesEventExplainer implements RunExplainerPlugin {
         beginsWithWord
             ? Character.toUpperCase(event.text().charAt(0)) + event.text().substring(1)
             : event.text();
-    return text + ClusterEventRepeats.inWords(event);
+    return text + ClusterEventRepeats.describe(event);
   }
 }

@@ -104,7 +104,7 @@ class ControllerRulesTest {
           12
               + IntStream.range(0, changes.size())
                   .filter(change -> changes.get(change) <= time)
-                  .map(change -> endpoints.get(change).inWords().startsWith("added") ? 1 : -1)
+                  .map(change -> endpoints.get(change).describe().startsWith("added") ? 1 : -1)
                   .sum();
       assertThat(steps.get(i).ready()).as("at %ss", time).isEqualTo(ready);
     }

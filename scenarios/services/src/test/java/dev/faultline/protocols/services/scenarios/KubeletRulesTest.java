@@ -140,7 +140,7 @@ class KubeletRulesTest {
 
   private static String firstFailure(ObservedRun run) {
     assertThat(run.facts(ContainerRestarted.class)).isNotEmpty();
-    return run.facts(ProbeFailed.class).getFirst().inWords();
+    return run.facts(ProbeFailed.class).getFirst().describe();
   }
 
   @ParameterizedTest

@@ -301,7 +301,7 @@ class MeshOutcomesTest {
             "faults=[{ at: 0s, crash: { target: h1 } }]");
 
     assertThat(run.result().traffic().serviceLevels().failures(0, Long.MAX_VALUE))
-        .map(losses -> losses.reason().inWords())
+        .map(losses -> losses.reason().describe())
         .contains("failed: HTTP 503 (connect timeout)");
   }
 

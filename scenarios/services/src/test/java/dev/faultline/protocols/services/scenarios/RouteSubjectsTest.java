@@ -74,7 +74,7 @@ class RouteSubjectsTest {
           """)
   void lossesAreNamedAsTheIngressSawThem(String cause, String reason) {
     assertThat(levels(cause).failures(0, Long.MAX_VALUE))
-        .map(losses -> losses.reason().inWords())
+        .map(losses -> losses.reason().describe())
         .contains(reason);
   }
 }
