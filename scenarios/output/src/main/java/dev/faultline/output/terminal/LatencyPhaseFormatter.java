@@ -30,7 +30,7 @@ final class LatencyPhaseFormatter {
       FaultImpact impact,
       FaultPhases phases,
       LatencyRise rise,
-      boolean lasts,
+      boolean persists,
       Optional<String> region) {
     long increase() {
       return rise.nanos() - rise.normal();
